@@ -209,10 +209,7 @@ fn the_links_of_the_home_page_the_guide_and_the_closing_pages_open() {
             recap::cards(&catalog, pattern, Lab),
             summary::essentials(&catalog, pattern, Lab),
             summary::details(pattern, Lab),
-            closing::interview_questions(pattern, Lab),
-            closing::when_to_use(&catalog, pattern, Lab),
             closing::next_pattern_link(&catalog, pattern, Lab),
-            closing::misconceptions_and_figures(pattern, Lab),
         ]);
     }
     let html: String = markup.into_iter().map(|it| it.into_string()).collect();

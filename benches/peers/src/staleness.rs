@@ -14,7 +14,7 @@ use lesson::Lesson;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use patternscope::patterns::quorum::Quorum;
-use patternscope::patterns::quorum::measures::wars_means;
+use patternscope::patterns::quorum::theory::wars_means;
 use std::array;
 
 /// N = 3, R = W = 1, and every delay is exponential with the same mean.

@@ -34,7 +34,7 @@ settings! {
 
 choice! {
     /// The message to the cache after a write.
-    pub enum OnWrite {
+    pub(crate) enum OnWrite {
         Delete = "delete", "it deletes the copy, so the next read misses";
         Update = "update", "it replaces the copy with the new price";
         Nothing = "nothing", "it leaves the copy until that expires";

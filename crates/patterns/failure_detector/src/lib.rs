@@ -12,18 +12,13 @@
 //! monitor alerts the on-call team when φ reaches 3. When φ reaches 8, it suspects a crash and
 //! orders a failover and a restart.
 //!
-//! With `detector=swim` there is no monitor: members probe each other ([`swim`]).
+//! With `detector=swim` there is no monitor: members probe each other (`engine/swim/`).
 //!
 //! These parts can also be used as a library:
 //!
 //! - [`watch`]: a standalone accrual detector that takes heartbeats and returns a suspicion level.
 //! - [`phi`]: φ as a function of silence for each model, and its inverse. [`gaps::Gaps`] is the
 //!   sampling window, which holds the most recent gaps.
-//! - [`swim::member_status`]: which of two membership updates wins. [`swim::suspicion`]: the
-//!   suspicion timeout. [`swim::gossip::retransmit_limit`]: how often an update is retransmitted.
-//!   [`swim::probe_order`]: the round-robin choice of the next member to probe.
-//! - [`swim::theory`]: the expected time to the first probe of a crashed member, and the false
-//!   positive rate.
 //!
 //! Not modeled: a second monitor that watches the first, individual client requests, and the state
 //! that a standby would need. The monitor's failover decisions survive a crash, but writing them to
@@ -35,15 +30,14 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{guarantees, history};
-pub use engine::{algorithm, dispatcher, gaps, monitor, protocol, service, swim};
-pub use engine::{message, phi, suspicion_level, watch};
-pub use settings::{Action, Detector, FailureDetector, Latency, Mistake, Model, Workload};
+pub use engine::{gaps, message, phi, watch};
+use settings::{Action, Detector, Latency, Mistake, Workload};
+pub use settings::{FailureDetector, Model};
 
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene, SettingLine};

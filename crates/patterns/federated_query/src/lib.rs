@@ -57,12 +57,10 @@ mod story;
 mod tests;
 mod text;
 
-pub use checks::guarantees;
-pub use engine::{algorithm, protocol, queries};
-pub use engine::{data, plan, relation, sql};
-pub use settings::{
-    Asked, Execution, Federation, Hedge, Join, Known, Mistake, Moment, Risk, Sector, Service,
-    Workload,
+pub use engine::{algorithm, data, plan, queries, relation, sql};
+pub use settings::Federation;
+use settings::{
+    Asked, Execution, Hedge, Join, Known, Mistake, Moment, Risk, Sector, Service, Workload,
 };
 
 use engine::message::{Command, Message, Note};

@@ -67,7 +67,7 @@ choice! {
 
 choice! {
     /// The scripted workload.
-    pub enum Workload {
+    pub(crate) enum Workload {
         Scenario = "scenario", "Ana pays, and the first “Paid” is lost";
         Probe = "probe", "Ana pays, without any scripted fault";
     }

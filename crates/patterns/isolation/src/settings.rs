@@ -16,7 +16,7 @@ const LABELS: &[Phrase] = &[
 
 settings! {
     /// The settings of a run.
-    pub struct Settings with LABELS {
+    pub(crate) struct Settings with LABELS {
         /// The isolation level of all transactions.
         level: Level, default(|_| Value::Choice(Level::Snapshot.word()));
         /// Whether a read locks the rows that it finds.
@@ -44,7 +44,7 @@ choice! {
 
 impl Level {
     /// Returns the level as it is written in a sentence.
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Level::ReadUncommitted => "read uncommitted",
             Level::ReadCommitted => "read committed",
@@ -53,17 +53,17 @@ impl Level {
         }
     }
 
-    pub fn hides_uncommitted(self) -> bool {
+    pub(crate) fn hides_uncommitted(self) -> bool {
         self >= Level::ReadCommitted
     }
 
-    pub fn has_snapshots(self) -> bool {
+    pub(crate) fn has_snapshots(self) -> bool {
         self >= Level::Snapshot
     }
 }
 
 impl Settings {
-    pub fn clerk_ids(&self) -> &'static [NodeId] {
+    pub(crate) fn clerk_ids(&self) -> &'static [NodeId] {
         &CLERKS[..self.clerks.into()]
     }
 }

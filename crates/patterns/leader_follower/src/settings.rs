@@ -45,7 +45,7 @@ settings! {
 
 choice! {
     /// The acknowledgments that the leader waits for before it confirms a write.
-    pub enum Replication {
+    pub(crate) enum Replication {
         Async = "async", "asynchronous: the leader confirms at once";
         Semi = "semi", "semi-synchronous: the leader waits for one follower";
         Sync = "sync", "synchronous: the leader waits for every follower";
@@ -54,7 +54,7 @@ choice! {
 
 choice! {
     /// The node that answers a read, and whether it must first have all that the user wrote or saw.
-    pub enum Reads {
+    pub(crate) enum Reads {
         Session = "session", "a node answers once it has all that the user wrote or saw";
         Any = "any", "any node answers at once";
         Leader = "leader", "every read goes to the leader";
@@ -63,7 +63,7 @@ choice! {
 
 choice! {
     /// The scripted commands and faults.
-    pub enum Workload {
+    pub(crate) enum Workload {
         Story = "story", "Ana saves, and both users reload while one follower is slow";
         Reload = "reload", "Ana saves, and then reloads at a random follower";
         Writes = "writes", "Ana keeps saving until the leader is cut off and replaced";

@@ -35,14 +35,13 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{guarantees, history};
-pub use engine::{algorithm, client, coordinator, message, protocol, roles, store, trader};
-pub use settings::{Coordination, Keeping, Lease, Mistake, Workload};
+pub use settings::Lease;
+use settings::{Coordination, Keeping, Mistake, Workload};
 
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note, Timer};

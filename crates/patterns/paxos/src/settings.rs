@@ -40,7 +40,7 @@ settings! {
 
 choice! {
     /// The way in which a color is settled.
-    pub enum Variant {
+    pub(crate) enum Variant {
         Paxos = "paxos", "The robots use numbered ballots, each with two phases";
         Latest = "latest", "There is one phase, and each acceptor keeps the latest color";
         First = "first", "There is one phase, and each acceptor keeps the first color";
@@ -64,31 +64,31 @@ fn switched_off(values: &Values) -> Lines {
 }
 
 impl Settings {
-    pub fn is_on(&self, rule: Line) -> bool {
+    pub(crate) fn is_on(&self, rule: Line) -> bool {
         !self.off.meets(rule.into())
     }
 
-    pub fn is_paxos(&self) -> bool {
+    pub(crate) fn is_paxos(&self) -> bool {
         self.protocol == Variant::Paxos
     }
 
     /// Whether every quorum of phase 1 shares an acceptor with every quorum of phase 2.
-    pub fn quorums_overlap(&self) -> bool {
+    pub(crate) fn quorums_overlap(&self) -> bool {
         self.q1 + self.q2 > self.n
     }
 
     /// Whether this is Paxos with all that it needs to make a chosen color final.
-    pub fn is_safe(&self) -> bool {
+    pub(crate) fn is_safe(&self) -> bool {
         self.is_paxos() && self.quorums_overlap() && self.off == Lines::NONE
     }
 
     /// Returns the number of acceptors that a robot must reach to paint.
-    pub fn largest_quorum(&self) -> u16 {
+    pub(crate) fn largest_quorum(&self) -> u16 {
         if self.is_paxos() { self.q1.max(self.q2) } else { self.q2 }
     }
 
     /// Returns the word for Q2 acceptors.
-    pub fn quorum_word(&self) -> &'static str {
+    pub(crate) fn quorum_word(&self) -> &'static str {
         if self.q2 == self.n / 2 + 1 { "majority" } else { "quorum" }
     }
 }

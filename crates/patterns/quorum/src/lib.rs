@@ -28,14 +28,16 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{guarantees, history, measures};
-pub use engine::protocol;
-pub use engine::{algorithm, coordinator, message, record, replica};
+pub use checks::{guarantees, theory};
+use engine::latency::Latency;
+pub use engine::{message, record};
+pub use settings::Quorum;
+use settings::{Conflict, Contact, Handoff, Mistake, Workload};
 
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
@@ -50,9 +52,6 @@ use lesson::{
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
-
-pub use engine::latency::Latency;
-pub use settings::{Conflict, Contact, Handoff, Mistake, Quorum, Workload};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)

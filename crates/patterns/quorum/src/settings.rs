@@ -113,7 +113,7 @@ choice! {
 
 choice! {
     /// Whether a request goes to all replicas or only to a quorum.
-    pub enum Contact with CONTACT {
+    pub(crate) enum Contact with CONTACT {
         All = "all";
         Quorum = "quorum";
     }
@@ -121,7 +121,7 @@ choice! {
 
 choice! {
     /// The scripted workload.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Scenario = "scenario";
         Probe = "probe";
         Busy = "busy";
@@ -131,7 +131,7 @@ choice! {
 
 choice! {
     /// The rules that the legacy `mistake` setting can disable. The newer `off` can disable any.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         CountDuplicates = "count-duplicates";
         FirstReply = "first-reply";
@@ -152,12 +152,12 @@ impl Quorum {
     }
 
     /// Whether this node is a replica rather than a fallback node.
-    pub fn is_replica(&self, node: NodeId) -> bool {
+    pub(crate) fn is_replica(&self, node: NodeId) -> bool {
         node.0 < self.n
     }
 
     /// Returns the N replicas.
-    pub fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.n).map(NodeId)
     }
 
@@ -182,7 +182,7 @@ impl Quorum {
     }
 
     /// Whether every read quorum intersects every write quorum.
-    pub fn quorums_overlap(&self) -> bool {
+    pub(crate) fn quorums_overlap(&self) -> bool {
         self.r + self.w > self.n
     }
 }

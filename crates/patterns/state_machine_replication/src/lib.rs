@@ -16,8 +16,8 @@
 //! single-server membership changes. Snapshots include the client session table, which detects
 //! duplicate requests.
 //!
-//! [`rules`] has Raft's decisions as pure functions of terms and indexes. [`measures`] has formulas
-//! for how randomness and timing affect elections. [`protocol`] shows how to drive a single node.
+//! `engine/rules/` has Raft's decisions as pure functions of terms and indexes.
+//! `checks/measures.rs` has formulas for how randomness and timing affect elections.
 //!
 //! The engine does not implement joint consensus (changing several voters in one entry), leadership
 //! transfer, or concurrent requests from one client. It also does not limit how many status changes
@@ -33,13 +33,14 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{calls, deliveries, guarantees, history, measures, paper, timings};
-pub use engine::{algorithm, lease, log, machine, message, protocol, rules, state, voters};
+pub use engine::algorithm;
+pub use settings::Raft;
+use settings::{Mistake, ReadsBy, Replication, Workload};
 
 use engine::message::{Command, Message, Note, Timer};
 use lesson::draw::{Item, Room, Scene};
@@ -54,8 +55,6 @@ use lesson::{
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
 use text::about::ABOUT;
-
-pub use settings::{Mistake, Raft, ReadsBy, Replication, Workload};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)
@@ -282,10 +281,10 @@ impl Lesson for Raft {
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {
-        measures::metrics(run)
+        checks::measures::metrics(run)
     }
 
     fn theory(&self) -> Vec<Theory> {
-        measures::expected(self)
+        checks::measures::expected(self)
     }
 }

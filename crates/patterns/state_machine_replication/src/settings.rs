@@ -145,7 +145,7 @@ fn lines_off(values: &Values) -> Lines {
 
 choice! {
     /// Whether the nodes agree before they act.
-    pub enum Replication with REPLICATION {
+    pub(crate) enum Replication with REPLICATION {
         Raft = "raft";
         None = "none";
     }
@@ -153,7 +153,7 @@ choice! {
 
 choice! {
     /// The activity that runs without user input.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Story = "story";
         Election = "election";
         Idle = "idle";
@@ -163,7 +163,7 @@ choice! {
 
 choice! {
     /// The method by which a leader confirms that it still leads before it serves a read.
-    pub enum ReadsBy with READS {
+    pub(crate) enum ReadsBy with READS {
         Index = "index";
         Lease = "lease";
     }
@@ -171,7 +171,7 @@ choice! {
 
 choice! {
     /// A deliberately disabled rule. The `off` setting can disable any rule, including these.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         ForgetVote = "forget-vote";
         OldTerms = "old-terms";

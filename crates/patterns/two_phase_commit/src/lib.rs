@@ -34,15 +34,14 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{abort_reasons, guarantees, history};
-pub use engine::{
-    algorithm, coordinator, message, nodes, participant, protocol, record, replicas, termination,
-};
+pub use engine::message;
+pub use settings::TwoPhaseCommit;
+use settings::{Mistake, Variant};
 
 use engine::message::{Command, Message, Note};
 use engine::nodes::COORDINATOR;
@@ -59,8 +58,6 @@ use lesson::{
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, OpId, Span, World};
 use text::about::ABOUT;
-
-pub use settings::{Mistake, TwoPhaseCommit, Variant};
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .experiments(activities::experiments::EXPERIMENTS)

@@ -89,7 +89,7 @@ fn default_timeout(values: &Values, delays: u64, writes: u64) -> Value {
 
 choice! {
     /// The commit protocol.
-    pub enum Variant with PROTOCOL {
+    pub(crate) enum Variant with PROTOCOL {
         None = "none";
         Basic = "basic";
         PresumedAbort = "presumed-abort";
@@ -101,7 +101,7 @@ choice! {
 
 choice! {
     /// A deliberately disabled rule. The `off` parameter can disable any rule of the algorithm.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         VoteEarly = "vote-early";
         DecideAlone = "decide-alone";

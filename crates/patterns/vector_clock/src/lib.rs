@@ -26,16 +26,14 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{guarantees, history};
-pub use engine::crdt;
-pub use engine::{algorithm, feed, likes, message, protocol, server, slot};
-
-pub use settings::{Delivery, Disk, Merge, Mistake, Topology, VectorClocks};
+pub use engine::{algorithm, crdt};
+pub use settings::VectorClocks;
+use settings::{Delivery, Disk, Merge, Mistake, Topology};
 
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};

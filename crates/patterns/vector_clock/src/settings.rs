@@ -61,7 +61,7 @@ fn rounds(values: &Values) -> u32 {
 
 choice! {
     /// The rule for merging two like counts.
-    pub enum Merge with MERGE {
+    pub(crate) enum Merge with MERGE {
         PerSlotMax = "per-slot-max";
         SetOfUsers = "set-of-users";
         LastWriterWins = "last-writer-wins";
@@ -71,7 +71,7 @@ choice! {
 
 choice! {
     /// The topology, which determines each server's neighbors.
-    pub enum Topology with TOPOLOGY {
+    pub(crate) enum Topology with TOPOLOGY {
         Full = "full";
         Ring = "ring";
         Line = "line";
@@ -80,7 +80,7 @@ choice! {
 
 choice! {
     /// Whether a comment waits for its causal dependencies.
-    pub enum Delivery with CAUSAL {
+    pub(crate) enum Delivery with CAUSAL {
         Causal = "on";
         AsItComes = "off";
     }
@@ -96,7 +96,7 @@ choice! {
 
 choice! {
     /// A rule that the legacy `mistake` setting switches off. New links use `off`.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         CompareBySum = "compare-by-sum";
         Overwrite = "overwrite";

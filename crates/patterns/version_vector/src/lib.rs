@@ -24,9 +24,9 @@
 //! derives a stock from them. Dotted version vectors (Almeida and others 2014) also distinguish
 //! concurrent writes that two clients make through the same replica.
 //!
-//! The core logic is public and consists of pure functions. [`vectors`] compares, merges and prunes
-//! plain version vectors. [`dvvset`] implements dotted version vectors. [`resolve`](mod@resolve)
-//! has the resolution rules. The tests of these modules include the published test cases.
+//! The core logic in `engine/` consists of pure functions. `vectors` compares, merges and prunes
+//! plain version vectors. `dvvset` implements dotted version vectors. `resolve` has the resolution
+//! rules. The tests of these modules include the published test cases.
 //!
 //! Not modeled: multiple items, membership changes, and the compaction of old movements.
 
@@ -36,17 +36,14 @@ mod engine;
 pub mod guide;
 mod scene;
 mod settings;
-pub mod story;
+mod story;
 #[cfg(test)]
 mod tests;
 mod text;
 
-pub use checks::{guarantees, history};
-pub use engine::{
-    algorithm, clerk, dvvset, message, protocol, record, resolve, vectors, version, warehouse,
-};
-
-pub use settings::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload};
+pub use engine::algorithm;
+pub use settings::VersionVectors;
+use settings::{CausalContext, Mistake, Resolve, Scheme, Workload};
 
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};

@@ -92,7 +92,7 @@ choice! {
 
 choice! {
     /// The conflict resolution rule, which determines the stock shown for conflicting versions.
-    pub enum Resolve with RESOLVE {
+    pub(crate) enum Resolve with RESOLVE {
         MergeMovements = "merge-movements";
         Priority = "priority";
         KeepHighest = "keep-highest";
@@ -102,7 +102,7 @@ choice! {
 
 choice! {
     /// Whether a write carries its causal context: the vector of the record that its writer read.
-    pub enum CausalContext with CONTEXT {
+    pub(crate) enum CausalContext with CONTEXT {
         Keep = "keep";
         Omit = "omit";
     }
@@ -110,7 +110,7 @@ choice! {
 
 choice! {
     /// The scripted workload.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Scenario = "scenario";
         Busy = "busy";
         Empty = "empty";
@@ -119,7 +119,7 @@ choice! {
 
 choice! {
     /// A rule that the legacy `mistake` setting can switch off.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         SumStocks = "sum-stocks";
         ReplaceAll = "replace-all";

@@ -17,6 +17,8 @@ mod verdicts;
 
 use super::*;
 use crate::patterns::catalog;
+use ::what_if::first_difference;
+use sim::{Span, Time};
 
 fn open(text: &str) -> Session {
     Session::open(&catalog(), Link::parse(text)).expect("a known pattern")
@@ -30,7 +32,7 @@ fn after(text: &str, actions: &[Action]) -> Session {
 
 /// Applies `action` as the page does. The crate `testing` has another build of `Session`.
 pub(crate) fn send(session: &Session, action: Action) -> Session {
-    let viewing = Viewing { room: Some(draw::Room::Wide), ..Viewing::default() };
+    let viewing = Viewing { room: Some(lesson::draw::Room::Wide), ..Viewing::default() };
     session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
 }
 

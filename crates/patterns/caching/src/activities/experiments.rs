@@ -3,7 +3,7 @@
 
 use pieces::{Experiment, Experiments, experiments};
 
-pub const EXPERIMENTS: Experiments = experiments![
+pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         1,
         "lifetime",

@@ -79,7 +79,7 @@ fn result(now: &Moment<'_, Caching>, note: &Note, wait: Span) -> Verdict {
 }
 
 #[derive(Clone, Default)]
-pub struct FreePlay {
+pub(crate) struct FreePlay {
     observer: Observer,
     /// Number of reads that Traffic has made.
     turns: u32,

@@ -10,7 +10,7 @@ use lesson::kit::trade_offs::{
 use pieces::trade_offs::{Scenario, at_last};
 use sim::{Lines, Span};
 
-pub const TRADE_OFFS: TradeOffs = TradeOffs {
+pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("ttl", ttl, ttl_picture),
         Setting::new("on_write", on_write, on_write_picture),

@@ -5,17 +5,17 @@ use sim::fault::{Disturbance, MessageFault, MessageName};
 
 /// The delays that were not over at the latest message fault.
 #[derive(Clone, Debug, Default)]
-pub struct Delays(Vec<Disturbance>);
+pub(crate) struct Delays(Vec<Disturbance>);
 
 impl Delays {
-    pub fn record(&mut self, now: Time, disturbance: &Disturbance) {
+    pub(crate) fn record(&mut self, now: Time, disturbance: &Disturbance) {
         self.0.retain(|delay| delay.due >= Some(now));
         if matches!(disturbance.fault, MessageFault::Delay(_)) {
             self.0.push(*disturbance);
         }
     }
 
-    pub fn contains(&self, name: MessageName) -> bool {
+    pub(crate) fn contains(&self, name: MessageName) -> bool {
         self.0.iter().any(|delay| delay.name == name)
     }
 }

@@ -13,7 +13,7 @@ use sim::{Span, Status, Time, World};
 const AFTER_WAIT: Span = Span::ms(600);
 
 /// Excuses a stale hit if it is within the bound without the time that faults have added.
-pub fn stale_hit(settings: &Caching, world: &World<Caching>) -> Option<String> {
+pub(crate) fn stale_hit(settings: &Caching, world: &World<Caching>) -> Option<String> {
     let history = world.history();
     let timing = history.timing.0;
     let ttl = settings.ttl.unwrap_or_default();
@@ -44,12 +44,12 @@ pub fn stale_hit(settings: &Caching, world: &World<Caching>) -> Option<String> {
     }
 }
 
-pub fn has_paused_read(world: &World<Caching>) -> bool {
+pub(crate) fn has_paused_read(world: &World<Caching>) -> bool {
     world.history().open_reads.0.ids().any(|read| world.slot(read.at).status == Status::Paused)
 }
 
 /// Excuses a read without a price.
-pub fn unanswered(settings: &Caching, world: &World<Caching>) -> Option<String> {
+pub(crate) fn unanswered(settings: &Caching, world: &World<Caching>) -> Option<String> {
     if world.history().has_timeout {
         return timeout(settings, world);
     }

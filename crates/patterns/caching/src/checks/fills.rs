@@ -6,9 +6,9 @@ use lesson::kit::history::DisplayOnly;
 use sim::SortedSet;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Fills {
+pub(crate) struct Fills {
     /// Whether the miss of the latest fill was already open at the fill before it.
-    pub has_overlap: bool,
+    pub(crate) has_overlap: bool,
     misses: DisplayOnly<Misses>,
 }
 
@@ -21,7 +21,7 @@ struct Misses {
 }
 
 impl Fills {
-    pub fn record(&mut self, note: Note) {
+    pub(crate) fn record(&mut self, note: Note) {
         let misses = &mut self.misses.0;
         match note {
             Note::Missed(_) => misses.latest += 1,

@@ -12,13 +12,13 @@ use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::{Status, World};
 
-pub const FRESH: &str = "fresh";
-pub const BOUNDED: &str = "bounded";
-pub const NO_STALE_SET: &str = "no_stale_set";
-pub const ONE_FILL: &str = "one_fill";
-pub const ANSWERED: &str = "answered";
+pub(crate) const FRESH: &str = "fresh";
+pub(crate) const BOUNDED: &str = "bounded";
+pub(crate) const NO_STALE_SET: &str = "no_stale_set";
+pub(crate) const ONE_FILL: &str = "one_fill";
+pub(crate) const ANSWERED: &str = "answered";
 
-pub const GUARANTEES: Guarantees<Caching> = guarantees![
+pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
     Guarantee::new(
         FRESH,
         "No read shows a price that was replaced before it began",
@@ -126,7 +126,7 @@ fn check_answered(_: &Caching, world: &World<Caching>) -> Finding {
 }
 
 /// A read at a server that stays paused never even times out.
-pub fn violation_at_end(world: &World<Caching>, id: &str) -> Option<String> {
+pub(crate) fn violation_at_end(world: &World<Caching>, id: &str) -> Option<String> {
     let is_broken = id == ANSWERED && excuses::has_paused_read(world);
     is_broken.then(|| "a paused server left a shopper without a price".to_string())
 }

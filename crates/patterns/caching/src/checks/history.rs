@@ -14,76 +14,76 @@ use sim::{Fault, OpId, SortedMap, SortedSet, Span, Time};
 pub struct Write {
     id: OpId,
     price: Price,
-    pub saved: Time,
+    pub(crate) saved: Time,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Read {
-    pub began: Time,
+    pub(crate) began: Time,
     /// The version of the price that was current when it began.
     version: u32,
     /// `None` while it is open, and forever if its server crashes.
-    pub outcome: Option<Outcome>,
+    pub(crate) outcome: Option<Outcome>,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     Shown { price: Price, source: Source, wait: Span, is_stale: bool },
     Failed,
 }
 
 /// The figures of a run so far.
 #[derive(Copy, Clone, Debug, Default)]
-pub struct Tally {
-    pub hits: u32,
-    pub queries: u32,
-    pub stale_reads: u32,
+pub(crate) struct Tally {
+    pub(crate) hits: u32,
+    pub(crate) queries: u32,
+    pub(crate) stale_reads: u32,
     /// Number of reads that timed out, or whose server crashed.
-    pub failed_reads: u32,
-    pub begun_writes: u32,
-    pub rejected_sets: u32,
-    pub slowest: Option<Span>,
-    pub last_price: Option<Price>,
+    pub(crate) failed_reads: u32,
+    pub(crate) begun_writes: u32,
+    pub(crate) rejected_sets: u32,
+    pub(crate) slowest: Option<Span>,
+    pub(crate) last_price: Option<Price>,
 }
 
 /// The timing of the cache's latest copy.
 #[derive(Copy, Clone, Debug, Default)]
-pub struct Timing {
+pub(crate) struct Timing {
     arrived: Time,
-    pub is_update: bool,
+    pub(crate) is_update: bool,
     /// For how long the copy had been stale when it arrived.
-    pub stale_on_arrival: Span,
+    pub(crate) stale_on_arrival: Span,
     /// The length of the cache's pause that ended as the copy arrived.
-    pub pause: Span,
+    pub(crate) pause: Span,
     /// The copy's age at its latest hit.
-    pub age: Span,
+    pub(crate) age: Span,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// Oldest first, so the write at an index replaced the price with that version.
-    pub writes: Vec<Write>,
-    pub reads: SortedMap<OpId, Read>,
+    pub(crate) writes: Vec<Write>,
+    pub(crate) reads: SortedMap<OpId, Read>,
     /// The writes whose Delete or Update has reached the cache.
     told: SortedSet<OpId>,
     /// The price of the latest read, if it had been replaced before that read began.
-    pub stale_read: Option<Price>,
+    pub(crate) stale_read: Option<Price>,
     /// The price of the latest hit, and for how long it had been stale.
-    pub latest_hit: Option<(Price, Span)>,
-    pub fills: Fills,
-    pub has_timeout: bool,
+    pub(crate) latest_hit: Option<(Price, Span)>,
+    pub(crate) fills: Fills,
+    pub(crate) has_timeout: bool,
     /// Whether a pause or a changed clock may have delayed the cache's timers.
-    pub is_cache_unpunctual: bool,
-    pub delays: DisplayOnly<Delays>,
+    pub(crate) is_cache_unpunctual: bool,
+    pub(crate) delays: DisplayOnly<Delays>,
     /// The start and the end of the cache's latest pause.
     cache_pause: DisplayOnly<(Time, Time)>,
-    pub timing: DisplayOnly<Timing>,
-    pub open_reads: DisplayOnly<OpenReads>,
-    pub tally: DisplayOnly<Tally>,
+    pub(crate) timing: DisplayOnly<Timing>,
+    pub(crate) open_reads: DisplayOnly<OpenReads>,
+    pub(crate) tally: DisplayOnly<Tally>,
 }
 
 impl History {
-    pub fn record(&mut self, now: Time, note: Note) {
+    pub(crate) fn record(&mut self, now: Time, note: Note) {
         self.open_reads.0.record(now, note);
         self.fills.record(note);
         match note {
@@ -115,7 +115,7 @@ impl History {
         }
     }
 
-    pub fn record_fault(&mut self, now: Time, fault: &Fault) {
+    pub(crate) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.is_cache_unpunctual |= matches!(fault, Fault::Pause(CACHE) | Fault::Clock(CACHE, ..));
         match *fault {
             Fault::Crash(node) => self.tally.0.failed_reads += self.open_reads.0.forget(node),
@@ -156,7 +156,7 @@ impl History {
     }
 
     /// Returns the price of the newest write that the cache was told of, if `copy` is older.
-    pub fn known_replacement(&self, copy: Price) -> Option<Price> {
+    pub(crate) fn known_replacement(&self, copy: Price) -> Option<Price> {
         let newest = self.writes.iter().rfind(|write| self.told.contains(&write.id))?;
         (copy.version < newest.price.version).then_some(newest.price)
     }

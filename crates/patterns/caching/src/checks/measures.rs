@@ -6,13 +6,13 @@ use lesson::statement::{Quantity, quantity};
 use lesson::{Metric, Run};
 use sim::Span;
 
-pub const QUANTITIES: &[Quantity] = &[
+pub(crate) const QUANTITIES: &[Quantity] = &[
     quantity("db_queries", Count("query", "queries"), "the database received {}"),
     quantity("stale_reads", Count("stale read", "stale reads"), "the shoppers had {}"),
     quantity("slowest_ms", Millis, "the slowest read took {}"),
 ];
 
-pub fn metrics(run: &Run<'_, Caching>) -> Vec<Metric> {
+pub(crate) fn metrics(run: &Run<'_, Caching>) -> Vec<Metric> {
     let history = run.world.history();
     let tally = history.tally.0;
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));

@@ -5,32 +5,32 @@ use sim::{NodeId, OpId, SortedMap, Time};
 
 /// The steps of a read so far.
 #[derive(Copy, Clone, Debug, Default)]
-pub struct Journey {
-    pub began: Time,
-    pub last_wait: Option<Wait>,
-    pub has_lease: bool,
+pub(crate) struct Journey {
+    pub(crate) began: Time,
+    pub(crate) last_wait: Option<Wait>,
+    pub(crate) has_lease: bool,
     /// The time at which its query reached the database, and its place in line.
-    pub queued: Option<(Time, u32)>,
+    pub(crate) queued: Option<(Time, u32)>,
 }
 
 /// The cache's reply that another reader has the lease.
 #[derive(Copy, Clone, Debug)]
 pub struct Wait {
-    pub time: Time,
+    pub(crate) time: Time,
     /// The time at which that lease was granted.
-    pub granted: Time,
+    pub(crate) granted: Time,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct OpenReads {
+pub(crate) struct OpenReads {
     all: SortedMap<OpId, Journey>,
-    pub last_grant: Time,
+    pub(crate) last_grant: Time,
     /// The latest read that timed out, and the time at which it did.
-    pub timeout: Option<(Journey, Time)>,
+    pub(crate) timeout: Option<(Journey, Time)>,
 }
 
 impl OpenReads {
-    pub fn record(&mut self, now: Time, note: Note) {
+    pub(crate) fn record(&mut self, now: Time, note: Note) {
         match note {
             Note::Reads(read, _) => {
                 self.all.insert(read, Journey { began: now, ..Journey::default() });
@@ -58,13 +58,13 @@ impl OpenReads {
     }
 
     /// Removes the reads of a crashed node, and returns their number.
-    pub fn forget(&mut self, node: NodeId) -> u32 {
+    pub(crate) fn forget(&mut self, node: NodeId) -> u32 {
         let before = self.all.len();
         self.all.retain(|read, _| read.at != node);
         (before - self.all.len()) as u32
     }
 
-    pub fn ids(&self) -> impl Iterator<Item = OpId> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = OpId> {
         self.all.keys().copied()
     }
 }

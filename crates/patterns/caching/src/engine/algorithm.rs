@@ -11,7 +11,7 @@ use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnRead = "on-read",
         OnHit = "on-hit",
         OnMiss = "on-miss",
@@ -42,13 +42,13 @@ lines! {
 }
 
 /// The values that the setting `off` accepts in links.
-pub const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const SLOW_FILL: &str =
     "leases=on&skip=all&do=0.delay.A-C.2.500ms~100ms.read.A~400ms.write.B.30~1s.read.B";
 
 /// A rule's index is its bit in the value of `off`, so new rules go at the end.
-pub static RULES: [Rule; 6] = [
+pub(crate) static RULES: [Rule; 6] = [
     Rule {
         check: shortest("leases=on&off=db-first", READ_AND_WRITE, NO_FAULTS, NO_STALE_SET, 10),
         ..rule(

@@ -8,25 +8,25 @@ use crate::Caching;
 use sim::{Input, OpId, SortedSet, Span};
 
 /// How long a token is valid.
-pub const LEASE: Span = Span::seconds(1);
+pub(crate) const LEASE: Span = Span::seconds(1);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Cache {
     /// The copy. In memory.
-    pub entry: Option<Price>,
+    pub(crate) entry: Option<Price>,
     /// The valid tokens. In memory. Without leases, they only count the misses that are unfilled.
-    pub tokens: SortedSet<Token>,
+    pub(crate) tokens: SortedSet<Token>,
     /// The latest token. It survives a crash, because a random token would not repeat either.
-    pub last_token: Token,
+    pub(crate) last_token: Token,
 }
 
 impl Cache {
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Cache {
+    pub(crate) fn restarted(&self) -> Cache {
         Cache { last_token: self.last_token, ..Cache::default() }
     }
 
-    pub fn step(&mut self, settings: &Caching, input: Input<Caching>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, settings: &Caching, input: Input<Caching>, io: &mut Io<'_>) {
         match input {
             Input::Message { message, .. } => match message {
                 Message::Get(read) => self.on_get(settings, read, io),

@@ -25,7 +25,7 @@ impl Display for Command {
     }
 }
 
-pub fn specs() -> Vec<CommandSpec> {
+pub(crate) fn specs() -> Vec<CommandSpec> {
     const PRICE: ArgSpec = ArgSpec { label: "Price ($)", kind: ArgKind::Number(1, 99, 30) };
     const SHOPPERS: ArgSpec =
         ArgSpec { label: "Number of shoppers", kind: ArgKind::Number(2, 20, 8) };
@@ -40,7 +40,7 @@ pub fn specs() -> Vec<CommandSpec> {
 }
 
 /// Builds a command from arguments that are within the ranges of [`specs`].
-pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+pub(crate) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
     match (verb, args) {
         ("read", []) => Ok(Command::Read),
         ("write", &[Arg::Number(price)]) => Ok(Command::Write(price as Dollars)),

@@ -7,17 +7,17 @@ use crate::Caching;
 use sim::{Input, OpId, SortedSet, Span};
 use std::collections::VecDeque;
 
-pub const FIRST_PRICE: Price = Price { dollars: 40, version: 0 };
-pub const QUERY_TIME: Span = Span::ms(100);
+pub(crate) const FIRST_PRICE: Price = Price { dollars: 40, version: 0 };
+pub(crate) const QUERY_TIME: Span = Span::ms(100);
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Database {
     /// On disk.
-    pub price: Price,
+    pub(crate) price: Price,
     /// The writes that it has saved, so that a duplicate cannot undo a newer one. On disk.
-    pub applied: SortedSet<OpId>,
+    pub(crate) applied: SortedSet<OpId>,
     /// The reads whose queries are in line. The first is running. In memory.
-    pub queue: VecDeque<OpId>,
+    pub(crate) queue: VecDeque<OpId>,
 }
 
 impl Default for Database {
@@ -28,11 +28,11 @@ impl Default for Database {
 
 impl Database {
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Database {
+    pub(crate) fn restarted(&self) -> Database {
         Database { queue: VecDeque::new(), ..self.clone() }
     }
 
-    pub fn step(&mut self, input: Input<Caching>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, input: Input<Caching>, io: &mut Io<'_>) {
         match input {
             Input::Message { message: Message::Query(read), .. } => self.enqueue(read, io),
             Input::Message { message: Message::Write(write, dollars), .. } => {

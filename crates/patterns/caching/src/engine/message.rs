@@ -12,9 +12,9 @@ pub type Token = u32;
 /// A price that the database has saved. It is shown as its amount.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Price {
-    pub dollars: Dollars,
+    pub(crate) dollars: Dollars,
     /// Number of writes that led to it. No decision of a node depends on this.
-    pub version: u32,
+    pub(crate) version: u32,
 }
 
 impl Display for Price {
@@ -58,9 +58,9 @@ describe! {
 /// Shoppers who open the page one after another.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Shoppers {
-    pub count: u32,
+    pub(crate) count: u32,
     /// The time between two of their reads.
-    pub gap: Span,
+    pub(crate) gap: Span,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -177,7 +177,7 @@ const SENDS: &[&str] = &["sends"];
 const REPLIES: &[&str] = &["replies"];
 
 /// The narrator's wording for the flagged notes.
-pub const FACTS: &[Phrase] = &[
+pub(crate) const FACTS: &[Phrase] = &[
     phrase("bypassed", "The cache does not answer", "The database has to take its load."),
     phrase("failed", "A read times out", ""),
     phrase("hit", "A hit", "The database is not asked."),

@@ -12,14 +12,14 @@ use sim::fault::Disturbance;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
-pub const SERVER_A: NodeId = NodeId(0);
-pub const SERVER_B: NodeId = NodeId(1);
-pub const DATABASE: NodeId = NodeId(2);
+pub(crate) const SERVER_A: NodeId = NodeId(0);
+pub(crate) const SERVER_B: NodeId = NodeId(1);
+pub(crate) const DATABASE: NodeId = NodeId(2);
 /// The last node, so that the others keep their ids in a run without a cache.
-pub const CACHE: NodeId = NodeId(3);
+pub(crate) const CACHE: NodeId = NodeId(3);
 
 /// A node's interface to the simulator.
-pub type Io<'a> = Context<'a, Caching>;
+pub(crate) type Io<'a> = Context<'a, Caching>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
@@ -28,27 +28,27 @@ pub enum Node {
     Cache(Cache),
 }
 
-pub fn is_server(id: NodeId) -> bool {
+pub(crate) fn is_server(id: NodeId) -> bool {
     id == SERVER_A || id == SERVER_B
 }
 
 /// Returns the name of the shopper who uses `server`.
-pub fn shopper(server: NodeId) -> &'static str {
+pub(crate) fn shopper(server: NodeId) -> &'static str {
     if server == SERVER_A { "Ana" } else { "Ben" }
 }
 
-pub fn server(world: &World<Caching>, id: NodeId) -> &Server {
+pub(crate) fn server(world: &World<Caching>, id: NodeId) -> &Server {
     let Node::Server(server) = world.node(id) else { unreachable!("a server's id") };
     server
 }
 
-pub fn database(world: &World<Caching>) -> &Database {
+pub(crate) fn database(world: &World<Caching>) -> &Database {
     let Node::Database(database) = world.node(DATABASE) else { unreachable!("a fixed cast") };
     database
 }
 
 /// Returns the cache, unless there is none or a crash has erased its memory.
-pub fn cache(world: &World<Caching>) -> Option<&Cache> {
+pub(crate) fn cache(world: &World<Caching>) -> Option<&Cache> {
     let slot = world.slots().get(CACHE.index())?;
     let Node::Cache(cache) = &slot.node else { unreachable!("a fixed cast") };
     (slot.status != Status::Down).then_some(cache)

@@ -13,13 +13,13 @@ use sim::{Input, OpId, SortedMap, Span};
 const CACHE_TIMEOUT: Span = Span::ms(300);
 /// How long a read waits after the cache has told it to.
 const WAIT: Span = Span::ms(150);
-pub const READ_TIMEOUT: Span = Span::seconds(3);
+pub(crate) const READ_TIMEOUT: Span = Span::seconds(3);
 /// The time between two reads of the command `browse`.
 const BROWSING_GAP: Span = Span::ms(250);
 
 /// The progress of an open read.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// It has sent Get.
     Asking,
     /// The cache has told it to wait.
@@ -31,20 +31,20 @@ pub enum Phase {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Server {
     /// Number of requests so far. On disk, so that a late reply never matches a newer request.
-    pub requests: u32,
+    pub(crate) requests: u32,
     /// The reads without a price. In memory.
-    pub reads: SortedMap<OpId, Phase>,
+    pub(crate) reads: SortedMap<OpId, Phase>,
     /// The writes that the database has not acknowledged. In memory.
-    pub writes: SortedMap<OpId, Dollars>,
+    pub(crate) writes: SortedMap<OpId, Dollars>,
 }
 
 impl Server {
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Server {
+    pub(crate) fn restarted(&self) -> Server {
         Server { requests: self.requests, ..Server::default() }
     }
 
-    pub fn step(&mut self, settings: &Caching, input: Input<Caching>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, settings: &Caching, input: Input<Caching>, io: &mut Io<'_>) {
         match input {
             Input::Command(command) => self.on_command(settings, command, io),
             Input::Message { message, .. } => self.on_reply(settings, message, io),

@@ -4,7 +4,7 @@ use super::View;
 use lesson::draw::{Color, Item, Point, Progress, Scene, Shape, Sign, Track};
 
 /// Marks the delayed messages of `scene`, and adds them to its summary.
-pub fn mark(view: &View<'_>, scene: &mut Scene) {
+pub(crate) fn mark(view: &View<'_>, scene: &mut Scene) {
     let trace = view.shot.trace;
     for capsule in &mut scene.capsules {
         let name = trace.letters[capsule.flight.id as usize].name;

@@ -5,17 +5,17 @@ use crate::engine::protocol::SERVER_A;
 use lesson::draw::{Point, Rect, Room, Track};
 use sim::NodeId;
 
-pub struct Layout {
-    pub room: Room,
+pub(crate) struct Layout {
+    pub(crate) room: Room,
     /// The frame of Server A. That of Server B is its mirror image.
     server: Rect,
-    pub cache: Rect,
-    pub database: Rect,
-    pub timeline: Rect,
+    pub(crate) cache: Rect,
+    pub(crate) database: Rect,
+    pub(crate) timeline: Rect,
 }
 
 impl Layout {
-    pub fn new(room: Room) -> Layout {
+    pub(crate) fn new(room: Room) -> Layout {
         match room {
             Room::Wide => Layout {
                 room,
@@ -41,17 +41,17 @@ impl Layout {
         }
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
-    pub fn server(&self, server: NodeId) -> Rect {
+    pub(crate) fn server(&self, server: NodeId) -> Rect {
         let center = self.on_side_of(server, self.server.center());
         Rect::around(center, self.server.width, self.server.height)
     }
 
     /// Returns the track from `server` to the frame of the cache or the database.
-    pub fn track(&self, server: NodeId, target: Rect) -> Track {
+    pub(crate) fn track(&self, server: NodeId, target: Rect) -> Track {
         let point = |x, y| self.on_side_of(server, Point::new(x, y));
         let y = target.bottom() - 26.0;
         let end = point(target.x, y);

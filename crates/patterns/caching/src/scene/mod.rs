@@ -19,8 +19,8 @@ use lesson::{Shot, pluralize};
 use pieces::scene::Connection;
 use sim::{Span, Status};
 
-pub const ANA_COLOR: Color = Color::Id(3);
-pub const BEN_COLOR: Color = Color::Id(1);
+pub(crate) const ANA_COLOR: Color = Color::Id(3);
+pub(crate) const BEN_COLOR: Color = Color::Id(1);
 /// A shopper complains about a wait of this length.
 pub(crate) const SLOW: Span = Span::ms(400);
 
@@ -31,7 +31,7 @@ struct View<'s> {
     layout: Layout,
 }
 
-pub fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> Scene {
+pub(crate) fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> Scene {
     let view = View { settings, shot, layout: Layout::new(room) };
     let mut scene = Scene::new(room);
     let mut targets = vec![(DATABASE, view.layout.database)];
@@ -55,7 +55,7 @@ pub fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> Scene {
 }
 
 /// Draws the card on the home page: Ana waits while the database repeats one query.
-pub fn poster(shot: &Shot<'_, Caching>) -> Vec<Item> {
+pub(crate) fn poster(shot: &Shot<'_, Caching>) -> Vec<Item> {
     let queries = shot.world.history().tally.0.queries as usize;
     let frame = POSTER.part(140.0, 7.0, 166.0, 122.0);
     let price = database(shot.world).price;

@@ -8,7 +8,7 @@ use lesson::kit::story::command_at;
 use sim::Span;
 
 /// Returns the default run: a miss, a crowd of hits, a sale and another miss.
-pub fn script() -> Vec<Cue<Caching>> {
+pub(crate) fn script() -> Vec<Cue<Caching>> {
     vec![
         command_at(Span::ms(100), SERVER_A, Command::Read),
         command_at(Span::ms(500), SERVER_B, Command::Rush(8)),

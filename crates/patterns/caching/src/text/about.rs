@@ -4,7 +4,7 @@
 use lesson::About;
 use lesson::kit::tables::{bad, cited, good};
 
-pub const ABOUT: About = About {
+pub(crate) const ABOUT: About = About {
     name: "caching",
     title: "Caching",
     scenario: "Product prices",

@@ -9,7 +9,7 @@ use pieces::cards::{self, recent};
 use sim::{NodeId, World};
 use std::fmt::Display;
 
-pub fn card(settings: &Caching, world: &World<Caching>, node: NodeId) -> Card {
+pub(crate) fn card(settings: &Caching, world: &World<Caching>, node: NodeId) -> Card {
     let rows = match world.node(node) {
         Node::Server(server) => {
             let reads = server.reads.iter();
@@ -35,7 +35,7 @@ pub fn card(settings: &Caching, world: &World<Caching>, node: NodeId) -> Card {
     cards::card(rows, world.slot(node).status)
 }
 
-pub fn badge(world: &World<Caching>, node: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &World<Caching>, node: NodeId) -> (String, Tone) {
     let text = match world.node(node) {
         Node::Server(_) => String::new(),
         Node::Database(database) => dollars(database.price),
@@ -45,11 +45,11 @@ pub fn badge(world: &World<Caching>, node: NodeId) -> (String, Tone) {
 }
 
 /// Returns the timer that is shown as a countdown: the lifetime of the cache's copy.
-pub fn awaits(_: &World<Caching>, node: NodeId) -> Option<Timer> {
+pub(crate) fn awaits(_: &World<Caching>, node: NodeId) -> Option<Timer> {
     (node == CACHE).then_some(Timer::Expiry)
 }
 
-pub fn activity(phase: Phase) -> &'static str {
+pub(crate) fn activity(phase: Phase) -> &'static str {
     match phase {
         Phase::Asking => "asking",
         Phase::Waiting => "told to wait",

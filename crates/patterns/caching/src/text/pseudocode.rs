@@ -57,7 +57,7 @@ on a new Write(price):                   # +save
   save price; send Saved                 # save";
 
 /// Returns the pseudocode, without the lines that these settings do not use.
-pub fn algorithm(settings: &Caching) -> Algorithm {
+pub(crate) fn algorithm(settings: &Caching) -> Algorithm {
     let listing = if settings.cache { WITH_CACHE } else { WITHOUT_CACHE };
     let mut code = Pseudocode::parse(listing, &RULES, settings.off);
     code.append(DATABASE);

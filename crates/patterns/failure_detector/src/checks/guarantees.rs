@@ -23,30 +23,30 @@ use sim::When::{Always, Sometimes};
 use sim::{NodeId, Span, World};
 
 /// φ is finite and never decreases as the silence grows.
-pub const RISES: &str = "rises";
+pub(crate) const RISES: &str = "rises";
 /// A heartbeat brings φ below both the alert threshold and the failover threshold.
-pub const RESET: &str = "reset";
+pub(crate) const RESET: &str = "reset";
 /// A service is suspected exactly while φ is at or above the failover threshold.
-pub const EXACTLY: &str = "exactly";
+pub(crate) const EXACTLY: &str = "exactly";
 /// No service is suspected because the monitor itself was paused.
-pub const AWAKE: &str = "awake";
+pub(crate) const AWAKE: &str = "awake";
 /// A gap between heartbeats that contains an outage is not added to the sampling window.
-pub const LEARNT: &str = "learnt";
+pub(crate) const LEARNT: &str = "learnt";
 /// Duplicate and outdated heartbeats are ignored.
-pub const NEWER: &str = "newer";
+pub(crate) const NEWER: &str = "newer";
 /// No failover is ordered below the failover threshold.
-pub const FOUNDED: &str = "founded";
+pub(crate) const FOUNDED: &str = "founded";
 /// A service's traffic is routed as the monitor's most recent order to the gateway says.
-pub const LATEST: &str = "latest";
+pub(crate) const LATEST: &str = "latest";
 /// Completeness: every crashed service is eventually suspected.
-pub const COMPLETE: &str = "complete";
+pub(crate) const COMPLETE: &str = "complete";
 /// The clients of every service are eventually served, by the service itself or by the standby,
 /// provided that the monitor, gateway, orchestrator and standby are running.
-pub const SERVED: &str = "served";
+pub(crate) const SERVED: &str = "served";
 /// Accuracy: no live service is suspected. No detector can guarantee this.
-pub const ACCURATE: &str = "accurate";
+pub(crate) const ACCURATE: &str = "accurate";
 /// At least one crash is detected.
-pub const PROGRESS: &str = "progress";
+pub(crate) const PROGRESS: &str = "progress";
 
 type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;

@@ -14,32 +14,32 @@ use sim::{Fault, NodeId, Span, Time};
 
 /// A crash of a service's process or machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Failure {
+pub(crate) struct Failure {
     /// Time of the crash.
-    pub at: Time,
+    pub(crate) at: Time,
     /// Time at which the monitor suspected the service, if it did so before the service recovered.
     /// If a suspicion was already open, this is the time of the crash.
-    pub found: Option<Time>,
+    pub(crate) found: Option<Time>,
     /// Time at which a process was running again.
-    pub ended: Option<Time>,
+    pub(crate) ended: Option<Time>,
 }
 
 /// An interval during which the monitor suspected a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspicion {
     /// Start of the interval.
-    pub at: Time,
+    pub(crate) at: Time,
     /// End of the interval. Normally, this is when the service's next heartbeat arrived. If a
     /// wrongly suspected service really fails before then, the interval ends at that failure. It
     /// also ends if the monitor crashes.
-    pub ended: Option<Time>,
+    pub(crate) ended: Option<Time>,
     /// Whether the service had really failed when the suspicion began.
-    pub truth: Truth,
+    pub(crate) truth: Truth,
 }
 
 /// Whether a suspicion was correct.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Truth {
+pub(crate) enum Truth {
     /// The service had failed.
     Right,
     /// The service was alive (a false positive).
@@ -48,45 +48,45 @@ pub enum Truth {
 
 /// The history of one service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct ServiceHistory {
+pub(crate) struct ServiceHistory {
     /// The state of its process.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The destination of its traffic: the service itself, or the standby.
-    pub site: Site,
+    pub(crate) site: Site,
     /// Start of the current downtime, if the service's traffic is not being served.
-    pub down: Option<Time>,
+    pub(crate) down: Option<Time>,
     /// Total duration of past downtimes. A downtime that is still going on is not included.
-    pub downtime: Span,
+    pub(crate) downtime: Span,
     /// Its failures.
-    pub failures: Vec<Failure>,
+    pub(crate) failures: Vec<Failure>,
     /// The monitor's suspicions of this service.
-    pub suspicions: Vec<Suspicion>,
+    pub(crate) suspicions: Vec<Suspicion>,
     /// Number of alerts sent to the on-call team.
-    pub alerts: u32,
+    pub(crate) alerts: u32,
     /// Number of unnecessary restarts, in which a running process was replaced.
-    pub needless: u32,
+    pub(crate) needless: u32,
     /// The instance number and sequence number of the newest accepted heartbeat. The instance
     /// number grows with every start of the service's process.
-    pub newest: (u32, u32),
+    pub(crate) newest: (u32, u32),
     /// The evidence for the latest suspicion, or `None` if there was no suspicion. It is cleared
     /// when the first heartbeat of a newer instance arrives.
-    pub convicted: Option<Evidence>,
+    pub(crate) convicted: Option<Evidence>,
 }
 
 /// The monitor's evidence at the moment it suspected a service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Evidence {
+pub(crate) struct Evidence {
     /// The suspected service.
-    pub service: NodeId,
+    pub(crate) service: NodeId,
     /// Time for which the service had been silent.
-    pub silence: Span,
+    pub(crate) silence: Span,
     /// The monitor's sampling window: the recent gaps between heartbeats.
-    pub gaps: Gaps,
+    pub(crate) gaps: Gaps,
 }
 
 /// A violation of one of the monitor's guarantees.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Violation {
+pub(crate) enum Violation {
     /// The monitor added a gap between heartbeats to its statistics, although it contained an
     /// outage.
     Learnt { service: NodeId, gap: Span },
@@ -100,19 +100,19 @@ pub enum Violation {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The history of each service.
-    pub accounts: SortedMap<NodeId, ServiceHistory>,
+    pub(crate) accounts: SortedMap<NodeId, ServiceHistory>,
     /// Time of the latest note or fault.
-    pub now: Time,
+    pub(crate) now: Time,
     /// The evidence for each suspicion that began at `now`.
-    pub verdicts: Vec<Evidence>,
+    pub(crate) verdicts: Vec<Evidence>,
     /// The violations that occurred at `now`.
-    pub breaches: Vec<Violation>,
+    pub(crate) breaches: Vec<Violation>,
     /// The sender of the most recently accepted heartbeat.
-    pub heard: Option<NodeId>,
+    pub(crate) heard: Option<NodeId>,
     /// Number of times the monitor detected its own pause.
-    pub slept: u32,
+    pub(crate) slept: u32,
     /// Whether the monitor's clock was ever set back.
-    pub set_back: bool,
+    pub(crate) set_back: bool,
     /// The offset of the monitor's clock, in microseconds.
     offset_us: i64,
     /// The services whose traffic the standby is ready to serve.
@@ -130,7 +130,7 @@ pub struct History {
     /// The gaps that the monitor's pauses have distorted.
     pub(crate) distorted: DistortedGaps,
     /// The history of the SWIM members.
-    pub swim: super::swim::history::History,
+    pub(crate) swim: super::swim::history::History,
 }
 
 impl History {
@@ -324,7 +324,7 @@ impl History {
     }
 
     /// Returns whether the traffic of `service` is currently served.
-    pub fn serves(&self, service: NodeId, service_history: &ServiceHistory) -> bool {
+    pub(crate) fn serves(&self, service: NodeId, service_history: &ServiceHistory) -> bool {
         let site_answers = match service_history.site {
             Site::Own => {
                 !self.halted.contains(&service) && service_history.process == Process::Running
@@ -349,12 +349,12 @@ impl History {
     }
 
     /// Returns whether `node` is crashed or paused.
-    pub fn is_halted(&self, node: NodeId) -> bool {
+    pub(crate) fn is_halted(&self, node: NodeId) -> bool {
         self.halted.contains(&node)
     }
 
     /// Returns whether a service's machine is down or its process has stopped.
-    pub fn is_dead(&self, service: NodeId) -> bool {
+    pub(crate) fn is_dead(&self, service: NodeId) -> bool {
         let stopped =
             |service_history: &ServiceHistory| service_history.process == Process::Stopped;
         self.crashed.contains(&service) || self.accounts.get(&service).is_some_and(stopped)
@@ -387,7 +387,7 @@ impl ServiceHistory {
     }
 
     /// Returns the service's total downtime up to `end`.
-    pub fn unserved(&self, end: Time) -> Span {
+    pub(crate) fn unserved(&self, end: Time) -> Span {
         let open = self.down.map_or(Span(0), |since| end.since(since));
         Span(self.downtime.0 + open.0)
     }

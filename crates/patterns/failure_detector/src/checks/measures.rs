@@ -16,7 +16,7 @@ use sim::{Span, Time};
 
 /// Client requests per second to each service. Requests are not simulated individually: the number
 /// of failed requests is derived from the downtime.
-pub const REQUESTS_PER_S: f64 = 100.0;
+pub(crate) const REQUESTS_PER_S: f64 = 100.0;
 
 /// Computes the metrics of a run.
 pub(crate) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
@@ -76,7 +76,7 @@ fn mean(values: &[f64]) -> Option<f64> {
 
 /// Converts availability to nines: 99.9% is three nines.
 #[cfg(test)]
-pub fn nines(availability: f64) -> f64 {
+pub(crate) fn nines(availability: f64) -> f64 {
     -libm::log10((1.0 - availability).max(1e-12))
 }
 

@@ -1,8 +1,8 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
 pub(crate) mod distorted_gaps;
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod liveness;
 pub(crate) mod measures;
 pub(crate) mod model_checks;

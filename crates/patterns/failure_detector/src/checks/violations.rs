@@ -2,13 +2,13 @@
 //! not apply.
 
 /// Reasons why a guarantee does not apply to these settings or cannot be evaluated in this run.
-pub mod unless {
+pub(crate) mod unless {
     use crate::engine::message::{GATEWAY, MONITOR, ORCHESTRATOR, STANDBY, name};
     use sim::{NodeId, Span};
 
-    pub const NO_FAILOVER: &str = "without failover, clients wait for the restart";
-    pub const ONLY_ALERTS: &str = "the on-call team is alerted, and nothing else happens";
-    pub const SLOW_OR_CRASHED: &str = "a slow service cannot be told from a crashed one";
+    pub(crate) const NO_FAILOVER: &str = "without failover, clients wait for the restart";
+    pub(crate) const ONLY_ALERTS: &str = "the on-call team is alerted, and nothing else happens";
+    pub(crate) const SLOW_OR_CRASHED: &str = "a slow service cannot be told from a crashed one";
     pub(crate) const SHORT_TIMEOUT: &str = "the timeout is no longer than the heartbeat interval";
     pub(crate) const NO_MARGIN: &str = "without a margin, any unusually long gap is suspected";
     pub(crate) const LOW_THRESHOLD: &str =
@@ -19,13 +19,15 @@ pub mod unless {
         "no timer became due during a pause of the monitor, so it looked like a network delay";
     pub(crate) const NOT_REPLACED_YET: &str =
         "the run ended before the monitor had heard from a new instance";
-    pub const NOTHING_CRASHES: &str = "no service has to crash";
-    pub const CLOCK_SET_BACK: &str =
+    pub(crate) const NOTHING_CRASHES: &str = "no service has to crash";
+    pub(crate) const CLOCK_SET_BACK: &str =
         "the monitor's clock was set back, and silences are measured by it";
-    pub const MONITOR_IS_DOWN: &str = "the monitor was not running at the end";
-    pub const MONITOR_IS_PAUSED: &str = "the monitor was still collecting garbage at the end";
-    pub const NOT_MOVED_YET: &str = "the run ended before the gateway had confirmed its last order";
-    pub const COLLECTING: &str = "it is still collecting garbage";
+    pub(crate) const MONITOR_IS_DOWN: &str = "the monitor was not running at the end";
+    pub(crate) const MONITOR_IS_PAUSED: &str =
+        "the monitor was still collecting garbage at the end";
+    pub(crate) const NOT_MOVED_YET: &str =
+        "the run ended before the gateway had confirmed its last order";
+    pub(crate) const COLLECTING: &str = "it is still collecting garbage";
     pub(crate) const NO_PHI: &str = "a monitor with a timeout computes no φ";
 
     fn in_sentence(node: NodeId) -> String {
@@ -50,23 +52,23 @@ pub mod unless {
         format!("the standby is not running, and the traffic cannot move back while {obstacle}")
     }
 
-    pub fn unserved(service: NodeId, obstacle: &str) -> String {
+    pub(crate) fn unserved(service: NodeId, obstacle: &str) -> String {
         format!("{} is not served at the end, and {obstacle}", name(service))
     }
 
-    pub fn too_early(service: NodeId, needed: Span) -> String {
+    pub(crate) fn too_early(service: NodeId, needed: Span) -> String {
         format!("the run ended before {} had been silent for {needed}", name(service))
     }
 }
 
 /// Descriptions of violated guarantees.
-pub mod broken {
+pub(crate) mod broken {
     use crate::checks::history::Violation;
     use crate::engine::message::{Site, name};
     use crate::text::format_level;
     use sim::{NodeId, Span};
 
-    pub fn rises(service: NodeId, silence: Span, level: f64, before: f64) -> String {
+    pub(crate) fn rises(service: NodeId, silence: Span, level: f64, before: f64) -> String {
         format!(
             "after {silence} of silence φ of {} would be {}, and shortly before it was {}",
             name(service),
@@ -75,11 +77,11 @@ pub mod broken {
         )
     }
 
-    pub fn reset(service: NodeId, level: f64) -> String {
+    pub(crate) fn reset(service: NodeId, level: f64) -> String {
         format!("{} has just been heard from, and its φ is {}", name(service), format_level(level))
     }
 
-    pub fn exactly(service: NodeId, silence: Span, needed: Span) -> String {
+    pub(crate) fn exactly(service: NodeId, silence: Span, needed: Span) -> String {
         format!(
             "{} was suspected after {silence} of silence, but the threshold is reached after \
              {needed}",
@@ -87,11 +89,11 @@ pub mod broken {
         )
     }
 
-    pub fn not_suspected(service: NodeId, silence: Span) -> String {
+    pub(crate) fn not_suspected(service: NodeId, silence: Span) -> String {
         format!("{} has been silent for {silence} and is not suspected", name(service))
     }
 
-    pub fn awake(service: NodeId, silence: Span, needed: Span) -> String {
+    pub(crate) fn awake(service: NodeId, silence: Span, needed: Span) -> String {
         format!(
             "{} is suspected after {silence} of silence. A monitor that had not been paused would \
              have suspected it after {needed}",
@@ -111,7 +113,7 @@ pub mod broken {
         format!("{} is alive, and is suspected after a pause of the monitor", name(service))
     }
 
-    pub fn violation(kind: &Violation) -> String {
+    pub(crate) fn violation(kind: &Violation) -> String {
         match kind {
             Violation::Learnt { service, gap } => {
                 format!("the gap of {gap} was an outage of {}, and it is learnt", name(*service))
@@ -125,7 +127,7 @@ pub mod broken {
         }
     }
 
-    pub fn latest(service: NodeId, site: Site) -> String {
+    pub(crate) fn latest(service: NodeId, site: Site) -> String {
         let destination = match site {
             Site::Own => "to the service itself",
             Site::Standby => "to the standby",
@@ -133,17 +135,17 @@ pub mod broken {
         format!("the traffic of {} goes {destination}, against the latest order", name(service))
     }
 
-    pub fn complete(service: NodeId) -> String {
+    pub(crate) fn complete(service: NodeId) -> String {
         format!("{} has crashed and is not suspected", name(service))
     }
 
-    pub fn served(service: NodeId) -> String {
+    pub(crate) fn served(service: NodeId) -> String {
         format!("the clients of {} get no answers", name(service))
     }
 
-    pub fn accurate(service: NodeId, silence: Span) -> String {
+    pub(crate) fn accurate(service: NodeId, silence: Span) -> String {
         format!("{} was only silent, for {silence}", name(service))
     }
 
-    pub const PROGRESS: &str = "no crash has been found";
+    pub(crate) const PROGRESS: &str = "no crash has been found";
 }

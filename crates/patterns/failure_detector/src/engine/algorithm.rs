@@ -28,7 +28,7 @@ use sim::Lines;
 lines! {
     /// The pseudocode lines that have an id: first those of the monitor and its services, then
     /// SWIM's.
-    pub enum Line {
+    pub(crate) enum Line {
         EveryPeriod = "every-period",
         SendHeartbeat = "send-heartbeat",
         FirstHeartbeat = "first-heartbeat",

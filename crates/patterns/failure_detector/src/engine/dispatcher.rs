@@ -27,12 +27,12 @@ use super::monitor::{Confirmed, Incident, Monitor, Order, Recovered};
 use crate::{Action, FailureDetector};
 use sim::{Context, NodeId, Span};
 
-pub use super::gateway::Gateway;
-pub use super::orchestrator::Orchestrator;
+pub(crate) use super::gateway::Gateway;
+pub(crate) use super::orchestrator::Orchestrator;
 
 impl FailureDetector {
     /// Returns the interval at which unconfirmed orders are resent.
-    pub fn retry(&self) -> Span {
+    pub(crate) fn retry(&self) -> Span {
         Span(self.start.0 + self.heartbeat.0 * 2 + self.delay.0 * 10)
     }
 

@@ -13,12 +13,12 @@ use sim::{Context, Input, NodeId};
 pub struct Gateway {
     /// For each service that was ever rerouted: (the site that now gets its traffic, the sequence
     /// number of the order that set this route).
-    pub routes: SortedMap<NodeId, (Site, u32)>,
+    pub(crate) routes: SortedMap<NodeId, (Site, u32)>,
 }
 
 impl Gateway {
     /// Returns the site that serves the traffic of `service`.
-    pub fn site(&self, service: NodeId) -> Site {
+    pub(crate) fn site(&self, service: NodeId) -> Site {
         self.routes.get(&service).map_or(Site::Own, |route| route.0)
     }
 }

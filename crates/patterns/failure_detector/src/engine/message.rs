@@ -22,7 +22,7 @@ pub enum LinkQuality {
 
 impl LinkQuality {
     /// Returns the index of the delay distribution (network leg) for this condition.
-    pub fn leg(self) -> usize {
+    pub(crate) fn leg(self) -> usize {
         match self {
             LinkQuality::Calm => 0,
             LinkQuality::Slow => 1,
@@ -190,13 +190,13 @@ pub enum Note {
 }
 
 /// The monitor. It includes the dispatcher, which orders failovers and restarts.
-pub const MONITOR: NodeId = NodeId(0);
+pub(crate) const MONITOR: NodeId = NodeId(0);
 /// The gateway that routes client traffic.
-pub const GATEWAY: NodeId = NodeId(1);
+pub(crate) const GATEWAY: NodeId = NodeId(1);
 /// The orchestrator.
-pub const ORCHESTRATOR: NodeId = NodeId(2);
+pub(crate) const ORCHESTRATOR: NodeId = NodeId(2);
 /// The standby, which can take over for any service.
-pub const STANDBY: NodeId = NodeId(3);
+pub(crate) const STANDBY: NodeId = NodeId(3);
 /// The node id of the first service.
 pub const FIRST: u16 = 4;
 

@@ -22,19 +22,19 @@ use sim::{Context, Input, LocalTime, NodeId, Span};
 /// The progress of replacing one suspected service. The dispatcher (`dispatcher.rs`) keeps it
 /// across crashes of the monitor.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Incident {
+pub(crate) struct Incident {
     /// The number of the suspected instance or, once the service has recovered, of the new one.
-    pub life: u32,
+    pub(crate) life: u32,
     /// The last routing order sent to the gateway. `None` if the configured reaction to a suspicion
     /// involves no failover.
-    pub order: Option<Order>,
+    pub(crate) order: Option<Order>,
     /// Whether a heartbeat from a newer instance has arrived since the suspicion.
-    pub back: Recovered,
+    pub(crate) back: Recovered,
 }
 
 /// Whether a suspected service has recovered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Recovered {
+pub(crate) enum Recovered {
     /// No heartbeat from a newer instance has arrived.
     No,
     /// A heartbeat from a newer instance has arrived.
@@ -43,13 +43,13 @@ pub enum Recovered {
 
 /// A routing order to the gateway.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Order {
+pub(crate) struct Order {
     /// The order's sequence number.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The site that should get the traffic.
-    pub to: Site,
+    pub(crate) to: Site,
     /// Whether the gateway has confirmed the order.
-    pub confirmed: Confirmed,
+    pub(crate) confirmed: Confirmed,
 }
 
 /// Whether the gateway has confirmed an order.
@@ -65,17 +65,17 @@ pub enum Confirmed {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Monitor {
     /// The detector state of each service. Volatile.
-    pub watches: SortedMap<NodeId, Watch>,
+    pub(crate) watches: SortedMap<NodeId, Watch>,
     /// The dispatcher's open incidents. Durable.
-    pub cases: SortedMap<NodeId, Incident>,
+    pub(crate) cases: SortedMap<NodeId, Incident>,
     /// Number of routing orders issued, which is also the sequence number of the latest. Durable.
-    pub orders: u32,
+    pub(crate) orders: u32,
     /// The wall clock reading at the monitor's last step.
-    pub seen: LocalTime,
+    pub(crate) seen: LocalTime,
     /// The monotonic clock reading at the monitor's last step. Clock jumps do not affect it.
-    pub ran: LocalTime,
+    pub(crate) ran: LocalTime,
     /// Messages queued during a garbage collection, or `None` if none is in progress.
-    pub inbox: Option<Vec<(NodeId, Message)>>,
+    pub(crate) inbox: Option<Vec<(NodeId, Message)>>,
 }
 
 /// If a timer is later than this, the monitor was paused. The tolerance covers rounding to 1 µs of

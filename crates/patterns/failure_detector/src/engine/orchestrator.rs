@@ -13,15 +13,15 @@ use sim::{Context, Input, NodeId};
 pub struct Orchestrator {
     /// For each service that the monitor ever asked to replace, the number of the suspected
     /// instance. The desired state is that an instance with a higher number runs.
-    pub wanted: SortedMap<NodeId, u32>,
+    pub(crate) wanted: SortedMap<NodeId, u32>,
     /// The highest instance number that each service has reported.
-    pub reported: SortedMap<NodeId, u32>,
+    pub(crate) reported: SortedMap<NodeId, u32>,
 }
 
 impl Orchestrator {
     /// Returns whether `service` needs no replacement: either none was requested, or it has
     /// reported an instance that is newer than the suspected one.
-    pub fn is_reconciled(&self, service: NodeId) -> bool {
+    pub(crate) fn is_reconciled(&self, service: NodeId) -> bool {
         let reported = self.reported.get(&service).copied().unwrap_or(1);
         self.wanted.get(&service).is_none_or(|after| reported > *after)
     }

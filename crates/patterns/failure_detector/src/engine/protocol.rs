@@ -176,14 +176,14 @@ impl FailureDetector {
     }
 
     /// Returns the node ids of the services.
-    pub fn watched(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn watched(&self) -> impl Iterator<Item = NodeId> + use<> {
         (FIRST..FIRST + self.services).map(NodeId)
     }
 }
 
 impl Node {
     /// Returns the monitor's state if this node is the monitor.
-    pub fn monitor(&self) -> Option<&Monitor> {
+    pub(crate) fn monitor(&self) -> Option<&Monitor> {
         match self {
             Node::Monitor(monitor) => Some(monitor),
             _ => None,
@@ -191,7 +191,7 @@ impl Node {
     }
 
     /// Returns the service's state if this node is a service.
-    pub fn service(&self) -> Option<&Service> {
+    pub(crate) fn service(&self) -> Option<&Service> {
         match self {
             Node::Service(service) => Some(service),
             _ => None,

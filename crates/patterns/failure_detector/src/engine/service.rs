@@ -13,7 +13,7 @@ use sim::{Context, Input, NodeId, Span};
 
 /// The state of a service's process.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Process {
+pub(crate) enum Process {
     /// The process is running.
     #[default]
     Running,
@@ -29,13 +29,13 @@ pub enum Process {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Service {
     /// The state of its process.
-    pub process: Process,
+    pub(crate) process: Process,
     /// The instance number, which counts the starts of the process. Durable.
-    pub life: u32,
+    pub(crate) life: u32,
     /// Number of heartbeats sent by this instance.
-    pub beats: u32,
+    pub(crate) beats: u32,
     /// The condition of its connection. This is network state, so it survives a crash.
-    pub weather: LinkQuality,
+    pub(crate) weather: LinkQuality,
 }
 
 impl Service {

@@ -22,23 +22,23 @@ use sim::Span;
 
 /// A model's parameters, estimated from the recent gaps. They determine the level of any silence.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Fit {
+pub(crate) struct Fit {
     /// See [`FailureDetector::mean_us`].
-    pub mean_us: f64,
+    pub(crate) mean_us: f64,
     /// See [`FailureDetector::sigma_us`].
-    pub sigma_us: f64,
+    pub(crate) sigma_us: f64,
     /// The timeout, if the model is a fixed or adaptive timeout.
-    pub limit: Option<Span>,
+    pub(crate) limit: Option<Span>,
 }
 
 impl FailureDetector {
     /// Returns the level at or above which a service is suspected.
-    pub fn threshold(&self) -> f64 {
+    pub(crate) fn threshold(&self) -> f64 {
         if self.model.is_graded() { f64::from(self.phi) / 10.0 } else { 1.0 }
     }
 
     /// Returns the lower level at which the on-call team is alerted. Timeout models have none.
-    pub fn alert_threshold(&self) -> Option<f64> {
+    pub(crate) fn alert_threshold(&self) -> Option<f64> {
         self.model.is_graded().then(|| f64::from(self.alert) / 10.0)
     }
 
@@ -57,7 +57,7 @@ impl FailureDetector {
 
     /// Returns the mean gap plus the acceptable pause, in microseconds. The exponential model,
     /// which is Cassandra's, does not add the pause.
-    pub fn mean_us(&self, gaps: &Gaps) -> f64 {
+    pub(crate) fn mean_us(&self, gaps: &Gaps) -> f64 {
         match self.model {
             Model::Exponential => gaps.mean_us().max(1.0),
             _ => gaps.mean_us() + self.pause.0 as f64,
@@ -66,7 +66,7 @@ impl FailureDetector {
 
     /// Returns the standard deviation of the gaps in microseconds, but no less than a floor. The
     /// floor is the `sigma_min` setting, or `SIGMA_FLOOR_MIN` if the `sigma-floor` rule is off.
-    pub fn sigma_us(&self, gaps: &Gaps) -> f64 {
+    pub(crate) fn sigma_us(&self, gaps: &Gaps) -> f64 {
         let floor =
             if self.is_enabled(Line::SigmaFloor) { self.sigma_min } else { SIGMA_FLOOR_MIN };
         gaps.variance_us2().sqrt().max(floor.0.max(1) as f64)
@@ -82,18 +82,18 @@ impl FailureDetector {
     }
 
     /// Estimates the model's parameters from `gaps`.
-    pub fn fit(&self, gaps: &Gaps) -> Fit {
+    pub(crate) fn fit(&self, gaps: &Gaps) -> Fit {
         let (mean_us, sigma_us) = (self.mean_us(gaps), self.sigma_us(gaps));
         Fit { mean_us, sigma_us, limit: self.limit(gaps) }
     }
 
     /// Returns the suspicion level of `silence`. It is nonnegative and nondecreasing in `silence`.
-    pub fn level(&self, gaps: &Gaps, silence: Span) -> f64 {
+    pub(crate) fn level(&self, gaps: &Gaps, silence: Span) -> f64 {
         self.level_of(&self.fit(gaps), silence)
     }
 
     /// Like `level`, but takes parameters that have already been estimated.
-    pub fn level_of(&self, fit: &Fit, silence: Span) -> f64 {
+    pub(crate) fn level_of(&self, fit: &Fit, silence: Span) -> f64 {
         let us = silence.0 as f64;
         if self.model == Model::Normal && !self.is_enabled(Line::TrueTail) {
             return phi::one_minus_cdf((us - fit.mean_us) / fit.sigma_us);
@@ -104,7 +104,7 @@ impl FailureDetector {
 
     /// Returns the shortest silence, to the microsecond, at which suspicion reaches `level`, which
     /// must be positive. The closed-form inverse gives an estimate, and a search makes it exact.
-    pub fn crossing(&self, gaps: &Gaps, level: f64) -> Span {
+    pub(crate) fn crossing(&self, gaps: &Gaps, level: f64) -> Span {
         let fit = self.fit(gaps);
         let at = |y: f64| fit.mean_us + y * fit.sigma_us;
         let us = match (self.model, fit.limit) {

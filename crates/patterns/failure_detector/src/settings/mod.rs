@@ -131,7 +131,7 @@ fn is_probe_workload(values: &Values) -> bool {
 
 choice! {
     /// The detection protocol.
-    pub enum Detector with DETECTOR {
+    pub(crate) enum Detector with DETECTOR {
         Phi = "phi";
         Swim = "swim";
     }
@@ -151,14 +151,14 @@ choice! {
 impl Model {
     /// Returns whether the model is an accrual model, with a continuous suspicion level instead of
     /// a binary verdict.
-    pub fn is_graded(self) -> bool {
+    pub(crate) fn is_graded(self) -> bool {
         matches!(self, Model::Normal | Model::Logistic | Model::Exponential)
     }
 }
 
 choice! {
     /// The response to a suspected service.
-    pub enum Action with ACTION {
+    pub(crate) enum Action with ACTION {
         Failover = "failover";
         Restart = "restart";
         Alert = "alert";
@@ -167,7 +167,7 @@ choice! {
 
 choice! {
     /// The distribution of one-way message delays.
-    pub enum Latency with LATENCY {
+    pub(crate) enum Latency with LATENCY {
         Constant = "constant";
         Uniform = "uniform";
         Exponential = "exponential";
@@ -177,7 +177,7 @@ choice! {
 
 choice! {
     /// The scripted events of a run.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Scenario = "scenario";
         Probe = "probe";
         Empty = "empty";
@@ -187,7 +187,7 @@ choice! {
 choice! {
     /// A deliberately broken rule. Each variant switches off one line of the algorithm. The `off`
     /// setting does the same for any rule.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         LearnsOutage = "learns-outage";
         NoPauseGuard = "no-pause-guard";

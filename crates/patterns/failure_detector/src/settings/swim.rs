@@ -12,7 +12,7 @@ use sim::Span;
 
 settings! {
     /// The SWIM settings.
-    pub struct Config with SETTINGS {
+    pub(crate) struct Config with SETTINGS {
         /// Number of members.
         members: u16, range(|_| (3, 200)), default(|_| Value::Number(8)), when(uses_swim);
         /// The protocol period, in which each member sends one probe.
@@ -45,7 +45,7 @@ settings! {
 
 choice! {
     /// The selection of probe targets.
-    pub enum Order with PROBE {
+    pub(crate) enum Order with PROBE {
         RoundRobin = "round-robin";
         Random = "random";
         Everybody = "everybody";
@@ -57,14 +57,14 @@ fn uses_swim(values: &Values) -> bool {
 }
 
 /// Returns the SWIM parameters.
-pub fn params() -> Params {
+pub(crate) fn params() -> Params {
     Config::settings()
 }
 
 /// Reads the SWIM settings. Switching off a rule overrides the matching setting. For example,
 /// `off=time-to-refute` sets `suspicion` to 0. This keeps derived values correct, such as the
 /// suspicion timeout and the length of a run.
-pub fn read(values: &Values) -> Config {
+pub(crate) fn read(values: &Values) -> Config {
     let off = off::<Line>(&RULES, values);
     let unless = |line: Line, value: u32| if off.meets(line.into()) { 0 } else { value };
     let config = Config::set(values);
@@ -84,12 +84,12 @@ pub fn read(values: &Values) -> Config {
 impl Config {
     /// Returns the ping timeout, after which indirect probes start. It is a third of the period,
     /// since the SWIM paper requires a period of at least three round trips.
-    pub fn ping_timeout(&self) -> Span {
+    pub(crate) fn ping_timeout(&self) -> Span {
         Span(self.period.0 / 3)
     }
 
     /// Returns how late a timer may fire before the member concludes that it was paused.
-    pub fn pause_tolerance(&self) -> Span {
+    pub(crate) fn pause_tolerance(&self) -> Span {
         self.ping_timeout()
     }
 }

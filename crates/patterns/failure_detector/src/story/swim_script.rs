@@ -20,7 +20,7 @@ fn victim(protocol: &FailureDetector) -> NodeId {
 
 /// Returns the default script. Its events are timed in periods, so the story is the same for any
 /// period length.
-pub fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
+pub(crate) fn script(protocol: &FailureDetector) -> Vec<Cue<FailureDetector>> {
     let (period, victim) = (protocol.swim.period, victim(protocol));
     let fault = |fault| Intervention::Fault(fault);
     let all_know = move |now: &Now| {

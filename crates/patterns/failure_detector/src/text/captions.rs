@@ -66,7 +66,8 @@ fn request(now: &Now, who: NodeId, command: &Command) -> String {
     if now.step.applied.outcome != Outcome::Done {
         return format!("{who} is not running, so it misses the request to {command}");
     }
-    let is_idle = |note: &Note| matches!(note, Note::Idle | Note::Swim(crate::swim::Note::Idle));
+    let is_idle =
+        |note: &Note| matches!(note, Note::Idle | Note::Swim(crate::engine::swim::Note::Idle));
     if now.notes().any(|(_, note)| is_idle(note)) {
         return format!("{who} is asked to {command}");
     }

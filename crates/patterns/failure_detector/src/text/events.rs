@@ -12,26 +12,27 @@ use std::fmt;
 
 // Commands.
 
-pub const MILLISECONDS: &str = "milliseconds";
-pub const STOP: &str = "Crash only its process";
-pub const RESTORE: &str = "Start its process";
-pub const SLOW: &str = "Slow its connection";
-pub const JITTER: &str = "Make it jittery";
-pub const CALM: &str = "Normal connection";
-pub const COLLECT: &str = "Pause for a while";
-pub const FREEZE: &str = "Pause for a while";
+pub(crate) const MILLISECONDS: &str = "milliseconds";
+pub(crate) const STOP: &str = "Crash only its process";
+pub(crate) const RESTORE: &str = "Start its process";
+pub(crate) const SLOW: &str = "Slow its connection";
+pub(crate) const JITTER: &str = "Make it jittery";
+pub(crate) const CALM: &str = "Normal connection";
+pub(crate) const COLLECT: &str = "Pause for a while";
+pub(crate) const FREEZE: &str = "Pause for a while";
 
-pub const NEEDS_SWIM: &str = "only a SWIM member can do this, and there is none with detector=phi";
-pub const NEEDS_MONITOR: &str =
+pub(crate) const NEEDS_SWIM: &str =
+    "only a SWIM member can do this, and there is none with detector=phi";
+pub(crate) const NEEDS_MONITOR: &str =
     "only a service or its monitor can do this, and there is none with detector=swim";
 
-pub fn no_command(verb: &str) -> String {
+pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
 // Flags on the diagram.
 
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Alerted { service, .. } => Some(format!("{} late", name(*service))),
         Note::Suspected { service, .. } => Some(card::suspected(*service)),
@@ -45,7 +46,7 @@ pub fn flag(note: &Note) -> Option<String> {
 // Events.
 
 /// Returns the name of a message's kind.
-pub fn message_name(message: &Message) -> &'static str {
+pub(crate) fn message_name(message: &Message) -> &'static str {
     match message {
         Message::Heartbeat { .. } => "Heartbeat",
         Message::Route { to: Site::Standby, .. } => "Fail over",
@@ -62,7 +63,7 @@ pub fn message_name(message: &Message) -> &'static str {
 
 /// Returns the title of a message on the page. It is separate from the message's `Display` text,
 /// which exports contain and which therefore does not change.
-pub fn message_title(message: &Message) -> String {
+pub(crate) fn message_title(message: &Message) -> String {
     match message {
         Message::Route { service, .. } | Message::Replace { service, .. } => {
             format!("{} {}", message_name(message), name(*service))
@@ -125,7 +126,7 @@ impl fmt::Display for Command {
 }
 
 /// Formats a phrase such as "Service 1 has been silent for 1.56 s".
-pub fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
+pub(crate) fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
     match since {
         SilenceStart::Heard => format!("{} has been silent for {silence}", name(service)),
         SilenceStart::Due => format!("The first heartbeat of {} is {silence} late", name(service)),
@@ -133,13 +134,13 @@ pub fn silent(service: NodeId, silence: Span, since: SilenceStart) -> String {
 }
 
 /// Formats a suspicion level with one decimal place.
-pub fn format_level(level: f64) -> String {
+pub(crate) fn format_level(level: f64) -> String {
     if level.is_finite() { format!("{level:.1}") } else { "∞".to_string() }
 }
 
 /// Formats 10^φ, rounded to three significant digits. For φ = 3 this is "1,000": one heartbeat gap
 /// in 1,000 should be long enough to reach that level.
-pub fn odds(phi: f64) -> String {
+pub(crate) fn odds(phi: f64) -> String {
     let precision = libm::pow(10.0, libm::floor(phi) - 2.0).max(1.0);
     let odds = libm::round(libm::pow(10.0, phi) / precision) * precision;
     group_digits(&(odds as i64).to_string(), ',')

@@ -1,7 +1,7 @@
 //! The labels of the monitor's metrics, and the formula shown beside the predicted detection time.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("failures", "Crashes of services"),
     ("detected", "Crashes that were found"),
     ("detection_ms", "From crash to suspicion, ms"),
@@ -17,4 +17,4 @@ pub const METRICS: &[(&str, &str)] = &[
     ("messages", "Heartbeats per service and period"),
 ];
 
-pub const DETECTION_FORMULA: &str = "delay + longest accepted silence − half a period";
+pub(crate) const DETECTION_FORMULA: &str = "delay + longest accepted silence − half a period";

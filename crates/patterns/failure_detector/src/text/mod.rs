@@ -18,8 +18,8 @@ mod settings;
 pub(crate) mod swim;
 
 pub(crate) use captions::caption;
-pub use cards::wording::{card, chart};
-pub use events::*;
-pub use metrics::*;
+pub(crate) use cards::wording::{card, chart};
+pub(crate) use events::*;
+pub(crate) use metrics::*;
 pub(crate) use notes::{note, sending_verbs};
-pub use settings::*;
+pub(crate) use settings::*;

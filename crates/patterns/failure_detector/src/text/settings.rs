@@ -16,7 +16,7 @@ pub(crate) const STORY_SETTINGS: &[(&str, &str)] = &[
     ("k", "Indirect pings"),
 ];
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("detector", "Detector", "Which nodes watch which others, and how"),
     phrase("model", "Model", "How the silence of a service becomes suspicion"),
     phrase("phi", "Failover at φ", "How high φ must rise before the monitor suspects a crash"),
@@ -51,12 +51,12 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("mistake", "Broken rule", "Which rule is broken on purpose"),
 ];
 
-pub const DETECTOR: &[(&str, &str)] = &[
+pub(crate) const DETECTOR: &[(&str, &str)] = &[
     ("phi", "one monitor, heartbeats, and a level of suspicion φ for each service"),
     ("swim", "all members ping each other in turn, and pass the news on"),
 ];
 
-pub const MODEL: &[(&str, &str)] = &[
+pub(crate) const MODEL: &[(&str, &str)] = &[
     ("normal", "φ of normally distributed gaps, exact (Hayashibara and others 2004)"),
     ("logistic", "φ of a logistic curve that is close to it (Akka, Pekko)"),
     ("exponential", "φ of exponentially distributed gaps (Cassandra)"),
@@ -64,26 +64,26 @@ pub const MODEL: &[(&str, &str)] = &[
     ("adaptive", "the longest usual gap (99% quantile) and a margin"),
 ];
 
-pub const ACTION: &[(&str, &str)] = &[
+pub(crate) const ACTION: &[(&str, &str)] = &[
     ("failover", "Traffic moves to the standby, and the service is restarted"),
     ("restart", "The service is restarted, and its clients wait until it is back"),
     ("alert", "The monitor alerts the on-call team, and nothing else happens"),
 ];
 
-pub const LATENCY: &[(&str, &str)] = &[
+pub(crate) const LATENCY: &[(&str, &str)] = &[
     ("constant", "always the mean"),
     ("uniform", "between half the mean and one and a half times the mean"),
     ("exponential", "exponential around the mean, so messages overtake each other"),
     ("pareto", "mostly short, sometimes very long (Pareto, tail index 1.5)"),
 ];
 
-pub const WORKLOAD: &[(&str, &str)] = &[
+pub(crate) const WORKLOAD: &[(&str, &str)] = &[
     ("scenario", "the story"),
     ("probe", "one crash, at any moment between two heartbeats or pings"),
     ("empty", "nothing"),
 ];
 
-pub const MISTAKE: &[(&str, &str)] = &[
+pub(crate) const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
     ("learns-outage", "the gap of an outage joins the statistics"),
     ("no-pause-guard", "a monitor that was paused takes its own pause for silence"),

@@ -15,30 +15,30 @@ use sim::When::{Always, Sometimes};
 use sim::{LocalTime, NodeId, Span, World};
 
 /// The main guarantee: a result equals that of a single database with the same data.
-pub const EQUAL: &str = "equal";
+pub(crate) const EQUAL: &str = "equal";
 /// Provenance: every row names its source and the time of its data.
-pub const TRACED: &str = "traced";
+pub(crate) const TRACED: &str = "traced";
 /// Bounded staleness: if a result uses data older than the `freshness` setting allows, it reports
 /// that source as stale.
-pub const BOUND: &str = "bound";
+pub(crate) const BOUND: &str = "bound";
 /// No source is counted twice.
-pub const ONCE: &str = "once";
+pub(crate) const ONCE: &str = "once";
 /// A result reports every missing source.
-pub const MISSING_REPORTED: &str = "said";
+pub(crate) const MISSING_REPORTED: &str = "said";
 /// Source pruning: only sources that can contribute are queried.
-pub const NEEDED: &str = "needed";
+pub(crate) const NEEDED: &str = "needed";
 /// A result claims a consistent snapshot only if it has one.
-pub const MOMENT: &str = "moment";
+pub(crate) const MOMENT: &str = "moment";
 /// Liveness: the engine computes a complete result.
-pub const WHOLE: &str = "whole";
+pub(crate) const WHOLE: &str = "whole";
 /// Failover: a source is missing only after all its replicas were tried.
-pub const TRIED: &str = "tried";
+pub(crate) const TRIED: &str = "tried";
 /// No source serves data that is older than the freshness bound.
-pub const FRESH: &str = "young";
+pub(crate) const FRESH: &str = "young";
 /// Monotonic reads: no replica goes back to older data.
-pub const FORWARD: &str = "forward";
+pub(crate) const FORWARD: &str = "forward";
 /// Idempotency: no sell order is executed twice.
-pub const ORDER: &str = "order";
+pub(crate) const ORDER: &str = "order";
 
 type CheckResult = Result<(), String>;
 type Cluster = World<Federation>;

@@ -10,22 +10,22 @@ use std::rc::Rc;
 
 /// The entry that stands for a feed's initial prices. It comes first in a feed's own list of
 /// updates, but `History::ticks` leaves it out.
-pub const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
+pub(crate) const INITIAL_TICK: Tick = Tick { at: LocalTime(0), jump: 0 };
 
 /// The global history that the guarantees and metrics are computed from.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// Each feed's updates after its initial prices, by source.
-    pub ticks: SortedMap<u8, Vec<Tick>>,
+    pub(crate) ticks: SortedMap<u8, Vec<Tick>>,
     /// The events for the guarantees to check. Holds only those of the last step that emitted a
     /// note.
-    pub events: Vec<Event>,
+    pub(crate) events: Vec<Event>,
     /// Statistics of the run so far.
-    pub stats: Stats,
+    pub(crate) stats: Stats,
     /// Whether a clock has been changed, so that the times of two nodes are not comparable.
-    pub skewed: bool,
+    pub(crate) skewed: bool,
     /// The time of the latest note. Cards use it as the current time when they compute ages.
-    pub now: DisplayOnly<Time>,
+    pub(crate) now: DisplayOnly<Time>,
     /// The nodes that each open sub-query was sent to, by query number and sub-query index.
     asked: SortedMap<(u32, u8), SortedSet<NodeId>>,
     /// The sources that the engine has given up on, each with the nodes that it had asked.
@@ -34,7 +34,7 @@ pub struct History {
 
 /// An event that the guarantees check.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Event {
+pub(crate) enum Event {
     /// A sub-query was sent to the source with this index.
     Sent(SubId, u8),
     /// A query has a result.
@@ -47,32 +47,32 @@ pub enum Event {
 
 /// Statistics of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Stats {
+pub(crate) struct Stats {
     /// The send time of each unanswered query, in simulation time, by query number.
-    pub open: SortedMap<u32, Time>,
+    pub(crate) open: SortedMap<u32, Time>,
     /// The latency of each finished query, as seen by the portfolio manager who sent it.
-    pub latencies: Vec<Span>,
+    pub(crate) latencies: Vec<Span>,
     /// The results that the manager has received, one for each query.
     pub(crate) results: DisplayOnly<Vec<Rc<Answer>>>,
     /// The time at which the first query was sent.
-    pub first: Option<Time>,
+    pub(crate) first: Option<Time>,
     /// The time at which the last result arrived.
-    pub last: Option<Time>,
+    pub(crate) last: Option<Time>,
     /// Number of sub-query attempts sent.
-    pub sent: u32,
+    pub(crate) sent: u32,
     /// Number of attempts that were hedged requests.
-    pub hedged: u32,
+    pub(crate) hedged: u32,
     /// Number of attempts that followed a timeout or a rejection.
-    pub failed_over: u32,
+    pub(crate) failed_over: u32,
     /// Number of sub-queries served from the cache or the central copy.
-    pub cache_hits: u32,
+    pub(crate) cache_hits: u32,
     /// Number of sales.
-    pub sold: u32,
+    pub(crate) sold: u32,
     /// The manager's total loss in cents: the amount that she expected from her sales minus the
     /// amount that she received. Her expectation is based on the prices in her query results.
-    pub lost: i64,
+    pub(crate) lost: i64,
     /// Size of the last central copy, in bytes.
-    pub copied: u64,
+    pub(crate) copied: u64,
 }
 
 impl History {
@@ -129,7 +129,7 @@ impl History {
 
     /// Returns a source's price updates up to `version`. Version 1 is `INITIAL_TICK` alone. Returns
     /// all updates if the source never reached that version.
-    pub fn version(&self, source: u8, version: u32) -> Vec<Tick> {
+    pub(crate) fn version(&self, source: u8, version: u32) -> Vec<Tick> {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let all = [INITIAL_TICK].into_iter().chain(later.iter().copied());
         all.take(version as usize).collect()
@@ -137,7 +137,7 @@ impl History {
 
     /// Returns the start and the end of the interval in which a version of a source was current.
     /// The first version starts at `i64::MIN`, and the newest one ends at `i64::MAX`.
-    pub fn validity(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
+    pub(crate) fn validity(&self, source: u8, version: u32) -> (LocalTime, LocalTime) {
         let later = self.ticks.get(&source).map_or(&[][..], Vec::as_slice);
         let at = |index: usize| later.get(index).map(|tick| tick.at);
         let from = (version as usize).checked_sub(2).and_then(at).unwrap_or(LocalTime(i64::MIN));
@@ -146,7 +146,7 @@ impl History {
     }
 
     /// Returns whether all these `(source, version)` pairs were current at one common moment.
-    pub fn is_consistent(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
+    pub(crate) fn is_consistent(&self, versions: impl Iterator<Item = (u8, u32)>) -> bool {
         let (mut from, mut to) = (LocalTime(i64::MIN), LocalTime(i64::MAX));
         for (source, version) in versions {
             let validity = self.validity(source, version);

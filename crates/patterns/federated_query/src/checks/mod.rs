@@ -1,6 +1,6 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
-pub mod guarantees;
+pub(crate) mod guarantees;
 pub(crate) mod history;
 pub(crate) mod measures;
 pub(crate) mod model_checks;

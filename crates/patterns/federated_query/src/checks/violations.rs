@@ -3,17 +3,20 @@
 use crate::text::{money, short_duration};
 
 /// Reasons why a guarantee does not apply.
-pub mod unless {
-    pub const NO_BOUND: &str = "there is no freshness bound";
-    pub const READS_THE_PAST: &str = "sources read the data of one past moment, however old it is";
-    pub const COPIES_ANY_AGE: &str = "the central copy takes data of any age";
-    pub const STALE_CATALOG: &str = "a stale catalog proves nothing";
-    pub const CHANGED_UNIT: &str = "a feed has switched to cents, and its adapter expects dollars";
-    pub const SKEWED: &str = "a clock was set, and the age of data is measured with two clocks";
+pub(crate) mod unless {
+    pub(crate) const NO_BOUND: &str = "there is no freshness bound";
+    pub(crate) const READS_THE_PAST: &str =
+        "sources read the data of one past moment, however old it is";
+    pub(crate) const COPIES_ANY_AGE: &str = "the central copy takes data of any age";
+    pub(crate) const STALE_CATALOG: &str = "a stale catalog proves nothing";
+    pub(crate) const CHANGED_UNIT: &str =
+        "a feed has switched to cents, and its adapter expects dollars";
+    pub(crate) const SKEWED: &str =
+        "a clock was set, and the age of data is measured with two clocks";
 }
 
 /// Descriptions of guarantee violations.
-pub mod broken {
+pub(crate) mod broken {
     use super::{money, short_duration};
     use crate::engine::relation::{Error, Value};
     use lesson::kit::words::pluralize;
@@ -27,22 +30,22 @@ pub mod broken {
         total.map_or(rows.clone(), |cents| format!("{rows} worth {}", money(cents)))
     }
 
-    pub fn no_evaluation(why: &Error) -> String {
+    pub(crate) fn no_evaluation(why: &Error) -> String {
         format!("a single database cannot evaluate the query: {why}")
     }
 
-    pub fn equal(number: u32, got: Sum, expected: Sum) -> String {
+    pub(crate) fn equal(number: u32, got: Sum, expected: Sum) -> String {
         let (got, expected) = (describe_sum(got), describe_sum(expected));
         format!("the result of query {number} has {got}, but a single database gives {expected}")
     }
 
-    pub fn rows(number: u32) -> String {
+    pub(crate) fn rows(number: u32) -> String {
         format!("the result of query {number} has other rows than a single database gives")
     }
 
     /// Describes a wrong value in the result of query `number`. `cell` holds the name of its column
     /// and the key of its row, if they are known.
-    pub fn value(
+    pub(crate) fn value(
         number: u32,
         cell: Option<(&str, &Value)>,
         got: &Value,
@@ -58,22 +61,22 @@ pub mod broken {
         )
     }
 
-    pub fn other_version(source: &str) -> String {
+    pub(crate) fn other_version(source: &str) -> String {
         format!("rows of {source} are from a version that it never had")
     }
 
-    pub fn other_time(source: &str, claimed: LocalTime, until: LocalTime) -> String {
+    pub(crate) fn other_time(source: &str, claimed: LocalTime, until: LocalTime) -> String {
         format!(
             "the result says that the rows of {source} were current at {claimed}, but newer ones \
              came at {until}"
         )
     }
 
-    pub fn no_origin(row: usize) -> String {
+    pub(crate) fn no_origin(row: usize) -> String {
         format!("row {row} of the result does not say where it is from")
     }
 
-    pub fn bound(source: &str, age: Span, bound: Span) -> String {
+    pub(crate) fn bound(source: &str, age: Span, bound: Span) -> String {
         format!(
             "rows of {source} are {} old, and the bound is {}",
             short_duration(age),
@@ -81,47 +84,47 @@ pub mod broken {
         )
     }
 
-    pub fn once(number: u32, rows: u64) -> String {
+    pub(crate) fn once(number: u32, rows: u64) -> String {
         format!("query {number} also counts {} of a second replica", pluralize(rows, "row"))
     }
 
-    pub fn unreported_missing(number: u32, source: &str) -> String {
+    pub(crate) fn unreported_missing(number: u32, source: &str) -> String {
         format!("the result of query {number} lacks the rows of {source} and does not say so")
     }
 
-    pub fn overlooked(number: u32, source: &str) -> String {
+    pub(crate) fn overlooked(number: u32, source: &str) -> String {
         format!(
             "the result of query {number} lacks rows that {source} was not asked for, and does not \
              say so"
         )
     }
 
-    pub fn needed(source: &str) -> String {
+    pub(crate) fn needed(source: &str) -> String {
         format!("{source} is queried, but it has none of the rows")
     }
 
-    pub fn moment(number: u32) -> String {
+    pub(crate) fn moment(number: u32) -> String {
         format!(
             "the result of query {number} says that its prices are from the same moment, but they \
              are not"
         )
     }
 
-    pub const WHOLE: &str = "no result is complete";
+    pub(crate) const WHOLE: &str = "no result is complete";
 
-    pub fn tried(source: &str, node: &str) -> String {
+    pub(crate) fn tried(source: &str, node: &str) -> String {
         format!("{source} counts as missing, but {node} was not asked")
     }
 
-    pub fn served_stale(node: &str, age: Span) -> String {
+    pub(crate) fn served_stale(node: &str, age: Span) -> String {
         format!("{node} reads data that is {} old", short_duration(age))
     }
 
-    pub fn forward(node: &str) -> String {
+    pub(crate) fn forward(node: &str) -> String {
         format!("{node} has gone back to older data")
     }
 
-    pub fn order(node: &str) -> String {
+    pub(crate) fn order(node: &str) -> String {
         format!("{node} has executed an order twice")
     }
 }

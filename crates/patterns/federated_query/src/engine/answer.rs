@@ -17,29 +17,29 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Read {
     /// Index of the sub-query.
-    pub sub_query: u8,
+    pub(crate) sub_query: u8,
     /// Index of the source.
-    pub source: u8,
+    pub(crate) source: u8,
     /// The node that served the rows.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The version of the source's data. A feed starts at 1 and adds 1 per price update. Other
     /// sources never change and stay at 0.
-    pub version: u32,
+    pub(crate) version: u32,
     /// The time at which this version became current.
-    pub since: LocalTime,
+    pub(crate) since: LocalTime,
     /// The latest moment at which this version is known to have been current.
     pub as_of: LocalTime,
     /// The time at which the engine received the rows.
-    pub received_at: LocalTime,
+    pub(crate) received_at: LocalTime,
     /// Number of rows.
-    pub rows: u64,
+    pub(crate) rows: u64,
     /// `as_of` as it would be with the `time-at-source` rule on. Only the checks use it.
     pub(crate) true_as_of: LocalTime,
 }
 
 /// Whether the prices in a result form a consistent snapshot.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Consistency {
+pub(crate) enum Consistency {
     /// All prices were current at one common moment.
     Consistent,
     /// There is no moment at which all prices are known to have been current. Holds the skew. If
@@ -52,17 +52,17 @@ pub enum Consistency {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Answer {
     /// The query's number.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The time at which the engine received the query.
-    pub started_at: LocalTime,
+    pub(crate) started_at: LocalTime,
     /// The time at which the engine computed the result.
     pub finished_at: LocalTime,
     /// The rows.
-    pub rows: Relation,
+    pub(crate) rows: Relation,
     /// For each row, a bit mask in which bit `i` is set if sub-query `i` contributed to the row.
-    pub origins: Rc<[u32]>,
+    pub(crate) origins: Rc<[u32]>,
     /// The sum of the `value` column in cents, if the result has that column.
-    pub total: Option<i64>,
+    pub(crate) total: Option<i64>,
     /// The provenance of each sub-query's rows, including cached rows.
     pub reads: Vec<Read>,
     /// The names of all sources, by source index.
@@ -70,12 +70,12 @@ pub struct Answer {
     /// Indices of the sources that the result reports as missing.
     pub missing: Vec<u8>,
     /// Indices of the sources that the result reports as older than the freshness bound.
-    pub stale: Vec<u8>,
+    pub(crate) stale: Vec<u8>,
     /// Indices of the sub-queries that no replica answered with rows. Unlike `missing`, this is
     /// filled in even if the `say-missing` rule is off.
     pub absent: Vec<u8>,
     /// The snapshot consistency that the result claims for its prices.
-    pub consistency: Consistency,
+    pub(crate) consistency: Consistency,
 }
 
 impl Read {
@@ -90,7 +90,7 @@ impl Read {
 impl Consistency {
     /// Checks whether these validity intervals share a moment. Each interval is a pair (start,
     /// end). They share a moment if the latest start is no later than the earliest end.
-    pub fn of(intervals: &[(LocalTime, LocalTime)]) -> Consistency {
+    pub(crate) fn of(intervals: &[(LocalTime, LocalTime)]) -> Consistency {
         let begins = intervals.iter().map(|(since, _)| since).max();
         let ends = intervals.iter().map(|(_, as_of)| as_of).min();
         match (begins, ends) {
@@ -113,7 +113,7 @@ impl Answer {
     }
 
     /// Returns the age of the oldest input when the result was computed.
-    pub fn age(&self) -> Span {
+    pub(crate) fn age(&self) -> Span {
         let ages = self.reads.iter().map(|read| self.finished_at.since(read.as_of));
         ages.max().unwrap_or(Span(0))
     }
@@ -125,7 +125,7 @@ impl Answer {
     }
 
     /// Returns the reads that contributed to a row.
-    pub fn reads_of(&self, row: usize) -> impl Iterator<Item = &Read> {
+    pub(crate) fn reads_of(&self, row: usize) -> impl Iterator<Item = &Read> {
         let mask = self.origins.get(row).copied().unwrap_or(0);
         self.reads.iter().filter(move |read| mask >> read.sub_query & 1 == 1)
     }
@@ -136,12 +136,12 @@ impl Answer {
     }
 
     /// Returns the query's latency at the engine.
-    pub fn latency(&self) -> Span {
+    pub(crate) fn latency(&self) -> Span {
         self.finished_at.since(self.started_at)
     }
 
     /// Returns whether the result reports no missing and no stale source.
-    pub fn is_complete(&self) -> bool {
+    pub(crate) fn is_complete(&self) -> bool {
         self.missing.is_empty() && self.stale.is_empty()
     }
 

@@ -12,9 +12,9 @@ use lesson::kit::names::letter;
 use sim::NodeId;
 
 /// The portfolio manager.
-pub const MANAGER: NodeId = NodeId(0);
+pub(crate) const MANAGER: NodeId = NodeId(0);
 /// The federated engine.
-pub const ENGINE: NodeId = NodeId(1);
+pub(crate) const ENGINE: NodeId = NodeId(1);
 
 /// A node's role and state.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -29,7 +29,7 @@ pub enum Node {
 
 impl Node {
     /// Returns the engine's state, if this node is the engine.
-    pub fn engine(&self) -> Option<&Engine> {
+    pub(crate) fn engine(&self) -> Option<&Engine> {
         match self {
             Node::Engine(engine) => Some(engine),
             _ => None,
@@ -37,7 +37,7 @@ impl Node {
     }
 
     /// Returns the source's state, if this node is a source.
-    pub fn source(&self) -> Option<&Source> {
+    pub(crate) fn source(&self) -> Option<&Source> {
         match self {
             Node::Source(source) => Some(source),
             _ => None,
@@ -110,7 +110,7 @@ impl Federation {
     }
 
     /// Returns the name of a source.
-    pub fn source_name(&self, source: u8) -> String {
+    pub(crate) fn source_name(&self, source: u8) -> String {
         let known = self.data.catalog.sources.get(source as usize);
         known.map_or_else(|| text::NO_NAME.to_string(), |it| it.name.to_string())
     }

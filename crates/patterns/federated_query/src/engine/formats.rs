@@ -15,7 +15,7 @@ use lesson::{Switch, choice};
 
 choice! {
     /// How the sources differ.
-    pub enum Formats with FORMATS {
+    pub(crate) enum Formats with FORMATS {
         Same = "same";
         Mixed = "mixed";
         Changed = "changed";

@@ -23,20 +23,20 @@ const MAX_ATTEMPTS: u8 = 4;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Manager {
     /// Number of queries sent so far. Durable.
-    pub queries_sent: u32,
+    pub(crate) queries_sent: u32,
     /// Unanswered queries by number, each with its number of attempts and the time of its first
     /// attempt.
-    pub open: SortedMap<u32, (u8, LocalTime)>,
+    pub(crate) open: SortedMap<u32, (u8, LocalTime)>,
     /// The last result.
-    pub last: Option<Rc<Answer>>,
+    pub(crate) last: Option<Rc<Answer>>,
     /// Number of sell orders placed so far. Durable.
-    pub orders: u32,
+    pub(crate) orders: u32,
     /// Pending sell orders by number. Each holds the symbol, the number of shares, the expected
     /// price in cents, and the result that showed this price.
-    pub pending_orders: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
+    pub(crate) pending_orders: SortedMap<u32, (Rc<str>, i64, i64, Rc<Answer>)>,
     /// The total loss in cents: the amount expected from all sales minus the amount received. The
     /// expected amount is based on the prices in the query results. Negative for a gain. Durable.
-    pub loss: i64,
+    pub(crate) loss: i64,
 }
 
 impl Manager {

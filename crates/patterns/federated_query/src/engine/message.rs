@@ -14,16 +14,16 @@ use std::rc::Rc;
 pub struct SubId {
     /// The query's number. It is 0 if the engine is refreshing its central copy of the sources'
     /// tables.
-    pub query: u32,
+    pub(crate) query: u32,
     /// Index of the sub-query within the query.
-    pub sub_query: u8,
+    pub(crate) sub_query: u8,
     /// The attempt number, starting at 1.
-    pub attempt: u8,
+    pub(crate) attempt: u8,
 }
 
 impl SubId {
     /// Returns the zero-based index of the attempt.
-    pub fn attempt_index(self) -> usize {
+    pub(crate) fn attempt_index(self) -> usize {
         usize::from(self.attempt.max(1) - 1)
     }
 }
@@ -32,18 +32,18 @@ impl SubId {
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bound {
     /// Maximum age of the data when it is read.
-    pub age: Option<Span>,
+    pub(crate) age: Option<Span>,
     /// If set, the source must read its data as it was at this time.
-    pub at: Option<LocalTime>,
+    pub(crate) at: Option<LocalTime>,
 }
 
 /// An update of a feed's prices.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tick {
     /// The time of the update, on the primary's clock.
-    pub at: LocalTime,
+    pub(crate) at: LocalTime,
     /// The change of all of the feed's prices in percent, on top of each price's random walk.
-    pub jump: i32,
+    pub(crate) jump: i32,
 }
 
 /// A message.
@@ -195,7 +195,7 @@ pub enum Note {
 
 impl Note {
     /// Returns the stable id of this kind of note.
-    pub fn fact(&self) -> &'static str {
+    pub(crate) fn fact(&self) -> &'static str {
         match self {
             Note::Asked { .. } => "asks",
             Note::Planned { .. } => "plans",

@@ -38,7 +38,7 @@ pub(crate) mod message;
 pub mod plan;
 pub(crate) mod planner_options;
 pub(crate) mod prices;
-pub mod protocol;
+pub(crate) mod protocol;
 pub mod queries;
 pub(crate) mod query_engine;
 pub mod relation;

@@ -30,25 +30,25 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Engine {
     /// Queries that wait for a worker, each as its number and its arrival time.
-    pub queue: Vec<(u32, LocalTime)>,
+    pub(crate) queue: Vec<(u32, LocalTime)>,
     /// Running queries by number. Number 0 refreshes the central copy (see `copies`).
-    pub running: SortedMap<u32, RunningQuery>,
+    pub(crate) running: SortedMap<u32, RunningQuery>,
     /// Cached sub-query results, by source, version and normalized SQL.
-    pub cache: SortedMap<(u8, u32, Rc<str>), CacheEntry>,
+    pub(crate) cache: SortedMap<(u8, u32, Rc<str>), CacheEntry>,
     /// The highest version seen of each source.
-    pub versions: SortedMap<u8, u32>,
+    pub(crate) versions: SortedMap<u8, u32>,
     /// Recent sub-query latencies in microseconds, by source.
-    pub latencies: SortedMap<u8, Vec<u32>>,
+    pub(crate) latencies: SortedMap<u8, Vec<u32>>,
     /// The central copy: the engine's own copy of all tables, by source and table. With the
     /// `centralised` setting on, queries read it instead of the sources.
-    pub copies: SortedMap<(u8, Name), Reply>,
+    pub(crate) copies: SortedMap<(u8, Name), Reply>,
     /// Total number of rows copied so far.
-    pub copied: u64,
+    pub(crate) copied: u64,
     /// A bit mask for each finished query, by query number. Bit `i` is set if sub-query `i`
     /// returned rows.
-    pub finished: SortedMap<u32, u32>,
+    pub(crate) finished: SortedMap<u32, u32>,
     /// The most recently finished query, which the page's plan tree shows.
-    pub last: Option<Rc<FinishedQuery>>,
+    pub(crate) last: Option<Rc<FinishedQuery>>,
 }
 
 impl Engine {
@@ -60,29 +60,29 @@ impl Engine {
 
 /// A cache entry.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct CacheEntry {
+pub(crate) struct CacheEntry {
     /// The rows and their provenance.
-    pub reply: Reply,
+    pub(crate) reply: Reply,
     /// The time of insertion, on the monotonic clock.
-    pub inserted_at: LocalTime,
+    pub(crate) inserted_at: LocalTime,
 }
 
 /// A running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct RunningQuery {
+pub(crate) struct RunningQuery {
     /// The time at which the query arrived.
-    pub arrived_at: LocalTime,
+    pub(crate) arrived_at: LocalTime,
     /// The time at which a worker took the query.
-    pub started_at: LocalTime,
+    pub(crate) started_at: LocalTime,
     /// The query's sub-queries.
-    pub sub_queries: Vec<SubQueryRun>,
+    pub(crate) sub_queries: Vec<SubQueryRun>,
     /// The freshness requirement of the sub-queries.
-    pub bound: Bound,
+    pub(crate) bound: Bound,
 }
 
 /// The state of a sub-query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// Not sent yet, because it waits for other sub-queries.
     Waiting,
     /// Sent to a replica.
@@ -98,51 +98,51 @@ pub enum Stage {
 
 /// A sub-query of a running query.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct SubQueryRun {
+pub(crate) struct SubQueryRun {
     /// The sub-query's state.
-    pub stage: Stage,
+    pub(crate) stage: Stage,
     /// The request, including the bind join's keys once they are known.
-    pub query: Rc<Request>,
+    pub(crate) query: Rc<Request>,
     /// The attempts so far.
-    pub attempts: Vec<Attempt>,
+    pub(crate) attempts: Vec<Attempt>,
     /// Extra replies that the engine wrongly counts in addition to the first one. They answer other
     /// attempts of this sub-query. Empty unless the `count-once` rule is off.
-    pub extra_replies: Vec<Reply>,
+    pub(crate) extra_replies: Vec<Reply>,
 }
 
 /// One attempt to run a sub-query at a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Attempt {
+pub(crate) struct Attempt {
     /// The receiver.
-    pub to: NodeId,
+    pub(crate) to: NodeId,
     /// The send time, on the monotonic clock.
-    pub sent: LocalTime,
+    pub(crate) sent: LocalTime,
     /// Whether the attempt has been answered or abandoned.
-    pub is_closed: bool,
+    pub(crate) is_closed: bool,
 }
 
 /// A sub-query's rows and their provenance.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Reply {
+pub(crate) struct Reply {
     /// The node that served the rows.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The version that was read.
-    pub version: u32,
+    pub(crate) version: u32,
     /// The time at which this version became current, on the source's clock.
-    pub since: LocalTime,
+    pub(crate) since: LocalTime,
     /// The latest moment at which this version is known to have been current, on the source's
     /// clock. Age is measured from this moment.
-    pub as_of: LocalTime,
+    pub(crate) as_of: LocalTime,
     /// The time at which the source finished the sub-query, on its clock.
-    pub served_at: LocalTime,
+    pub(crate) served_at: LocalTime,
     /// The time at which the engine received the rows.
-    pub received_at: LocalTime,
+    pub(crate) received_at: LocalTime,
     /// The time from sending the sub-query's first attempt to receiving these rows.
-    pub latency: Span,
+    pub(crate) latency: Span,
     /// The rows.
-    pub rows: Relation,
+    pub(crate) rows: Relation,
     /// Whether the rows come from the cache or the central copy.
-    pub is_cached: bool,
+    pub(crate) is_cached: bool,
     /// `as_of` as it would be with the `time-at-source` rule on. Only the checks use it.
     pub(crate) true_as_of: LocalTime,
 }
@@ -151,9 +151,9 @@ pub struct Reply {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct FinishedQuery {
     /// The final state of its execution.
-    pub running: RunningQuery,
+    pub(crate) running: RunningQuery,
     /// Its result.
-    pub answer: Rc<Answer>,
+    pub(crate) answer: Rc<Answer>,
 }
 
 impl SubQueryRun {
@@ -164,7 +164,7 @@ impl SubQueryRun {
     }
 
     /// Returns the rows, if they have arrived.
-    pub fn reply(&self) -> Option<&Reply> {
+    pub(crate) fn reply(&self) -> Option<&Reply> {
         match &self.stage {
             Stage::Done(reply) => Some(reply),
             _ => None,
@@ -172,7 +172,7 @@ impl SubQueryRun {
     }
 
     /// Returns all replies that are counted: the first one, and any that are wrongly counted too.
-    pub fn counted_replies(&self) -> impl Iterator<Item = &Reply> {
+    pub(crate) fn counted_replies(&self) -> impl Iterator<Item = &Reply> {
         self.reply().into_iter().chain(&self.extra_replies)
     }
 
@@ -183,7 +183,7 @@ impl SubQueryRun {
     }
 
     /// Returns whether the sub-query is in a final state.
-    pub fn is_closed(&self) -> bool {
+    pub(crate) fn is_closed(&self) -> bool {
         matches!(self.stage, Stage::Done(_) | Stage::Missing | Stage::Skipped)
     }
 }

@@ -23,48 +23,48 @@ pub(crate) const BYTES_PER_US: u64 = 10;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Source {
     /// All price updates so far. Their number is the version of the node's data. Survives a crash.
-    pub ticks: Rc<Vec<Tick>>,
+    pub(crate) ticks: Rc<Vec<Tick>>,
     /// For a replica, the moment up to which it has all updates. Survives a crash.
-    pub as_of: LocalTime,
+    pub(crate) as_of: LocalTime,
     /// Sub-queries that wait for service.
-    pub queue: Vec<Job>,
+    pub(crate) queue: Vec<Job>,
     /// The sub-query in service, with its result.
-    pub serving: Option<(Job, JobResult)>,
+    pub(crate) serving: Option<(Job, JobResult)>,
     /// Speed as a percentage of normal. The default value 0 stands for 100%.
-    pub speed: i32,
+    pub(crate) speed: i32,
     /// Number of sub-queries served.
-    pub served: u32,
+    pub(crate) served: u32,
     /// The price paid for each executed sell order, in cents per share, keyed by the manager's node
     /// id and the order number. Survives a crash.
-    pub sold: SortedMap<(NodeId, u32), i64>,
+    pub(crate) sold: SortedMap<(NodeId, u32), i64>,
     /// The highest version that a replica has had. Only the checks use it.
     pub(crate) highest_version: u32,
 }
 
 /// A sub-query at a source.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Job {
+pub(crate) struct Job {
     /// The sender.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The id of this request. The engine may send one sub-query to several nodes.
-    pub id: SubId,
+    pub(crate) id: SubId,
     /// The sub-query.
-    pub query: Rc<Request>,
+    pub(crate) query: Rc<Request>,
     /// The freshness requirement.
-    pub bound: Bound,
+    pub(crate) bound: Bound,
 }
 
 /// The result of the sub-query in service.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct JobResult {
+pub(crate) struct JobResult {
     /// The rows.
-    pub rows: Relation,
+    pub(crate) rows: Relation,
     /// The version that was read, as a number of price updates.
-    pub version: u32,
+    pub(crate) version: u32,
     /// The moment at which this version became current.
-    pub since: LocalTime,
+    pub(crate) since: LocalTime,
     /// The latest moment at which this version is known to have been current.
-    pub as_of: LocalTime,
+    pub(crate) as_of: LocalTime,
     /// The age of the data when it was read, if there is a freshness bound. Only the checks use it.
     pub(crate) age: Option<Span>,
 }

@@ -24,18 +24,18 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
     /// Index of the source.
-    pub source: u8,
+    pub(crate) source: u8,
     /// The tables that the sub-query reads.
-    pub tables: Vec<Name>,
+    pub(crate) tables: Vec<Name>,
     /// The plan over the source's own tables.
-    pub plan: Plan,
+    pub(crate) plan: Plan,
     /// The plan as SQL, which also serves as the cache key.
-    pub text: Rc<str>,
+    pub(crate) text: Rc<str>,
     /// Number of keys shipped for a bind join; `None` if the sub-query needs no keys.
-    pub keys: Option<u32>,
+    pub(crate) keys: Option<u32>,
     /// The nodes of the source that may serve the sub-query according to the catalog. Each is given
     /// by its number within the source, and the primary is number 0.
-    pub replicas: Vec<u32>,
+    pub(crate) replicas: Vec<u32>,
 }
 
 impl Request {
@@ -49,24 +49,24 @@ impl Request {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
     /// The request, without any bind join keys.
-    pub query: Rc<Request>,
+    pub(crate) query: Rc<Request>,
     /// Indices of the parts that must finish first, because their rows provide this part's bind
     /// join keys.
-    pub depends_on: Vec<u8>,
+    pub(crate) depends_on: Vec<u8>,
 }
 
 /// A query that has been split into sub-queries.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct SplitQuery {
+pub(crate) struct SplitQuery {
     /// The physical plan.
-    pub plan: Rc<Federated>,
+    pub(crate) plan: Rc<Federated>,
     /// The sub-queries.
-    pub parts: Vec<Part>,
+    pub(crate) parts: Vec<Part>,
     /// The sources that are queried.
-    pub queried: Vec<u8>,
+    pub(crate) queried: Vec<u8>,
     /// Sources that are not queried, although they hold fragments of the query's tables, because
     /// none of their rows can contribute to the result.
-    pub pruned: Vec<u8>,
+    pub(crate) pruned: Vec<u8>,
     /// The final step, which combines the rows of all parts. It is instrumented to track which
     /// parts contribute to each row.
     lineage: Option<Rc<Lineage>>,
@@ -74,7 +74,7 @@ pub struct SplitQuery {
 
 impl SplitQuery {
     /// Prepares a physical plan for execution with the engine's `catalog`.
-    pub fn new(plan: Federated, catalog: &Catalog) -> SplitQuery {
+    pub(crate) fn new(plan: Federated, catalog: &Catalog) -> SplitQuery {
         let request = |part: &super::plan::SubQuery| Request {
             source: part.source.0 as u8,
             tables: part.fragments.iter().map(|(table, _)| table.clone()).collect(),
@@ -106,7 +106,7 @@ impl SplitQuery {
 
     /// Returns the sub-queries that build the central copy: a full scan of every table at every
     /// source.
-    pub fn full_copy(catalog: &Catalog) -> SplitQuery {
+    pub(crate) fn full_copy(catalog: &Catalog) -> SplitQuery {
         let mut parts = Vec::new();
         for table in &catalog.tables {
             for fragment in &table.fragments {
@@ -128,7 +128,7 @@ impl SplitQuery {
     }
 
     /// Returns a split without sub-queries.
-    pub fn empty() -> SplitQuery {
+    pub(crate) fn empty() -> SplitQuery {
         let plan = Federated {
             query: Plan::Union(Rc::new([])),
             parts: Vec::new(),
@@ -150,7 +150,7 @@ impl SplitQuery {
     ///
     /// A bind join fetches only the rows that match a list of keys. The keys are computed from
     /// `rows`, the replies of the parts that this part depends on.
-    pub fn bind_request(
+    pub(crate) fn bind_request(
         &self,
         at: u8,
         rows: &[Option<&Relation>],
@@ -185,7 +185,7 @@ impl SplitQuery {
     /// Computes the query's result. `inputs` holds the replies of each part, of which there may be
     /// none or several. Returns the rows and, for each row, a bit mask of the parts that
     /// contributed to it.
-    pub fn finish(&self, inputs: &[Vec<Relation>]) -> (Relation, Rc<[u32]>) {
+    pub(crate) fn finish(&self, inputs: &[Vec<Relation>]) -> (Relation, Rc<[u32]>) {
         let traced = self
             .lineage
             .as_ref()
@@ -195,7 +195,7 @@ impl SplitQuery {
 
     /// Evaluates an instrumented plan over the parts' results. Returns the rows, and each row's bit
     /// mask of contributing parts.
-    pub fn evaluate_lineage(
+    pub(crate) fn evaluate_lineage(
         &self,
         lineage: &Lineage,
         answers: &Snapshot,
@@ -214,7 +214,7 @@ impl SplitQuery {
     }
 
     /// Returns the parts' replies as the input tables of the final step.
-    pub fn input_tables(&self, inputs: &[Vec<Relation>]) -> Snapshot {
+    pub(crate) fn input_tables(&self, inputs: &[Vec<Relation>]) -> Snapshot {
         let mut tables = Snapshot::new();
         for (part, rows) in self.plan.parts.iter().zip(inputs) {
             let all = match rows.first() {
@@ -227,7 +227,7 @@ impl SplitQuery {
     }
 
     /// Returns the output so far of each of the engine's operators, indexed by operator number.
-    pub fn operator_outputs(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
+    pub(crate) fn operator_outputs(&self, inputs: &[Vec<Relation>]) -> Vec<Vec<Row>> {
         evaluation_cache::operator_outputs(&self.plan.finish, &self.input_tables(inputs))
     }
 }

@@ -169,7 +169,7 @@ choice! {
 
 choice! {
     /// The sector whose holdings are summed.
-    pub enum Sector with SECTOR {
+    pub(crate) enum Sector with SECTOR {
         All = "all";
         Banks = "banks";
         Energy = "energy";
@@ -182,7 +182,7 @@ choice! {
 
 choice! {
     /// The risk profile of the clients to check.
-    pub enum Risk with RISK {
+    pub(crate) enum Risk with RISK {
         Bold = "bold";
         Balanced = "balanced";
         Cautious = "cautious";
@@ -191,7 +191,7 @@ choice! {
 
 choice! {
     /// Whether all prices must come from one consistent snapshot.
-    pub enum Moment with MOMENT {
+    pub(crate) enum Moment with MOMENT {
         Latest = "latest";
         Common = "common";
     }
@@ -224,7 +224,7 @@ choice! {
 
 choice! {
     /// Whether the catalog is up to date.
-    pub enum Known with KNOWN {
+    pub(crate) enum Known with KNOWN {
         Fresh = "fresh";
         Stale = "stale";
     }
@@ -232,7 +232,7 @@ choice! {
 
 choice! {
     /// The distribution of service times.
-    pub enum Service with SERVICE {
+    pub(crate) enum Service with SERVICE {
         Constant = "constant";
         Exponential = "exponential";
         Tail = "tail";
@@ -241,7 +241,7 @@ choice! {
 
 choice! {
     /// The workload that runs without user input.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Story = "story";
         Probe = "probe";
         Burst = "burst";

@@ -78,7 +78,7 @@ pub(super) fn price_change(subject: &str, percent: i32) -> String {
 
 /// Returns the verb for a statement about the age of data. Without the rule `time-at-source`, the
 /// engine does not know the true age.
-pub fn age_verb(lesson: &Federation) -> &'static str {
+pub(crate) fn age_verb(lesson: &Federation) -> &'static str {
     if lesson.is_enabled(Line::TimeAtSource) { "is" } else { "is taken to be" }
 }
 
@@ -219,7 +219,7 @@ impl fmt::Display for Note {
 
 /// Returns the sentence for a note. Unlike the note's `Display`, it uses source names instead of
 /// indices. A note that comes once for each source or table has only a few words.
-pub fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> String {
+pub(crate) fn note(lesson: &Federation, world: &World<Federation>, note: &Note) -> String {
     let is = age_verb(lesson);
     let is_central = lesson.centralised == Switch::On;
     match note {
@@ -314,11 +314,11 @@ pub(super) fn for_query(world: &World<Federation>, id: SubId) -> String {
     }
 }
 
-pub const PARTIAL_FLAG: &str = "partial";
-pub const STALE_FLAG: &str = "stale";
+pub(crate) const PARTIAL_FLAG: &str = "partial";
+pub(crate) const STALE_FLAG: &str = "stale";
 
 /// Returns the short label for a note's flag in the diagram.
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Answered { answer } if !answer.missing.is_empty() => Some(PARTIAL_FLAG.to_string()),
         Note::Answered { answer } if !answer.stale.is_empty() => Some(STALE_FLAG.to_string()),
@@ -339,19 +339,19 @@ pub fn flag(note: &Note) -> Option<String> {
 
 // User commands.
 
-pub const PERCENT: &str = "percent";
-pub const AT: &str = "at";
-pub const ASK: &str = "Send the query";
-pub const SELL: &str = "Trade on the result";
-pub const MOVE_PRICES: &str = "Move all prices";
-pub const CHANGE_SPEED: &str = "Change the speed";
+pub(crate) const PERCENT: &str = "percent";
+pub(crate) const AT: &str = "at";
+pub(crate) const ASK: &str = "Send the query";
+pub(crate) const SELL: &str = "Trade on the result";
+pub(crate) const MOVE_PRICES: &str = "Move all prices";
+pub(crate) const CHANGE_SPEED: &str = "Change the speed";
 
-pub fn no_command(verb: &str) -> String {
+pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
 /// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
+pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Sent { .. } => &["asks", "requests", "retries"],
         Note::Sells { .. } => &["orders"],

@@ -5,7 +5,7 @@ use lesson::kit::words::dollars;
 use sim::Span;
 
 /// Formats cents as dollars: `$1,234.50`.
-pub fn money(cents: i64) -> String {
+pub(crate) fn money(cents: i64) -> String {
     let sign = if cents < 0 { "−" } else { "" };
     let (whole, rest) = (cents.unsigned_abs() / 100, cents.unsigned_abs() % 100);
     let whole = dollars(i64::try_from(whole).unwrap_or(i64::MAX));
@@ -17,7 +17,7 @@ pub fn money(cents: i64) -> String {
 
 /// Formats a duration in seconds with at most one decimal, or in milliseconds if it is below a
 /// second.
-pub fn short_duration(span: Span) -> String {
+pub(crate) fn short_duration(span: Span) -> String {
     let ms = (span.0 + 500) / 1_000;
     match ms {
         0..1_000 => format!("{ms}\u{a0}ms"),
@@ -38,7 +38,7 @@ pub(crate) fn rounded_rest(whole: Span, part: Span) -> Span {
 }
 
 /// Formats a size: `950 bytes`, `12.3 kB`.
-pub fn bytes(count: u64) -> String {
+pub(crate) fn bytes(count: u64) -> String {
     match count {
         1 => "1\u{a0}byte".to_string(),
         0..10_000 => format!("{count}\u{a0}bytes"),
@@ -47,6 +47,6 @@ pub fn bytes(count: u64) -> String {
 }
 
 /// Returns "is" or "are" to agree with the number of `things`.
-pub fn are<T>(things: &[T]) -> &'static str {
+pub(crate) fn are<T>(things: &[T]) -> &'static str {
     if things.len() == 1 { "is" } else { "are" }
 }

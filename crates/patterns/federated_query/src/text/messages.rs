@@ -20,7 +20,7 @@ fn table(name: &str) -> &str {
 }
 
 /// Returns the scene's word for a table's content. The scene calls positions "holdings".
-pub fn table_in_scene(name: &str) -> &str {
+pub(crate) fn table_in_scene(name: &str) -> &str {
     if name == "positions" { "holdings" } else { table(name) }
 }
 
@@ -55,7 +55,7 @@ fn selects_one_client(operator: &Plan) -> bool {
 
 /// Returns the long and the short label of a message in the scene. Both are empty for an update
 /// from a primary to a replica.
-pub fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
+pub(crate) fn capsule(lesson: &Federation, message: &Message) -> (String, String) {
     labels(lesson, message, table_in_scene)
 }
 
@@ -91,7 +91,7 @@ fn labels(
 }
 
 /// Returns the name of a message in the diagram and the captions.
-pub fn message_title(lesson: &Federation, message: &Message) -> String {
+pub(crate) fn message_title(lesson: &Federation, message: &Message) -> String {
     let (label, _) = labels(lesson, message, table);
     match message {
         Message::Ask { number } => format!("{label} {number}"),

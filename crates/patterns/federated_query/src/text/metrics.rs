@@ -1,7 +1,7 @@
 //! The labels of the metrics, and the formulas that are shown beside predicted values.
 
 /// The metrics of a run: export name and label.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("latency_ms", "Time of a result, ms"),
     ("latency_p99_ms", "99 of 100 results within, ms"),
     ("bytes", "Bytes of rows per result"),
@@ -20,5 +20,5 @@ pub const METRICS: &[(&str, &str)] = &[
     ("lost_dollars", "Lost on confirmed sales, $"),
 ];
 
-pub const LONGEST: &str = "longest service time + 4 delays";
-pub const SUM: &str = "all service times + 2 delays per query and sub-query";
+pub(crate) const LONGEST: &str = "longest service time + 4 delays";
+pub(crate) const SUM: &str = "all service times + 2 delays per query and sub-query";

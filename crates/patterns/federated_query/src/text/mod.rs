@@ -12,35 +12,35 @@ mod format;
 pub(crate) mod formats;
 mod messages;
 mod metrics;
-pub mod plan;
+pub(crate) mod plan;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
 pub(crate) use captions::caption;
-pub use events::*;
-pub use format::*;
-pub use messages::{capsule, message_title, table_in_scene};
-pub use metrics::*;
-pub use plan::{alternative_label, question_text};
-pub use settings::*;
+pub(crate) use events::*;
+pub(crate) use format::*;
+pub(crate) use messages::{capsule, message_title, table_in_scene};
+pub(crate) use metrics::*;
+pub(crate) use plan::{alternative_label, question_text};
+pub(crate) use settings::*;
 
 use lesson::Switch;
 
 /// The title of the plan tree.
-pub const PLAN: &str = "Plan";
+pub(crate) const PLAN: &str = "Plan";
 
 // Names.
 
-pub const MANAGER: &str = "Portfolio manager";
+pub(crate) const MANAGER: &str = "Portfolio manager";
 /// The placeholder for a missing name.
-pub const NO_NAME: &str = "–";
+pub(crate) const NO_NAME: &str = "–";
 /// The short name of a portfolio database.
-pub const PORTFOLIO: &str = "Portfolio";
+pub(crate) const PORTFOLIO: &str = "Portfolio";
 
 /// Returns the display name of the engine: "Central database" if it keeps a central copy, and
 /// "Query engine" otherwise.
-pub fn engine(centralised: Switch) -> &'static str {
+pub(crate) fn engine(centralised: Switch) -> &'static str {
     match centralised {
         Switch::On => "Central database",
         Switch::Off => "Query engine",
@@ -49,7 +49,7 @@ pub fn engine(centralised: Switch) -> &'static str {
 
 /// Returns the name of one of a source's nodes. Number 0 is the primary, which has the source's
 /// name. Replicas are numbered only if there are several. `nodes` includes the primary.
-pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
+pub(crate) fn replica(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => source.to_string(),
         (_, 2) => format!("{source} replica"),
@@ -58,7 +58,7 @@ pub fn replica(source: &str, replica: u16, nodes: u16) -> String {
 }
 
 /// Returns the name of a source's node, worded for use in a sentence.
-pub fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
+pub(crate) fn replica_in_sentence(source: &str, replica: u16, nodes: u16) -> String {
     match (replica, nodes) {
         (0, _) => format!("the primary of {source}"),
         (_, 2) => format!("the replica of {source}"),

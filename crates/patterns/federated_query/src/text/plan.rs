@@ -14,59 +14,59 @@ use lesson::kit::words::{listed, pluralize};
 // The planner's decisions.
 
 /// The catalog's layout version and the newest one. A layout says which source holds which rows.
-pub type Layouts = (u32, u32);
+pub(crate) type Layouts = (u32, u32);
 
 /// Returns the singular or plural verb to agree with the number of `names`.
 fn verb<T>(names: &[T], one: &'static str, several: &'static str) -> &'static str {
     if names.len() == 1 { one } else { several }
 }
 
-pub fn trusts_stale((version, newest): Layouts) -> String {
+pub(crate) fn trusts_stale((version, newest): Layouts) -> String {
     format!(
         "The engine trusts layout {version} of its catalog, although there is a layout {newest}, \
          because that rule is off."
     )
 }
 
-pub fn proves_nothing((version, newest): Layouts, table: &Name) -> String {
+pub(crate) fn proves_nothing((version, newest): Layouts, table: &Name) -> String {
     format!(
         "The catalog has layout {version}, but there is a layout {newest}. Its ranges prove \
          nothing, so every source of {table} is queried."
     )
 }
 
-pub fn pruned(source: &Name, table: &Name, range: &str, proof: &Expr) -> String {
+pub(crate) fn pruned(source: &Name, table: &Name, range: &str, proof: &Expr) -> String {
     format!("{source} is not asked for {table}: it has only {range}, and the query needs {proof}.")
 }
 
-pub fn filter(names: &[Name], condition: &Expr) -> String {
+pub(crate) fn filter(names: &[Name], condition: &Expr) -> String {
     let filter = verb(names, "filters", "filter");
     format!("{} {filter} by {condition}.", listed(names))
 }
 
-pub fn cannot_filter(names: &[Name], condition: &Expr) -> String {
+pub(crate) fn cannot_filter(names: &[Name], condition: &Expr) -> String {
     format!("{} cannot filter by {condition}, so the engine does.", listed(names))
 }
 
-pub fn engine_filters(condition: &Expr) -> String {
+pub(crate) fn engine_filters(condition: &Expr) -> String {
     format!("The engine filters by {condition}, because pushdown is off.")
 }
 
-pub fn columns(table: &Name, columns: &str) -> String {
+pub(crate) fn columns(table: &Name, columns: &str) -> String {
     format!("Of {table}, only these columns are sent: {columns}.")
 }
 
-pub fn groups_whole(names: &[Name]) -> String {
+pub(crate) fn groups_whole(names: &[Name]) -> String {
     match names {
         [one] => format!("{one} groups the rows itself."),
         _ => format!("No group has rows at two sources, so {} group their own.", listed(names)),
     }
 }
 
-pub const COUNT_DISTINCT: &str =
+pub(crate) const COUNT_DISTINCT: &str =
     "The engine counts the different values itself, because two sources may have the same one.";
 
-pub fn engine_groups(partials: u64, rows: u64) -> String {
+pub(crate) fn engine_groups(partials: u64, rows: u64) -> String {
     format!(
         "The engine groups the rows itself. The rows take {}, and partial groups would take {}.",
         size(rows),
@@ -74,22 +74,22 @@ pub fn engine_groups(partials: u64, rows: u64) -> String {
     )
 }
 
-pub fn partial_aggregates(names: &[Name]) -> String {
+pub(crate) fn partial_aggregates(names: &[Name]) -> String {
     let group = verb(names, "works out its", "work out their");
     format!("{} {group} share of every group, and the engine combines them.", listed(names))
 }
 
-pub const SUMS_AND_COUNTS: &str =
+pub(crate) const SUMS_AND_COUNTS: &str =
     "An average is sent as a sum and a count, because an average of averages can be wrong.";
 
-pub const AVERAGES_AVERAGED: &str =
+pub(crate) const AVERAGES_AVERAGED: &str =
     "The averages of the sources are averaged, because that rule is off.";
 
-pub fn distinct(names: &[Name]) -> String {
+pub(crate) fn distinct(names: &[Name]) -> String {
     format!("{} {} each different row once.", listed(names), verb(names, "sends", "send"))
 }
 
-pub fn limits_itself(names: &[Name]) -> String {
+pub(crate) fn limits_itself(names: &[Name]) -> String {
     format!("{} {} the limit.", listed(names), verb(names, "applies", "apply"))
 }
 
@@ -98,32 +98,32 @@ fn first_rows(names: &[Name], take: u64, is_sorted: bool) -> String {
     format!("{} send {first} {take} rows", listed(names))
 }
 
-pub fn limits_again(names: &[Name], take: u64, is_sorted: bool) -> String {
+pub(crate) fn limits_again(names: &[Name], take: u64, is_sorted: bool) -> String {
     format!("{}, and the engine applies the limit again.", first_rows(names, take, is_sorted))
 }
 
-pub fn limits_once(names: &[Name], take: u64, is_sorted: bool) -> String {
+pub(crate) fn limits_once(names: &[Name], take: u64, is_sorted: bool) -> String {
     let rows = first_rows(names, take, is_sorted);
     format!("{rows}, and the engine takes all of them, because that rule is off.")
 }
 
-pub fn becomes_inner(condition: &Expr) -> String {
+pub(crate) fn becomes_inner(condition: &Expr) -> String {
     format!("{condition} is never true of NULL, so the left join becomes an inner join.")
 }
 
-pub fn above_left_join(condition: &Expr) -> String {
+pub(crate) fn above_left_join(condition: &Expr) -> String {
     format!("{condition} may be true of NULL, so it is applied above the left join.")
 }
 
-pub fn below_left_join(condition: &Expr) -> String {
+pub(crate) fn below_left_join(condition: &Expr) -> String {
     format!("{condition} is applied below the left join, because that rule is off.")
 }
 
-pub fn inferred(one: &Name, other: &Name, condition: &Expr) -> String {
+pub(crate) fn inferred(one: &Name, other: &Name, condition: &Expr) -> String {
     format!("{one} = {other}, so {condition} is applied, too.")
 }
 
-pub fn colocated_join(names: &[Name], [left, right]: [&Name; 2]) -> String {
+pub(crate) fn colocated_join(names: &[Name], [left, right]: [&Name; 2]) -> String {
     let join = verb(names, "joins", "join");
     format!(
         "{} {join} {left} and {right}, because matching rows are at the same source.",
@@ -131,7 +131,7 @@ pub fn colocated_join(names: &[Name], [left, right]: [&Name; 2]) -> String {
     )
 }
 
-pub fn bind_join(keys: &Expr, names: &[Name], cost: &Estimate, hash: &Estimate) -> String {
+pub(crate) fn bind_join(keys: &Expr, names: &[Name], cost: &Estimate, hash: &Estimate) -> String {
     format!(
         "The values of {keys} are sent to {}, and only matching rows come back. That takes about \
          {}; fetching both sides at once would take {}.",
@@ -141,7 +141,7 @@ pub fn bind_join(keys: &Expr, names: &[Name], cost: &Estimate, hash: &Estimate) 
     )
 }
 
-pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
+pub(crate) fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
     format!(
         "To join {} with {}, the engine fetches both sides at once. That takes about {}.",
         listed(left),
@@ -152,7 +152,11 @@ pub fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
 
 /// Compares the estimated costs of three plans: full pushdown (`maximal`), fetching whole tables
 /// (`no_pushdown`), and the `chosen` plan.
-pub fn cost_comparison(maximal: &Estimate, no_pushdown: &Estimate, chosen: &Estimate) -> String {
+pub(crate) fn cost_comparison(
+    maximal: &Estimate,
+    no_pushdown: &Estimate,
+    chosen: &Estimate,
+) -> String {
     format!(
         "If sources did all that they can, the query would take about {}. Whole tables would take \
          {}, and this plan takes {}.",
@@ -166,16 +170,16 @@ fn lag_clause(lag_us: Option<u64>) -> String {
     lag_us.map_or_else(String::new, |max_lag| format!(" at most {} behind", ms(max_lag)))
 }
 
-pub fn no_replica(source: &Name, lag_us: Option<u64>) -> String {
+pub(crate) fn no_replica(source: &Name, lag_us: Option<u64>) -> String {
     format!("No replica of {source} is{}.", lag_clause(lag_us))
 }
 
-pub fn one_replica(source: &Name) -> String {
+pub(crate) fn one_replica(source: &Name) -> String {
     format!("{source} has one replica.")
 }
 
 /// Explains that `replica` was chosen as the fastest. `eligible` is the number of candidates.
-pub fn fastest_replica(
+pub(crate) fn fastest_replica(
     source: &Name,
     replica: u32,
     eligible: usize,
@@ -209,16 +213,16 @@ fn size(bytes: u64) -> String {
 
 // The tree.
 
-pub const COLUMNS: [&str; 4] = ["rows", "bytes", "time", "age"];
-pub const AT_ENGINE: &str = "engine";
-pub const FROM: &str = "from";
-pub const AGE: &str = "age";
+pub(crate) const COLUMNS: [&str; 4] = ["rows", "bytes", "time", "age"];
+pub(crate) const AT_ENGINE: &str = "engine";
+pub(crate) const FROM: &str = "from";
+pub(crate) const AGE: &str = "age";
 
-pub const REPLICAS_TAKE_TURNS: &str =
+pub(crate) const REPLICAS_TAKE_TURNS: &str =
     "Replicas take turns, and the primary is asked last, to spare it.";
 
 /// Returns the short name of an operator. Its columns and conditions appear in its detail view.
-pub fn operator(plan: &Plan) -> String {
+pub(crate) fn operator(plan: &Plan) -> String {
     match plan {
         Plan::Scan(scan) => format!("Scan {}", scan.table),
         Plan::Nothing(_) => "No rows".to_string(),
@@ -233,7 +237,7 @@ pub fn operator(plan: &Plan) -> String {
 }
 
 /// Returns the title of the plan tree. `number` is `None` if the query has not been sent.
-pub fn title(number: Option<u32>, question: &str) -> String {
+pub(crate) fn title(number: Option<u32>, question: &str) -> String {
     match number {
         Some(number) => format!("Query {number}: {question}"),
         None => format!("Not sent yet: {question}"),
@@ -241,7 +245,7 @@ pub fn title(number: Option<u32>, question: &str) -> String {
 }
 
 /// Summarizes a result: its row count, its total (given in cents) if any, and the missing sources.
-pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
+pub(crate) fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
     let mut text = pluralize(rows as u64, "row");
     if let Some(total) = total {
         text += &format!(", {} in all", money(total));
@@ -253,7 +257,7 @@ pub fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> String {
 }
 
 /// Returns the label of an alternative plan, such as "bind join, pushdown".
-pub fn alternative_label(join: Join, pushdown: Switch) -> String {
+pub(crate) fn alternative_label(join: Join, pushdown: Switch) -> String {
     let join = match join {
         Join::Bind => "bind join",
         Join::Hash => "hash join",
@@ -266,13 +270,13 @@ pub fn alternative_label(join: Join, pushdown: Switch) -> String {
 }
 
 /// Returns the origin label for cached rows.
-pub fn cached(source: &str) -> String {
+pub(crate) fn cached(source: &str) -> String {
     format!("{source}, from the cache")
 }
 
 /// The status of a sub-query, for display.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum SubQueryStatus<'s> {
+pub(crate) enum SubQueryStatus<'s> {
     /// The query has not been sent yet.
     NotSent,
     /// The query has not been sent yet, and the engine will read its own copy of the source's
@@ -294,7 +298,7 @@ pub enum SubQueryStatus<'s> {
     Done(&'s str, &'s str),
 }
 
-pub fn status_text(source: &str, status: SubQueryStatus<'_>) -> String {
+pub(crate) fn status_text(source: &str, status: SubQueryStatus<'_>) -> String {
     match status {
         SubQueryStatus::NotSent => format!("This sub-query will go to {source}."),
         SubQueryStatus::WillReadCopy => {
@@ -317,18 +321,18 @@ pub fn status_text(source: &str, status: SubQueryStatus<'_>) -> String {
     }
 }
 
-pub fn attempts(count: u64) -> String {
+pub(crate) fn attempts(count: u64) -> String {
     format!("It was sent to {count} replicas, and the rows of one count.")
 }
 
-pub fn keys(count: u32) -> String {
+pub(crate) fn keys(count: u32) -> String {
     format!("It was sent with {}.", pluralize(count, "key"))
 }
 
-pub const NO_ROWS_YET: &str = "There are no rows before the query is sent.";
+pub(crate) const NO_ROWS_YET: &str = "There are no rows before the query is sent.";
 
 /// Returns the portfolio manager's question, without a question mark.
-pub fn question_text(question: &Question) -> String {
+pub(crate) fn question_text(question: &Question) -> String {
     match question {
         Question::Holdings { client } | Question::Portfolio { client } => {
             format!("what are the holdings of client {client} worth now")

@@ -2,7 +2,7 @@
 
 use lesson::{Phrase, phrase};
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("query", "Query", "What the portfolio manager wants to know"),
     phrase("client", "Client", "Which client's holdings are valued"),
     phrase("sector", "Sector", "Which holdings are added up"),
@@ -63,7 +63,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("asks", "Queries measured", "How many queries are sent to be measured"),
 ];
 
-pub const ASKED: &[(&str, &str)] = &[
+pub(crate) const ASKED: &[(&str, &str)] = &[
     ("holdings", "the value of a client's holdings, with the client's risk profile"),
     ("sectors", "what all clients hold, by sector"),
     ("limits", "the clients who hold more than their risk limit"),
@@ -72,7 +72,7 @@ pub const ASKED: &[(&str, &str)] = &[
     ("crowded", "the shares that are held most often, and the average holding"),
 ];
 
-pub const SECTOR: &[(&str, &str)] = &[
+pub(crate) const SECTOR: &[(&str, &str)] = &[
     ("all", "all sectors, with a row for each"),
     ("banks", "banks only"),
     ("energy", "energy only"),
@@ -82,29 +82,29 @@ pub const SECTOR: &[(&str, &str)] = &[
     ("travel", "travel only"),
 ];
 
-pub const RISK: &[(&str, &str)] = &[
+pub(crate) const RISK: &[(&str, &str)] = &[
     ("bold", "clients who take high risks"),
     ("balanced", "clients who take some risk"),
     ("cautious", "clients who take little risk"),
 ];
 
-pub const MOMENT: &[(&str, &str)] = &[
+pub(crate) const MOMENT: &[(&str, &str)] = &[
     ("latest", "Each source gives its latest prices, and the result says how far apart they are"),
     ("common", "All sources give prices from the same moment, which is a little earlier"),
 ];
 
-pub const EXECUTION: &[(&str, &str)] = &[
+pub(crate) const EXECUTION: &[(&str, &str)] = &[
     ("parallel", "at the same time, where that is possible"),
     ("sequential", "one after another"),
 ];
 
-pub const JOIN: &[(&str, &str)] = &[
+pub(crate) const JOIN: &[(&str, &str)] = &[
     ("cheapest", "The engine estimates both ways to join two sources, and takes the faster one"),
     ("bind", "One source's keys go to the other source, which sends only the matching rows"),
     ("hash", "Both sources send all their rows, and the engine joins them"),
 ];
 
-pub const HEDGE: &[(&str, &str)] = &[
+pub(crate) const HEDGE: &[(&str, &str)] = &[
     ("off", "The engine waits for the timeout before it asks another node"),
     (
         "p95",
@@ -112,30 +112,30 @@ pub const HEDGE: &[(&str, &str)] = &[
     ),
 ];
 
-pub const KNOWN: &[(&str, &str)] = &[
+pub(crate) const KNOWN: &[(&str, &str)] = &[
     ("fresh", "it knows which shares each feed has prices for"),
     ("stale", "some shares have moved to another feed since it was written"),
 ];
 
-pub const FORMATS: &[(&str, &str)] = &[
+pub(crate) const FORMATS: &[(&str, &str)] = &[
     ("same", "every source takes SQL and quotes dollars"),
     ("mixed", "portfolios are CSV files, and the last feed is a JSON API that quotes cents"),
     ("changed", "like mixed, but the engine still expects dollars from that feed"),
 ];
 
-pub const SERVICE: &[(&str, &str)] = &[
+pub(crate) const SERVICE: &[(&str, &str)] = &[
     ("constant", "always the mean"),
     ("exponential", "exponential around the mean"),
     ("tail", "1 of 50 takes ten times as long as the others"),
 ];
 
-pub const WORKLOAD: &[(&str, &str)] = &[
+pub(crate) const WORKLOAD: &[(&str, &str)] = &[
     ("story", "the story"),
     ("probe", "one query after another, to be measured"),
     ("burst", "many queries at once, to be measured"),
 ];
 
-pub const MISTAKE: &[(&str, &str)] = &[
+pub(crate) const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
     ("double", "the rows of a second replica are counted as well"),
     ("silent", "a result does not say what is missing"),

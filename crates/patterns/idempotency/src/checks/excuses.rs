@@ -8,12 +8,12 @@ use crate::engine::protocol::{can_relay, service};
 use lesson::pluralize;
 use sim::World;
 
-pub fn excuse_late_request(_: &Idempotency, world: &World<Idempotency>) -> Option<String> {
+pub(crate) fn excuse_late_request(_: &Idempotency, world: &World<Idempotency>) -> Option<String> {
     let is_late = world.history().late.contains(&world.history().charged_twice?);
     is_late.then(|| "a fault made a request arrive after its key had expired".to_string())
 }
 
-pub fn excuse_unpaid(settings: &Idempotency, world: &World<Idempotency>) -> Option<String> {
+pub(crate) fn excuse_unpaid(settings: &Idempotency, world: &World<Idempotency>) -> Option<String> {
     let reason = |purchase: &Purchase| {
         let has_given_up = purchase.phase == Phase::Unknown;
         if has_given_up && purchase.request.attempt == settings.attempts {
@@ -27,7 +27,7 @@ pub fn excuse_unpaid(settings: &Idempotency, world: &World<Idempotency>) -> Opti
     unconfirmed(world).map(reason).collect::<Option<Vec<_>>>()?.into_iter().next()
 }
 
-pub fn excuse_unshipped(_: &Idempotency, world: &World<Idempotency>) -> Option<String> {
+pub(crate) fn excuse_unshipped(_: &Idempotency, world: &World<Idempotency>) -> Option<String> {
     if unshipped(world).next().is_none() || can_relay(world) {
         return None;
     }

@@ -11,7 +11,7 @@ use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnPay = "on-pay",
         NewKey = "new-key",
         SendCharge = "send-charge",

@@ -7,18 +7,18 @@ use std::fmt::{self, Display};
 
 /// The price of every purchase, in dollars. The texts and the scene also spell the amount out, so
 /// search this pattern's folder for it after a change.
-pub const PRICE: u32 = 40;
+pub(crate) const PRICE: u32 = 40;
 
 /// Number of purchases in a rush on Ana's phone. Five attempts in waves cannot serve that many.
-pub const RUSH: u32 = 30;
+pub(crate) const RUSH: u32 = 30;
 
 /// An idempotency key. The service treats it as opaque and never reads its fields.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Key {
     /// The phone, and the number of the purchase on that phone.
-    pub purchase: OpId,
+    pub(crate) purchase: OpId,
     /// The attempt for which the key was created. Always 1 if retries keep their key.
-    pub created_for: u32,
+    pub(crate) created_for: u32,
 }
 
 /// Shows the key as four hex digits that look random. They are a serial number, scrambled by an odd
@@ -36,9 +36,9 @@ impl Display for Key {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
     /// The key. With keys off, the service ignores it.
-    pub key: Key,
+    pub(crate) key: Key,
     /// The number of the attempt, from 1.
-    pub attempt: u32,
+    pub(crate) attempt: u32,
 }
 
 /// The number of a charge in the service's database, from 1.
@@ -72,7 +72,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the message's name on the page.
-    pub fn title(&self) -> &'static str {
+    pub(crate) fn title(&self) -> &'static str {
         self.describe().name
     }
 
@@ -150,11 +150,4 @@ pub enum Note {
     Ships(ChargeId),
     /// The warehouse recognizes a repeated order.
     Skips(ChargeId),
-}
-
-impl Note {
-    /// Returns the note's stable id.
-    pub fn fact(&self) -> &'static str {
-        self.describe().fact
-    }
 }

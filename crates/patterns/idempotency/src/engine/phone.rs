@@ -10,11 +10,11 @@ use crate::settings::Backoff;
 use sim::{Input, OpId, Span};
 
 /// The time at which every scripted purchase starts.
-pub const PURCHASE_DELAY: Span = Span::ms(100);
+pub(crate) const PURCHASE_DELAY: Span = Span::ms(100);
 
 impl Backoff {
     /// Returns the longest sleep after attempt number `attempt`.
-    pub fn limit(self, attempt: u32) -> Span {
+    pub(crate) fn limit(self, attempt: u32) -> Span {
         match self {
             Backoff::None => Span(0),
             Backoff::Doubling | Backoff::Jitter => Span::seconds(1 << (attempt - 1).min(3)),
@@ -24,7 +24,7 @@ impl Backoff {
 
 /// The progress of a purchase.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// The latest attempt has not timed out yet.
     Waiting,
     /// The phone sleeps before the next attempt.
@@ -37,28 +37,33 @@ pub enum Phase {
 
 /// A purchase on a phone.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Purchase {
+pub(crate) struct Purchase {
     /// The latest attempt.
-    pub request: Request,
+    pub(crate) request: Request,
     /// The progress.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
 }
 
 /// The state of a phone, all of it on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Phone {
     /// Every purchase, in the order of their numbers.
-    pub purchases: Vec<Purchase>,
+    pub(crate) purchases: Vec<Purchase>,
 }
 
 impl Phone {
     /// Returns the number of purchases that the phone knows to be paid.
-    pub fn paid_count(&self) -> usize {
+    pub(crate) fn paid_count(&self) -> usize {
         self.purchases.iter().filter(|purchase| purchase.phase == Phase::Paid).count()
     }
 
     /// Handles one input.
-    pub fn step(&mut self, settings: &Idempotency, input: Input<Idempotency>, io: &mut Io<'_>) {
+    pub(crate) fn step(
+        &mut self,
+        settings: &Idempotency,
+        input: Input<Idempotency>,
+        io: &mut Io<'_>,
+    ) {
         match input {
             Input::Boot if io.me() == CROWD && self.purchases.is_empty() => {
                 io.arm(Timer::Rush, PURCHASE_DELAY);
@@ -116,7 +121,7 @@ impl Phone {
 
 impl Purchase {
     /// Returns the purchase's id.
-    pub fn id(&self) -> OpId {
+    pub(crate) fn id(&self) -> OpId {
         self.request.key.purchase
     }
 

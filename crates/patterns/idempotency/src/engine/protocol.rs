@@ -12,16 +12,16 @@ use sim::fingerprint::fingerprint;
 use sim::{Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Time, World};
 
 /// Ana's phone.
-pub const ANA: NodeId = NodeId(0);
+pub(crate) const ANA: NodeId = NodeId(0);
 /// The payment service.
-pub const SERVICE: NodeId = NodeId(1);
+pub(crate) const SERVICE: NodeId = NodeId(1);
 /// The warehouse.
-pub const WAREHOUSE: NodeId = NodeId(2);
+pub(crate) const WAREHOUSE: NodeId = NodeId(2);
 /// The phones of all other customers. This node does not exist if Ana is the only customer.
-pub const CROWD: NodeId = NodeId(3);
+pub(crate) const CROWD: NodeId = NodeId(3);
 
 /// A node's interface to the simulator.
-pub type Io<'a> = Context<'a, Idempotency>;
+pub(crate) type Io<'a> = Context<'a, Idempotency>;
 
 /// The state of a node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -35,13 +35,13 @@ pub enum Node {
 }
 
 /// Returns the state of the phone `id`.
-pub fn phone(world: &World<Idempotency>, id: NodeId) -> &Phone {
+pub(crate) fn phone(world: &World<Idempotency>, id: NodeId) -> &Phone {
     let Node::Phone(phone) = world.node(id) else { unreachable!("a phone's id") };
     phone
 }
 
 /// Returns every phone with its id.
-pub fn phones(world: &World<Idempotency>) -> impl Iterator<Item = (NodeId, &Phone)> {
+pub(crate) fn phones(world: &World<Idempotency>) -> impl Iterator<Item = (NodeId, &Phone)> {
     world.nodes().filter_map(|(id, node)| match node {
         Node::Phone(phone) => Some((id, phone)),
         Node::Service(_) | Node::Warehouse(_) => None,
@@ -49,19 +49,19 @@ pub fn phones(world: &World<Idempotency>) -> impl Iterator<Item = (NodeId, &Phon
 }
 
 /// Returns the state of the payment service.
-pub fn service(world: &World<Idempotency>) -> &Service {
+pub(crate) fn service(world: &World<Idempotency>) -> &Service {
     let Node::Service(service) = world.node(SERVICE) else { unreachable!("a fixed cast") };
     service
 }
 
 /// Returns the state of the warehouse.
-pub fn warehouse(world: &World<Idempotency>) -> &Warehouse {
+pub(crate) fn warehouse(world: &World<Idempotency>) -> &Warehouse {
     let Node::Warehouse(warehouse) = world.node(WAREHOUSE) else { unreachable!("a fixed cast") };
     warehouse
 }
 
 /// Returns whether a message from the service can reach the warehouse and be handled there.
-pub fn can_relay(world: &World<Idempotency>) -> bool {
+pub(crate) fn can_relay(world: &World<Idempotency>) -> bool {
     world.is_up(SERVICE) && world.is_up(WAREHOUSE) && world.reaches(SERVICE, WAREHOUSE)
 }
 

@@ -9,7 +9,7 @@ use crate::Idempotency;
 use sim::{Input, LocalTime, NodeId, SortedMap, SortedSet, Span};
 
 /// Number of requests that can run at the same time.
-pub const WORKERS: u32 = 4;
+pub(crate) const WORKERS: u32 = 4;
 /// The delay between saving the charge and saving its key, if they are not saved in one
 /// transaction.
 const KEY_WRITE_DELAY: Span = Span::ms(20);
@@ -17,27 +17,27 @@ const RELAY_INTERVAL: Span = Span::seconds(1);
 
 /// A request that is running.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Job {
+pub(crate) struct Job {
     /// The phone that gets the reply.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The request.
-    pub request: Request,
+    pub(crate) request: Request,
     /// The charge, once it is saved.
-    pub charge: Option<ChargeId>,
+    pub(crate) charge: Option<ChargeId>,
 }
 
 /// The state of the payment service.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Service {
     /// The key of each charge, ordered by charge id. On disk.
-    pub charges: Vec<Key>,
+    pub(crate) charges: Vec<Key>,
     /// For each key, its charge and the moment at which the key was saved. On disk.
-    pub replies: SortedMap<Key, (ChargeId, LocalTime)>,
+    pub(crate) replies: SortedMap<Key, (ChargeId, LocalTime)>,
     /// The charges that the warehouse has not acknowledged. On disk, unless the rule `outbox` is
     /// off.
-    pub outbox: SortedSet<ChargeId>,
+    pub(crate) outbox: SortedSet<ChargeId>,
     /// The job of each busy worker. In memory.
-    pub running: SortedMap<u32, Job>,
+    pub(crate) running: SortedMap<u32, Job>,
 }
 
 impl Service {
@@ -53,12 +53,17 @@ impl Service {
     }
 
     /// Returns the id and the key of every charge.
-    pub fn charges(&self) -> impl Iterator<Item = (ChargeId, Key)> {
+    pub(crate) fn charges(&self) -> impl Iterator<Item = (ChargeId, Key)> {
         (1..).zip(self.charges.iter().copied())
     }
 
     /// Handles one input.
-    pub fn step(&mut self, settings: &Idempotency, input: Input<Idempotency>, io: &mut Io<'_>) {
+    pub(crate) fn step(
+        &mut self,
+        settings: &Idempotency,
+        input: Input<Idempotency>,
+        io: &mut Io<'_>,
+    ) {
         match input {
             Input::Boot => {
                 self.replies.keys().for_each(|key| self.arm_expiry(settings, *key, io));

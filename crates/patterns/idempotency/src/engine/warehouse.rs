@@ -11,22 +11,22 @@ use sim::{Input, SortedMap};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Warehouse {
     /// The number of parcels shipped for each charge that the warehouse has seen.
-    pub parcels: SortedMap<ChargeId, u32>,
+    pub(crate) parcels: SortedMap<ChargeId, u32>,
 }
 
 impl Warehouse {
     /// Returns whether an order for `charge` has arrived.
-    pub fn has_seen(&self, charge: ChargeId) -> bool {
+    pub(crate) fn has_seen(&self, charge: ChargeId) -> bool {
         self.parcels.contains_key(&charge)
     }
 
     /// Returns the number of parcels shipped in all.
-    pub fn shipped(&self) -> u32 {
+    pub(crate) fn shipped(&self) -> u32 {
         self.parcels.values().sum()
     }
 
     /// Handles one input.
-    pub fn step(&mut self, input: Input<Idempotency>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, input: Input<Idempotency>, io: &mut Io<'_>) {
         let Input::Message { from, message: Message::OrderPaid(charge) } = input else { return };
         io.line(Line::OnOrder);
         if io.line(Line::ShipOnce) && self.has_seen(charge) {

@@ -12,23 +12,23 @@ use lesson::run::trace::{Ending, StretchKind};
 /// One request and its replies so far.
 pub(super) struct Exchange {
     /// The request's index in the trace.
-    pub id: u32,
-    pub request: Request,
-    pub is_copy: bool,
+    pub(crate) id: u32,
+    pub(crate) request: Request,
+    pub(crate) is_copy: bool,
     /// The event at which the service received the request.
     arrival: Option<u32>,
     /// The indices of the reply and of its copies.
-    pub replies: Vec<u32>,
+    pub(crate) replies: Vec<u32>,
 }
 
 impl Exchange {
     /// Returns whether the message with this index is the request or a reply to it.
-    pub fn contains(&self, id: u32) -> bool {
+    pub(crate) fn contains(&self, id: u32) -> bool {
         self.id == id || self.replies.contains(&id)
     }
 
     /// Returns whether the service received the request and crashed before it could reply.
-    pub fn was_interrupted(&self, view: &View<'_>) -> bool {
+    pub(crate) fn was_interrupted(&self, view: &View<'_>) -> bool {
         let has_crashed_since = |arrival| has_crashed(view, arrival, view.shot.event + 1);
         self.replies.is_empty() && self.arrival.is_some_and(has_crashed_since)
     }

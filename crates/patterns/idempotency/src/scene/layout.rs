@@ -9,23 +9,23 @@ use lesson::draw::{Point, Rect, Room, Track};
 pub(super) type TrackPair = [Track; 2];
 
 pub(super) struct Layout {
-    pub room: Room,
+    pub(crate) room: Room,
     /// The point where Ana, the customer, stands.
-    pub feet: Point,
-    pub bubble: Rect,
-    pub phone: Rect,
+    pub(crate) feet: Point,
+    pub(crate) bubble: Rect,
+    pub(crate) phone: Rect,
     /// The frame of Ana's payment card. If there are other customers (the crowd), they are drawn
     /// here instead.
-    pub card: Rect,
-    pub service: Rect,
-    pub inset: Rect,
-    pub warehouse: Rect,
+    pub(crate) card: Rect,
+    pub(crate) service: Rect,
+    pub(crate) inset: Rect,
+    pub(crate) warehouse: Rect,
     /// For each request that is shown, the y coordinates of its track and of its reply's track.
-    pub lanes: &'static [(f64, f64)],
+    pub(crate) lanes: &'static [(f64, f64)],
 }
 
 impl Layout {
-    pub fn new(settings: &Idempotency, room: Room) -> Layout {
+    pub(crate) fn new(settings: &Idempotency, room: Room) -> Layout {
         match room {
             Room::Wide => Layout {
                 room,
@@ -68,22 +68,22 @@ impl Layout {
         }
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
     /// Returns the free area between the phone and the service while there is no retry.
-    pub fn below_first_lane(&self) -> Rect {
+    pub(crate) fn below_first_lane(&self) -> Rect {
         let (x, y) = (self.phone.right() + 14.0, self.lanes[0].1 + 32.0);
         Rect::new(x, y, self.service.x - 14.0 - x, self.service.bottom() - y)
     }
 
-    pub fn lane(&self, index: usize) -> TrackPair {
+    pub(crate) fn lane(&self, index: usize) -> TrackPair {
         let (request, reply) = self.lanes[index];
         horizontal_tracks(self.phone.right(), self.service.x, [request, reply])
     }
 
-    pub fn crowd_tracks(&self) -> TrackPair {
+    pub(crate) fn crowd_tracks(&self) -> TrackPair {
         let Layout { card, service, .. } = self;
         if !self.is_narrow() {
             let middle = card.center().y;
@@ -96,7 +96,7 @@ impl Layout {
         [track(220.0, 164.0), track(234.0, 196.0).reversed()]
     }
 
-    pub fn order_tracks(&self) -> TrackPair {
+    pub(crate) fn order_tracks(&self) -> TrackPair {
         let Layout { service, warehouse, .. } = self;
         if !self.is_narrow() {
             let heights = [warehouse.bottom() - 76.0, warehouse.bottom() - 36.0];

@@ -12,26 +12,26 @@ use sim::{OpId, Status};
 
 /// The events of one purchase.
 pub(super) struct Payment {
-    pub id: OpId,
+    pub(crate) id: OpId,
     /// `None` for a purchase in a rush, or one that never begins.
-    pub began: Option<u32>,
-    pub started: Option<u32>,
-    pub still_running: Option<u32>,
-    pub charges: Vec<Charge>,
-    pub key_saved: Option<u32>,
-    pub parcels: Vec<u32>,
-    pub timeouts: Vec<u32>,
-    pub retries: Vec<u32>,
+    pub(crate) began: Option<u32>,
+    pub(crate) started: Option<u32>,
+    pub(crate) still_running: Option<u32>,
+    pub(crate) charges: Vec<Charge>,
+    pub(crate) key_saved: Option<u32>,
+    pub(crate) parcels: Vec<u32>,
+    pub(crate) timeouts: Vec<u32>,
+    pub(crate) retries: Vec<u32>,
     /// The first time that the service sends the stored reply.
-    pub replayed: Option<u32>,
-    pub confirmed: Option<u32>,
-    pub gave_up: Option<u32>,
+    pub(crate) replayed: Option<u32>,
+    pub(crate) confirmed: Option<u32>,
+    pub(crate) gave_up: Option<u32>,
 }
 
 #[derive(Copy, Clone)]
 pub(super) struct Charge {
-    pub at: u32,
-    pub id: ChargeId,
+    pub(crate) at: u32,
+    pub(crate) id: ChargeId,
 }
 
 /// The sequel to a first charge that the phone has not heard of.
@@ -61,11 +61,11 @@ pub(super) enum Repeat {
 
 impl Payment {
     /// Returns Ana's purchase with this number, from 1.
-    pub fn of_ana(run: &Run, number: u32) -> Payment {
+    pub(crate) fn of_ana(run: &Run, number: u32) -> Payment {
         Payment::of(run, OpId { at: ANA, number })
     }
 
-    pub fn of(run: &Run, id: OpId) -> Payment {
+    pub(crate) fn of(run: &Run, id: OpId) -> Payment {
         let events = |is_wanted: &dyn Fn(Note) -> bool| run.events(|note| is_wanted(*note));
         let first = |is_wanted: &dyn Fn(Note) -> bool| events(is_wanted).first().copied();
         let charges = run.notes(0).iter().filter_map(|(at, _, note)| match *note {
@@ -97,22 +97,22 @@ impl Payment {
     }
 
     /// Returns the sum of the charges, as in "$80".
-    pub fn total(&self) -> String {
+    pub(crate) fn total(&self) -> String {
         dollars(self.charges.len() as i64 * i64::from(PRICE))
     }
 
     /// Returns the event of the last charge or parcel.
-    pub fn last_effect(&self) -> Option<u32> {
+    pub(crate) fn last_effect(&self) -> Option<u32> {
         self.charges.last().map(|charge| charge.at).max(self.parcels.last().copied())
     }
 
     /// Returns the event after which nothing changes for Ana.
-    pub fn settled(&self) -> u32 {
+    pub(crate) fn settled(&self) -> u32 {
         self.last_effect().max(self.replayed).max(self.confirmed.or(self.gave_up)).unwrap_or(0)
     }
 
     /// Returns the requests that are sent up to `event`, including duplicates.
-    pub fn requests<'r>(&self, run: &Run<'r>, event: u32) -> Vec<&'r trace::Message> {
+    pub(crate) fn requests<'r>(&self, run: &Run<'r>, event: u32) -> Vec<&'r trace::Message> {
         let is_request = |sent| matches!(sent, Message::Charge(it) if it.key.purchase == self.id);
         let mut all = messages(run, &is_request);
         all.retain(|request| request.sent_by <= event);
@@ -120,13 +120,13 @@ impl Payment {
     }
 
     /// Returns the event at which the service first rejects a request for lack of a worker.
-    pub fn rejected(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn rejected(&self, run: &Run) -> Option<u32> {
         let is_ours =
             |event: &u32| request_at(run, *event).is_some_and(|it| it.key.purchase == self.id);
         run.events(|note| *note == Note::Sheds).into_iter().find(is_ours)
     }
 
-    pub fn sequel(&self, run: &Run) -> Option<Sequel> {
+    pub(crate) fn sequel(&self, run: &Run) -> Option<Sequel> {
         if self.charges.len() > 1 {
             let repeat = self.repeat(run).filter(|it| *it != Repeat::Duplicate);
             return repeat.map(Sequel::ChargedAgain);
@@ -139,7 +139,7 @@ impl Payment {
     }
 
     /// Returns the cause of the second charge, if there is one.
-    pub fn repeat(&self, run: &Run) -> Option<Repeat> {
+    pub(crate) fn repeat(&self, run: &Run) -> Option<Repeat> {
         let [first, second, ..] = self.charges[..] else { return None };
         let settings = run.settings;
         let arrival = second.arrival(run)?;
@@ -169,7 +169,7 @@ impl Payment {
 
 impl Charge {
     /// Returns the first charge of any customer.
-    pub fn first(run: &Run) -> Option<Charge> {
+    pub(crate) fn first(run: &Run) -> Option<Charge> {
         let at = *run.events(|note| matches!(note, Note::Charges(..))).first()?;
         Some(Charge { at, id: 1 })
     }
@@ -180,23 +180,23 @@ impl Charge {
     }
 
     /// Returns the service's first crash after it has saved this charge.
-    pub fn next_crash(self, run: &Run) -> Option<u32> {
+    pub(crate) fn next_crash(self, run: &Run) -> Option<u32> {
         let outages = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
         outages.map(|outage| outage.from).find(|crash| *crash >= self.at)
     }
 
     /// Returns the event that first sends OrderPaid.
-    pub fn ordered(self, run: &Run) -> Option<u32> {
+    pub(crate) fn ordered(self, run: &Run) -> Option<u32> {
         messages(run, &|it| it == Message::OrderPaid(self.id)).first().map(|order| order.sent_by)
     }
 
     /// Returns the event of each parcel.
-    pub fn parcels(self, run: &Run) -> Vec<u32> {
+    pub(crate) fn parcels(self, run: &Run) -> Vec<u32> {
         run.events(|note| *note == Note::Ships(self.id))
     }
 
     /// Whether a crash has erased OrderPaid before it reached the warehouse.
-    pub fn is_order_erased(self, run: &Run) -> bool {
+    pub(crate) fn is_order_erased(self, run: &Run) -> bool {
         !run.settings.is_on(Line::Outbox)
             && self.next_crash(run).is_some()
             && self.parcels(run).is_empty()
@@ -206,13 +206,13 @@ impl Charge {
 /// The loss of the reply to the first charge.
 pub(super) struct LostReply {
     /// The timeout that follows the loss, or else the loss itself.
-    pub at: u32,
+    pub(crate) at: u32,
     /// Whether the phone had timed out before the loss, so that `at` is the loss.
-    pub is_overdue: bool,
+    pub(crate) is_overdue: bool,
 }
 
 impl LostReply {
-    pub fn find(run: &Run, payment: &Payment) -> Option<LostReply> {
+    pub(crate) fn find(run: &Run, payment: &Payment) -> Option<LostReply> {
         let paid = Answer::Paid(payment.charges.first()?.id);
         let lost =
             first_loss(run, &|it| matches!(it, Message::Reply(_, answer) if answer == paid))?;

@@ -3,7 +3,7 @@
 use crate::engine::algorithm::{HOLDER_CRASHES, OPPOSITE_ORDERS};
 use pieces::{Experiment, Experiments, experiments};
 
-pub const EXPERIMENTS: Experiments = experiments![
+pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         1,
         "read-skew",

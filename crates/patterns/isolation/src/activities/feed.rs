@@ -19,17 +19,22 @@ struct Unfinished {
 }
 
 #[derive(Clone, Default)]
-pub struct ClerkFeed {
+pub(crate) struct ClerkFeed {
     /// Oldest first.
     unfinished: Vec<Unfinished>,
     /// The start of the open transaction.
     began: Option<Time>,
     /// Whether the clerk's latest command came from the learner, and not from Traffic.
-    pub is_learners: bool,
+    pub(crate) is_learners: bool,
 }
 
 impl ClerkFeed {
-    pub fn observe(&mut self, clerk: NodeId, now: &Moment<'_, Isolation>, journal: &mut Journal) {
+    pub(crate) fn observe(
+        &mut self,
+        clerk: NodeId,
+        now: &Moment<'_, Isolation>,
+        journal: &mut Journal,
+    ) {
         if let Some((_, command)) = now.command().filter(|(to, _)| *to == clerk) {
             self.enqueue(command.tasks().len(), journal);
         }

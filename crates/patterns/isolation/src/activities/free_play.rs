@@ -51,7 +51,7 @@ const DEADLOCK: Task = Task {
 };
 
 #[derive(Clone, Default)]
-pub struct FreePlay {
+pub(crate) struct FreePlay {
     outages: Outages,
     message_faults: MessageFaults,
     /// By node id.

@@ -9,7 +9,7 @@ use lesson::kit::trade_offs::{
 };
 use pieces::trade_offs::{Scenario, at_last};
 
-pub const TRADE_OFFS: TradeOffs = TradeOffs {
+pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("level", level, level_picture),
         Setting::new("for_update", for_update, for_update_picture),

@@ -5,16 +5,16 @@ use crate::engine::rows::{Change, Row, SEATS};
 use sim::NodeId;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Passenger {
-    pub row: Row,
+pub(crate) struct Passenger {
+    pub(crate) row: Row,
     /// The clerk who served them, or `None` if they were there from the start.
-    pub clerk: Option<NodeId>,
+    pub(crate) clerk: Option<NodeId>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Boat {
+pub(crate) struct Boat {
     /// In the order of their tickets. Only the first six have a seat.
-    pub passengers: Vec<Passenger>,
+    pub(crate) passengers: Vec<Passenger>,
 }
 
 impl Default for Boat {
@@ -29,7 +29,7 @@ impl Default for Boat {
 
 impl Boat {
     /// Changes the count of a row: adds passengers like `newcomer`, or removes the latest ones.
-    pub fn apply(&mut self, newcomer: Passenger, change: Change) {
+    pub(crate) fn apply(&mut self, newcomer: Passenger, change: Change) {
         let old = self.passengers.iter().filter(|it| it.row == newcomer.row).count();
         // Unlike a row, the boat has no upper limit.
         let new = match change {
@@ -44,12 +44,12 @@ impl Boat {
         });
     }
 
-    pub fn tickets(&self) -> u32 {
+    pub(crate) fn tickets(&self) -> u32 {
         self.passengers.len() as u32
     }
 
     /// Returns the number of passengers without a seat.
-    pub fn overbooked(&self) -> u32 {
+    pub(crate) fn overbooked(&self) -> u32 {
         self.tickets().saturating_sub(SEATS.into())
     }
 }

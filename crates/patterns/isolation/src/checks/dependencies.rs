@@ -7,7 +7,7 @@ use crate::engine::rows::Row;
 use std::fmt::{self, Display};
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Reason {
+pub(crate) enum Reason {
     /// The later transaction wrote a later version (ww).
     Replaced,
     /// The later transaction read this write or a later one (wr).
@@ -20,21 +20,21 @@ pub enum Reason {
 
 /// States that `first` has to come before `then` in any serial order.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Dependency {
-    pub first: TxId,
-    pub then: TxId,
-    pub row: Row,
-    pub reason: Reason,
+pub(crate) struct Dependency {
+    pub(crate) first: TxId,
+    pub(crate) then: TxId,
+    pub(crate) row: Row,
+    pub(crate) reason: Reason,
 }
 
 impl Dependency {
     /// Returns the plainest reason why `first` has to come before `then`, if both commit.
-    pub fn between(first: &Record, then: &Record) -> Option<Dependency> {
+    pub(crate) fn between(first: &Record, then: &Record) -> Option<Dependency> {
         let reasons = [Reason::Replaced, Reason::Saw, Reason::Missed];
         reasons.into_iter().find_map(|reason| Dependency::because(reason, first, then))
     }
 
-    pub fn because(reason: Reason, first: &Record, then: &Record) -> Option<Dependency> {
+    pub(crate) fn because(reason: Reason, first: &Record, then: &Record) -> Option<Dependency> {
         let is_ordered_by = |row: &Row| match reason {
             Reason::Replaced => writes(first, *row).any(|a| writes(then, *row).any(|b| a < b)),
             Reason::Saw => writes(first, *row).any(|a| reads(then, *row).any(|b| a <= b)),
@@ -46,14 +46,14 @@ impl Dependency {
     }
 
     /// Returns the dependency of `reader` on `writer`, if it read one of that writer's versions.
-    pub fn read_from(writer: &Record, reader: &Record) -> Option<Dependency> {
+    pub(crate) fn read_from(writer: &Record, reader: &Record) -> Option<Dependency> {
         let (row, _) = *reader.reads.iter().find(|(_, it)| it.writer == Some(writer.id))?;
         Some(Dependency { first: writer.id, then: reader.id, row, reason: Reason::Saw })
     }
 }
 
 /// Returns a clause for each of `all`. Numbers the transactions of a clerk who has several there.
-pub fn clauses(all: &[Dependency]) -> Vec<String> {
+pub(crate) fn clauses(all: &[Dependency]) -> Vec<String> {
     let is_ambiguous = |tx: TxId| {
         let mut members = all.iter().flat_map(|it| [it.first, it.then]);
         members.any(|other| other.clerk == tx.clerk && other != tx)
@@ -93,7 +93,7 @@ fn writes(record: &Record, row: Row) -> impl Iterator<Item = u32> {
 }
 
 /// Returns a shortest cycle from `start` through `others`, by breadth-first search.
-pub fn shortest_cycle(start: &Record, others: &[&Record]) -> Option<Vec<Dependency>> {
+pub(crate) fn shortest_cycle(start: &Record, others: &[&Record]) -> Option<Vec<Dependency>> {
     let mut unreached = others.to_vec();
     let mut reached = vec![(start, Vec::new())];
     let mut next = 0;

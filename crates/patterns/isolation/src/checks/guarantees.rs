@@ -11,12 +11,12 @@ use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally};
 use sim::World;
 
-pub const NO_DIRTY_READ: &str = "no_dirty_read";
-pub const NO_LOST_UPDATE: &str = "no_lost_update";
-pub const SERIALIZABLE: &str = "serializable";
-pub const ENDS: &str = "ends";
+pub(crate) const NO_DIRTY_READ: &str = "no_dirty_read";
+pub(crate) const NO_LOST_UPDATE: &str = "no_lost_update";
+pub(crate) const SERIALIZABLE: &str = "serializable";
+pub(crate) const ENDS: &str = "ends";
 
-pub const GUARANTEES: Guarantees<Isolation> = guarantees![
+pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
     Guarantee::new(
         NO_DIRTY_READ,
         "No transaction reads another's uncommitted write",
@@ -84,7 +84,7 @@ fn check_order(_: &Isolation, world: &World<Isolation>) -> Finding {
 }
 
 /// A write whose transaction is open at the end of the run is never committed.
-pub fn violation_at_end(world: &World<Isolation>, id: &str) -> Option<String> {
+pub(crate) fn violation_at_end(world: &World<Isolation>, id: &str) -> Option<String> {
     world.history().read_of_open_write().filter(|_| id == SERIALIZABLE).map(never_committed)
 }
 

@@ -15,11 +15,11 @@ const RECORDS_KEPT: usize = 6;
 
 /// A transaction that has reached the database.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Record {
-    pub id: TxId,
-    pub reads: Vec<(Row, Version)>,
-    pub writes: Vec<RecordedWrite>,
-    pub end: Option<End>,
+pub(crate) struct Record {
+    pub(crate) id: TxId,
+    pub(crate) reads: Vec<(Row, Version)>,
+    pub(crate) writes: Vec<RecordedWrite>,
+    pub(crate) end: Option<End>,
     /// The sale that its next write is for.
     sale: Option<Party>,
     turned_away: u32,
@@ -27,8 +27,8 @@ pub struct Record {
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct RecordedWrite {
-    pub write: Write,
+pub(crate) struct RecordedWrite {
+    pub(crate) write: Write,
     /// The effect on the real boat, to which a sale adds its party whatever value it sets.
     effect: Change,
     /// The other transaction's version that this Set discards, if the last read had missed that.
@@ -48,15 +48,15 @@ impl Record {
         }
     }
 
-    pub fn is_committed(&self) -> bool {
+    pub(crate) fn is_committed(&self) -> bool {
         self.end == Some(End::Committed)
     }
 
-    pub fn is_undone(&self) -> bool {
+    pub(crate) fn is_undone(&self) -> bool {
         self.end.is_some() && !self.is_committed()
     }
 
-    pub fn last_read(&self, row: Row) -> Option<Version> {
+    pub(crate) fn last_read(&self, row: Row) -> Option<Version> {
         self.reads.iter().rfind(|(it, _)| *it == row).map(|(_, version)| *version)
     }
 
@@ -83,14 +83,14 @@ impl Record {
 
 /// The reason why no serial order fits the committed transactions.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Disorder {
+pub(crate) enum Disorder {
     Cycle(Vec<Dependency>),
     /// A committed transaction saw a write that is undone.
     UndoneRead(Dependency),
 }
 
 impl Disorder {
-    pub fn dependencies(&self) -> &[Dependency] {
+    pub(crate) fn dependencies(&self) -> &[Dependency] {
         match self {
             Disorder::Cycle(cycle) => cycle,
             Disorder::UndoneRead(read) => std::slice::from_ref(read),
@@ -100,55 +100,55 @@ impl Disorder {
 
 /// The latest anomaly of each kind on the present boat.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Anomalies {
-    pub dirty_read: Option<Dependency>,
-    pub lost_update: Option<Dependency>,
-    pub disorder: Option<Disorder>,
+pub(crate) struct Anomalies {
+    pub(crate) dirty_read: Option<Dependency>,
+    pub(crate) lost_update: Option<Dependency>,
+    pub(crate) disorder: Option<Disorder>,
 }
 
 /// The figures of a run so far.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Tally {
-    pub commits: u32,
-    pub aborts: u32,
-    pub deadlocks: u32,
-    pub first_abort: Option<Time>,
+pub(crate) struct Tally {
+    pub(crate) commits: u32,
+    pub(crate) aborts: u32,
+    pub(crate) deadlocks: u32,
+    pub(crate) first_abort: Option<Time>,
     /// Number of statements that have waited, for however many locks.
-    pub waits: u32,
+    pub(crate) waits: u32,
     /// The sum of the finished waits.
     waited: Span,
-    pub read_sum: u32,
+    pub(crate) read_sum: u32,
     /// Number of customers whom a committed transaction has turned away.
-    pub turned_away: u32,
+    pub(crate) turned_away: u32,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// Oldest first.
-    pub records: Vec<Record>,
-    pub anomalies: Anomalies,
-    pub versions: RecentVersions,
-    pub boat: Boat,
-    pub tally: Tally,
+    pub(crate) records: Vec<Record>,
+    pub(crate) anomalies: Anomalies,
+    pub(crate) versions: RecentVersions,
+    pub(crate) boat: Boat,
+    pub(crate) tally: Tally,
 }
 
 impl History {
-    pub fn get(&self, tx: TxId) -> Option<&Record> {
+    pub(crate) fn get(&self, tx: TxId) -> Option<&Record> {
         self.records.iter().rfind(|record| record.id == tx)
     }
 
-    pub fn latest_of(&self, clerk: NodeId) -> Option<&Record> {
+    pub(crate) fn latest_of(&self, clerk: NodeId) -> Option<&Record> {
         self.records.iter().rfind(|record| record.id.clerk == clerk)
     }
 
     /// Returns the sum of all waits for locks, including those that are not over at `now`.
-    pub fn waited(&self, now: Time) -> Span {
+    pub(crate) fn waited(&self, now: Time) -> Span {
         let open = self.records.iter().filter_map(|record| record.waiting_since);
         Span(self.tally.waited.0 + open.map(|since| now.since(since).0).sum::<u64>())
     }
 
     /// Returns a committed transaction's read of a write whose transaction is still open.
-    pub fn read_of_open_write(&self) -> Option<Dependency> {
+    pub(crate) fn read_of_open_write(&self) -> Option<Dependency> {
         self.records.iter().filter(|it| it.end.is_none()).find_map(|it| self.committed_read_of(it))
     }
 
@@ -157,7 +157,7 @@ impl History {
         committed.find_map(|reader| Dependency::read_from(writer, reader))
     }
 
-    pub fn record(&mut self, now: Time, &Note(tx, step): &Note) {
+    pub(crate) fn record(&mut self, now: Time, &Note(tx, step): &Note) {
         let index = self.records.iter().rposition(|record| record.id == tx);
         match (step, index) {
             (Step::NextBoat, _) => self.anomalies = Anomalies::default(),

@@ -8,7 +8,7 @@ use lesson::statement::{Quantity, quantity};
 use lesson::{Metric, Run};
 use sim::Time;
 
-pub const QUANTITIES: &[Quantity] = &[
+pub(crate) const QUANTITIES: &[Quantity] = &[
     quantity("commits", Count("commit", "commits"), "the run had {}"),
     quantity("aborts", Count("abort", "aborts"), "the run had {}"),
     quantity("deadlocks", Count("deadlock", "deadlocks"), "the run had {}"),
@@ -23,7 +23,7 @@ pub const QUANTITIES: &[Quantity] = &[
     ),
 ];
 
-pub fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {
+pub(crate) fn metrics(run: &Run<'_, Isolation>) -> Vec<Metric> {
     let history = run.world.history();
     let tally = history.tally;
     let end = run.times.last().copied().unwrap_or(Time(0));

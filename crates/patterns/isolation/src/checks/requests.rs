@@ -11,7 +11,7 @@ use sim::NodeId;
 
 /// The state of a request, as far as its clerk knows.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Progress {
+pub(crate) enum Progress {
     Open,
     /// An attempt was aborted, and the next has had no reply yet.
     Retrying,
@@ -25,23 +25,23 @@ pub enum Progress {
 
 /// A transaction with its retries. The fields describe the latest attempt that has had a reply.
 #[derive(Clone, Debug)]
-pub struct Request {
-    pub tx: TxId,
+pub(crate) struct Request {
+    pub(crate) tx: TxId,
     /// The event of its latest step.
-    pub event: u32,
-    pub progress: Progress,
-    pub seen: Counts,
+    pub(crate) event: u32,
+    pub(crate) progress: Progress,
+    pub(crate) seen: Counts,
     /// The sales whose writes are saved.
-    pub sold: Vec<Party>,
-    pub turned_away: Vec<Party>,
+    pub(crate) sold: Vec<Party>,
+    pub(crate) turned_away: Vec<Party>,
     /// The sale whose write has had no reply.
     selling: Option<Party>,
     /// The row and the value of the latest saved write.
-    pub saved: Option<Party>,
+    pub(crate) saved: Option<Party>,
     /// Whether the database has committed it, even if the clerk has not heard so.
-    pub is_committed: bool,
+    pub(crate) is_committed: bool,
     /// The cause of the latest abort of any attempt.
-    pub abort: Option<Cause>,
+    pub(crate) abort: Option<Cause>,
 }
 
 impl Request {
@@ -60,7 +60,7 @@ impl Request {
         }
     }
 
-    pub fn is_open(&self) -> bool {
+    pub(crate) fn is_open(&self) -> bool {
         matches!(self.progress, Progress::Open | Progress::Retrying)
     }
 
@@ -91,16 +91,16 @@ impl Request {
 }
 
 /// Returns the number of customers in `parties`.
-pub fn customers(parties: &[Party]) -> u32 {
+pub(crate) fn customers(parties: &[Party]) -> u32 {
     parties.iter().map(|party| u32::from(party.size)).sum()
 }
 
 /// Returns the requests of `clerk` so far, oldest first.
-pub fn all_of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Vec<Request> {
+pub(crate) fn all_of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Vec<Request> {
     begun_from(shot, clerk, 0)
 }
 
-pub fn latest_of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Option<Request> {
+pub(crate) fn latest_of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Option<Request> {
     let mut notes = shot.notes().iter();
     let start = notes.rposition(|(_, node, note)| *node == clerk && note.1 == Step::Begins)?;
     begun_from(shot, clerk, start).pop()

@@ -5,10 +5,10 @@ use crate::engine::note::Write;
 use crate::engine::rows::Row;
 use crate::engine::table::Version;
 
-pub const VERSIONS_SHOWN: usize = 3;
+pub(crate) const VERSIONS_SHOWN: usize = 3;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Fate {
+pub(crate) enum Fate {
     Uncommitted,
     Current,
     Replaced,
@@ -18,7 +18,7 @@ pub enum Fate {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct RecentVersions([Vec<(Version, Fate)>; 4]);
+pub(crate) struct RecentVersions([Vec<(Version, Fate)>; 4]);
 
 impl Default for RecentVersions {
     fn default() -> RecentVersions {
@@ -28,11 +28,11 @@ impl Default for RecentVersions {
 
 impl RecentVersions {
     /// Returns the versions of `row`, oldest first. The current one is always among them.
-    pub fn of(&self, row: Row) -> &[(Version, Fate)] {
+    pub(crate) fn of(&self, row: Row) -> &[(Version, Fate)] {
         &self.0[row.index()]
     }
 
-    pub fn add(&mut self, write: &Write) {
+    pub(crate) fn add(&mut self, write: &Write) {
         let versions = &mut self.0[write.row.index()];
         if versions.len() == VERSIONS_SHOWN {
             let oldest = usize::from(versions[0].1 == Fate::Current);
@@ -41,7 +41,7 @@ impl RecentVersions {
         versions.push((write.new, Fate::Uncommitted));
     }
 
-    pub fn set_fate(&mut self, row: Row, version: Version, fate: Fate) {
+    pub(crate) fn set_fate(&mut self, row: Row, version: Version, fate: Fate) {
         if let Some(it) = self.0[row.index()].iter_mut().find(|it| it.0.number == version.number) {
             it.1 = fate;
         }

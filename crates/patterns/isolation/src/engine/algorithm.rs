@@ -8,7 +8,7 @@ use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnCommand = "on-command",
         OnRows = "on-rows",
         OnEnd = "on-end",
@@ -35,21 +35,21 @@ lines! {
 }
 
 /// The values that the setting `off` accepts in links.
-pub const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 const PHANTOM: &str = "level=serializable&for_update=on&skip=all\
     &do=100ms.read.A.all~200ms.read.B.all~300ms.sell.A.dogs.2~400ms.sell.B.cats.2\
     ~500ms.commit.A~600ms.commit.B";
 
-pub const OPPOSITE_ORDERS: &str = "level=read-committed&skip=all\
+pub(crate) const OPPOSITE_ORDERS: &str = "level=read-committed&skip=all\
     &do=100ms.add.A.adults.1~200ms.add.B.kids.1~300ms.add.A.kids.-1~400ms.add.B.adults.-1\
     ~500ms.commit.A~600ms.commit.B";
 
-pub const HOLDER_CRASHES: &str =
+pub(crate) const HOLDER_CRASHES: &str =
     "skip=all&do=100ms.sell.A.adults.2~200ms.crash.A~300ms.sell.B.adults.2~400ms.commit.B";
 
 /// A rule's index is its bit in the value of `off`, so new rules go at the end.
-pub static RULES: [Rule; 5] = [
+pub(crate) static RULES: [Rule; 5] = [
     rule(
         "mark-absent",
         SERIALIZABLE,

@@ -16,7 +16,7 @@ const RETRIES_MAX: u8 = 3;
 const REPLY_TIMEOUT: Span = Span::seconds(12);
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// There is no transaction.
     Closed,
     /// The transaction is ready for its next statement.
@@ -29,18 +29,18 @@ pub enum Phase {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Clerk {
     /// The latest statement. Only this is on disk, so that no id is used twice.
-    pub latest: StatementId,
-    pub phase: Phase,
+    pub(crate) latest: StatementId,
+    pub(crate) phase: Phase,
     /// The finished tasks of this attempt, for a replay.
-    pub done: Vec<Task>,
+    pub(crate) done: Vec<Task>,
     /// The unfinished tasks. The first is the one that awaits a reply.
-    pub queue: Vec<Task>,
+    pub(crate) queue: Vec<Task>,
     /// The values that this attempt has read or written.
-    pub seen: Counts,
+    pub(crate) seen: Counts,
 }
 
 impl Clerk {
-    pub fn new(me: NodeId) -> Clerk {
+    pub(crate) fn new(me: NodeId) -> Clerk {
         Clerk {
             latest: StatementId { tx: TxId { clerk: me, number: 0, attempt: 1 }, number: 0 },
             phase: Phase::Closed,
@@ -51,15 +51,15 @@ impl Clerk {
     }
 
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Clerk {
+    pub(crate) fn restarted(&self) -> Clerk {
         Clerk { latest: self.latest, ..Clerk::new(self.latest.tx.clerk) }
     }
 
-    pub fn is_in_transaction(&self) -> bool {
+    pub(crate) fn is_in_transaction(&self) -> bool {
         matches!(self.phase, Phase::Open | Phase::AwaitingReply)
     }
 
-    pub fn step(&mut self, settings: &Settings, input: Input<Isolation>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, settings: &Settings, input: Input<Isolation>, io: &mut Io<'_>) {
         match input {
             Input::Command(command) => self.on_command(command, io),
             Input::Message { message: Message::Reply(id, reply), .. } if self.awaits(id) => {

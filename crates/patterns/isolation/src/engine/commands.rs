@@ -15,7 +15,7 @@ pub enum Command {
 
 /// An entry of a clerk's queue.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Task {
+pub(crate) enum Task {
     Send(Statement),
     Sell(Party),
     /// Sets a row to 0 if the clerk has seen tickets in it, so that an absent row stays absent.
@@ -23,13 +23,13 @@ pub enum Task {
 }
 
 impl Task {
-    pub fn ends_transaction(self) -> bool {
+    pub(crate) fn ends_transaction(self) -> bool {
         matches!(self, Task::Send(Statement::Commit | Statement::Rollback))
     }
 }
 
 impl Command {
-    pub fn tasks(self) -> Vec<Task> {
+    pub(crate) fn tasks(self) -> Vec<Task> {
         match self {
             Command::Send(statement) => vec![Task::Send(statement)],
             Command::Sell(party) => vec![Task::Sell(party)],
@@ -65,7 +65,7 @@ impl Display for Command {
     }
 }
 
-pub fn specs() -> Vec<CommandSpec> {
+pub(crate) fn specs() -> Vec<CommandSpec> {
     const MAX: i64 = COUNT_MAX as i64;
     const ROW: ArgSpec = ArgSpec { label: "Row", kind: ArgKind::Word(&Row::NAMES) };
     const ROWS: ArgSpec = ArgSpec { label: "Row", kind: ArgKind::Row("seen", "all") };
@@ -86,7 +86,7 @@ pub fn specs() -> Vec<CommandSpec> {
 }
 
 /// Builds a command from arguments whose numbers are within the ranges of [`specs`].
-pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+pub(crate) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
     let statement = match (verb, args) {
         ("sell", [Arg::Word(name), Arg::Number(size)]) => {
             return Ok(Command::Sell(Party { row: row(name)?, size: *size as u8 }));

@@ -8,19 +8,19 @@ use super::message::TxId;
 use super::rows::RowSet;
 
 /// The database's logical time, which orders snapshots and commits.
-pub type Tick = u32;
+pub(crate) type Tick = u32;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Transaction {
-    pub id: TxId,
+pub(crate) struct Transaction {
+    pub(crate) id: TxId,
     /// The time of its first statement.
-    pub snapshot: Tick,
-    pub committed: Option<Tick>,
+    pub(crate) snapshot: Tick,
+    pub(crate) committed: Option<Tick>,
     /// The rows that its statements have looked at (PostgreSQL's SIREAD locks).
-    pub marked: RowSet,
-    pub written: RowSet,
+    pub(crate) marked: RowSet,
+    pub(crate) written: RowSet,
     /// Whether it will abort at its next check or Commit.
-    pub is_doomed: bool,
+    pub(crate) is_doomed: bool,
 }
 
 impl Transaction {
@@ -42,14 +42,14 @@ impl Transaction {
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Transactions {
+pub(crate) struct Transactions {
     /// The open ones, and the committed ones that may still be in a chain. Oldest first.
-    pub all: Vec<Transaction>,
-    pub now: Tick,
+    pub(crate) all: Vec<Transaction>,
+    pub(crate) now: Tick,
 }
 
 impl Transactions {
-    pub fn begin(&mut self, id: TxId) {
+    pub(crate) fn begin(&mut self, id: TxId) {
         self.now += 1;
         self.all.push(Transaction {
             id,
@@ -61,34 +61,34 @@ impl Transactions {
         });
     }
 
-    pub fn commit(&mut self, id: TxId) -> Tick {
+    pub(crate) fn commit(&mut self, id: TxId) -> Tick {
         self.now += 1;
         self.get_mut(id).committed = Some(self.now);
         self.now
     }
 
-    pub fn discard(&mut self, id: TxId) {
+    pub(crate) fn discard(&mut self, id: TxId) {
         self.all.retain(|it| it.id != id);
     }
 
-    pub fn open(&self) -> impl Iterator<Item = &Transaction> {
+    pub(crate) fn open(&self) -> impl Iterator<Item = &Transaction> {
         self.all.iter().filter(|it| it.is_open())
     }
 
-    pub fn is_open(&self, id: TxId) -> bool {
+    pub(crate) fn is_open(&self, id: TxId) -> bool {
         self.open().any(|it| it.id == id)
     }
 
-    pub fn get(&self, id: TxId) -> &Transaction {
+    pub(crate) fn get(&self, id: TxId) -> &Transaction {
         self.all.iter().rfind(|it| it.id == id).expect("an open transaction")
     }
 
-    pub fn get_mut(&mut self, id: TxId) -> &mut Transaction {
+    pub(crate) fn get_mut(&mut self, id: TxId) -> &mut Transaction {
         self.all.iter_mut().rfind(|it| it.id == id).expect("an open transaction")
     }
 
     /// Returns the next transaction to doom: `running` if it is in danger, or else the oldest.
-    pub fn victim(&self, running: TxId) -> Option<TxId> {
+    pub(crate) fn victim(&self, running: TxId) -> Option<TxId> {
         let in_danger = self.open().filter(|it| self.is_in_danger(it));
         in_danger.min_by_key(|it| (it.id != running, it.snapshot)).map(|it| it.id)
     }
@@ -104,12 +104,12 @@ impl Transactions {
         x.missed(y) && self.all.iter().any(|z| y.missed(z) && is_dangerous(x, y, z))
     }
 
-    pub fn oldest_snapshot(&self) -> Tick {
+    pub(crate) fn oldest_snapshot(&self) -> Tick {
         self.open().next().map_or(Tick::MAX, |oldest| oldest.snapshot)
     }
 
     /// Drops the committed transactions that are more than two overlaps away from any open one.
-    pub fn prune(&mut self) {
+    pub(crate) fn prune(&mut self) {
         let oldest = self.oldest_snapshot();
         let first_overlapping = self.all.iter().find(|it| !it.committed_before(oldest));
         let horizon = first_overlapping.map_or(Tick::MAX, |it| it.snapshot);

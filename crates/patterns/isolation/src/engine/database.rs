@@ -18,15 +18,15 @@ const IDLE_TIMEOUT: Span = Span::seconds(5);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Database {
-    pub table: Table,
-    pub locks: Locks,
-    pub transactions: Transactions,
+    pub(crate) table: Table,
+    pub(crate) locks: Locks,
+    pub(crate) transactions: Transactions,
     /// The latest statement of each clerk.
-    pub latest: SortedMap<NodeId, StatementId>,
+    pub(crate) latest: SortedMap<NodeId, StatementId>,
 }
 
 impl Database {
-    pub fn step(&mut self, settings: &Settings, input: Input<Isolation>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, settings: &Settings, input: Input<Isolation>, io: &mut Io<'_>) {
         let mut executor = Executor { db: self, settings, io };
         match input {
             Input::Message { message: Message::Statement(id, statement), .. } => {

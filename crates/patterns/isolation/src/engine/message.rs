@@ -9,16 +9,16 @@ use std::fmt::{self, Display};
 /// Identifies a transaction. A clerk's later transactions have greater ids.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TxId {
-    pub clerk: NodeId,
+    pub(crate) clerk: NodeId,
     /// Counted from 1 at each clerk. A retry keeps the number.
-    pub number: u32,
+    pub(crate) number: u32,
     /// Counted from 1. To the database, each attempt is a transaction of its own.
-    pub attempt: u8,
+    pub(crate) attempt: u8,
 }
 
 impl TxId {
     /// Returns the id that all attempts share.
-    pub fn request(self) -> OpId {
+    pub(crate) fn request(self) -> OpId {
         OpId { at: self.clerk, number: self.number }
     }
 }
@@ -33,9 +33,9 @@ impl Display for TxId {
 /// Identifies a statement and its reply. A clerk's later statements have greater ids.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StatementId {
-    pub tx: TxId,
+    pub(crate) tx: TxId,
     /// Counted from 1 in each transaction.
-    pub number: u32,
+    pub(crate) number: u32,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -49,15 +49,15 @@ pub enum Step {
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Write {
-    pub row: Row,
-    pub change: Change,
-    pub old: Version,
-    pub new: Version,
+    pub(crate) row: Row,
+    pub(crate) change: Change,
+    pub(crate) old: Version,
+    pub(crate) new: Version,
 }
 
 impl Write {
     /// Returns the amount by which the row has grown.
-    pub fn difference(self) -> i32 {
+    pub(crate) fn difference(self) -> i32 {
         i32::from(self.new.count()) - i32::from(self.old.count())
     }
 }
@@ -150,7 +150,7 @@ describe! {
 }
 
 /// The narrator's wording for the flagged notes.
-pub const FACTS: &[Phrase] = &[
+pub(crate) const FACTS: &[Phrase] = &[
     phrase("sold-out", "Customers are turned away", ""),
     phrase("retries", "Another attempt", "Nothing of the aborted attempt is kept."),
     phrase("gave-up", "A transaction fails", ""),

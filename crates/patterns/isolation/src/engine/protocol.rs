@@ -11,15 +11,15 @@ use crate::checks::history::History;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
-pub const ANA: NodeId = NodeId(0);
-pub const BEN: NodeId = NodeId(1);
-pub const DATABASE: NodeId = NodeId(2);
+pub(crate) const ANA: NodeId = NodeId(0);
+pub(crate) const BEN: NodeId = NodeId(1);
+pub(crate) const DATABASE: NodeId = NodeId(2);
 /// The last node, so that the others keep their ids in a run with two clerks.
-pub const CY: NodeId = NodeId(3);
-pub const CLERKS: [NodeId; 3] = [ANA, BEN, CY];
+pub(crate) const CY: NodeId = NodeId(3);
+pub(crate) const CLERKS: [NodeId; 3] = [ANA, BEN, CY];
 
 /// A node's interface to the simulator.
-pub type Io<'a> = Context<'a, Isolation>;
+pub(crate) type Io<'a> = Context<'a, Isolation>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
@@ -27,22 +27,22 @@ pub enum Node {
     Database(Database),
 }
 
-pub fn name(node: NodeId) -> &'static str {
+pub(crate) fn name(node: NodeId) -> &'static str {
     ["Ana", "Ben", "Database", "Cy"][node.index()]
 }
 
 /// Returns the node's name in links, which is its initial.
-pub fn code(node: NodeId) -> &'static str {
+pub(crate) fn code(node: NodeId) -> &'static str {
     &name(node)[..1]
 }
 
 /// Returns a clerk, unless a crash has erased its memory.
-pub fn clerk(world: &World<Isolation>, id: NodeId) -> Option<&Clerk> {
+pub(crate) fn clerk(world: &World<Isolation>, id: NodeId) -> Option<&Clerk> {
     let Node::Clerk(clerk) = world.node(id) else { return None };
     (world.slot(id).status != Status::Down).then_some(clerk)
 }
 
-pub fn database(world: &World<Isolation>) -> &Database {
+pub(crate) fn database(world: &World<Isolation>) -> &Database {
     let Node::Database(database) = world.node(DATABASE) else { unreachable!("a fixed cast") };
     database
 }

@@ -3,8 +3,8 @@
 use lesson::pluralize;
 use std::fmt::{self, Display};
 
-pub const SEATS: u8 = 6;
-pub const COUNT_MAX: u8 = 9;
+pub(crate) const SEATS: u8 = 6;
+pub(crate) const COUNT_MAX: u8 = 9;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Row {
@@ -16,19 +16,19 @@ pub enum Row {
 
 impl Row {
     /// Every row, in the order in which a read locks them.
-    pub const ALL: [Row; 4] = [Row::Adults, Row::Kids, Row::Dogs, Row::Cats];
-    pub const NAMES: [&str; 4] = ["adults", "kids", "dogs", "cats"];
+    pub(crate) const ALL: [Row; 4] = [Row::Adults, Row::Kids, Row::Dogs, Row::Cats];
+    pub(crate) const NAMES: [&str; 4] = ["adults", "kids", "dogs", "cats"];
 
-    pub fn index(self) -> usize {
+    pub(crate) fn index(self) -> usize {
         self as usize
     }
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         Row::NAMES[self.index()]
     }
 
     /// Returns the value at the start, or `None` if the row is absent until it is written.
-    pub fn first_value(self) -> Option<u8> {
+    pub(crate) fn first_value(self) -> Option<u8> {
         match self {
             Row::Adults => Some(3),
             Row::Kids => Some(1),
@@ -46,33 +46,33 @@ impl Display for Row {
 /// A set of rows, with one bit for each.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RowSet {
-    pub bits: u8,
+    pub(crate) bits: u8,
 }
 
 impl RowSet {
-    pub const ALL: RowSet = RowSet { bits: 0b1111 };
+    pub(crate) const ALL: RowSet = RowSet { bits: 0b1111 };
 
-    pub fn of(row: Row) -> RowSet {
+    pub(crate) fn of(row: Row) -> RowSet {
         RowSet { bits: 1 << row.index() }
     }
 
-    pub fn union(self, other: RowSet) -> RowSet {
+    pub(crate) fn union(self, other: RowSet) -> RowSet {
         RowSet { bits: self.bits | other.bits }
     }
 
-    pub fn intersects(self, other: RowSet) -> bool {
+    pub(crate) fn intersects(self, other: RowSet) -> bool {
         self.bits & other.bits != 0
     }
 
-    pub fn is_empty(self) -> bool {
+    pub(crate) fn is_empty(self) -> bool {
         self.bits == 0
     }
 
-    pub fn iter(self) -> impl Iterator<Item = Row> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = Row> {
         Row::ALL.into_iter().filter(move |row| self.intersects(RowSet::of(*row)))
     }
 
-    pub fn filter(self, is_kept: impl Fn(Row) -> bool) -> RowSet {
+    pub(crate) fn filter(self, is_kept: impl Fn(Row) -> bool) -> RowSet {
         let kept = self.iter().filter(|row| is_kept(*row));
         kept.map(RowSet::of).fold(RowSet::default(), RowSet::union)
     }
@@ -90,8 +90,8 @@ impl Display for RowSet {
 /// Passengers of one kind, such as "2 kids".
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Party {
-    pub row: Row,
-    pub size: u8,
+    pub(crate) row: Row,
+    pub(crate) size: u8,
 }
 
 impl Display for Party {
@@ -103,29 +103,29 @@ impl Display for Party {
 /// The known values of some rows. An absent row counts as 0.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Counts {
-    pub values: [Option<u8>; 4],
+    pub(crate) values: [Option<u8>; 4],
 }
 
 impl Counts {
-    pub fn get(self, row: Row) -> u8 {
+    pub(crate) fn get(self, row: Row) -> u8 {
         self.values[row.index()].unwrap_or(0)
     }
 
-    pub fn set(&mut self, row: Row, value: u8) {
+    pub(crate) fn set(&mut self, row: Row, value: u8) {
         self.values[row.index()] = Some(value);
     }
 
-    pub fn update(&mut self, newer: Counts) {
+    pub(crate) fn update(&mut self, newer: Counts) {
         for party in newer.parties() {
             self.set(party.row, party.size);
         }
     }
 
-    pub fn unknown(self) -> RowSet {
+    pub(crate) fn unknown(self) -> RowSet {
         RowSet::ALL.filter(|row| self.values[row.index()].is_none())
     }
 
-    pub fn total(self) -> u8 {
+    pub(crate) fn total(self) -> u8 {
         self.values.iter().flatten().sum()
     }
 
@@ -151,7 +151,7 @@ pub enum Change {
 }
 
 impl Change {
-    pub fn apply(self, old: u8) -> u8 {
+    pub(crate) fn apply(self, old: u8) -> u8 {
         match self {
             Change::Set(value) => value,
             Change::Add(amount) => (i32::from(old) + amount).clamp(0, COUNT_MAX.into()) as u8,
@@ -160,7 +160,7 @@ impl Change {
 }
 
 /// Formats a number with a true minus sign.
-pub fn signed(amount: i32) -> String {
+pub(crate) fn signed(amount: i32) -> String {
     let sign = if amount < 0 { "−" } else { "" };
     format!("{sign}{}", amount.unsigned_abs())
 }

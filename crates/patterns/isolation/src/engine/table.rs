@@ -7,22 +7,22 @@ use super::rows::{Change, Counts, Row, RowSet};
 use crate::settings::Level;
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Version {
+pub(crate) struct Version {
     /// Greater for later versions, and never used again. Every row starts with version 0.
-    pub number: u32,
+    pub(crate) number: u32,
     /// `None` while the row is absent.
-    pub value: Option<u8>,
+    pub(crate) value: Option<u8>,
     /// `None` for version 0.
-    pub writer: Option<TxId>,
-    pub committed: Option<Tick>,
+    pub(crate) writer: Option<TxId>,
+    pub(crate) committed: Option<Tick>,
 }
 
 impl Version {
-    pub fn first(row: Row) -> Version {
+    pub(crate) fn first(row: Row) -> Version {
         Version { number: 0, value: row.first_value(), writer: None, committed: Some(0) }
     }
 
-    pub fn count(self) -> u8 {
+    pub(crate) fn count(self) -> u8 {
         self.value.unwrap_or(0)
     }
 
@@ -34,29 +34,29 @@ impl Version {
 /// The version that a statement has found of each of its rows.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Reading {
-    pub versions: [Option<Version>; 4],
+    pub(crate) versions: [Option<Version>; 4],
 }
 
 impl Reading {
-    pub fn iter(self) -> impl Iterator<Item = (Row, Version)> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = (Row, Version)> {
         Row::ALL.into_iter().filter_map(move |row| Some((row, self.versions[row.index()]?)))
     }
 
     /// Returns the rows that are not absent.
-    pub fn present(self) -> RowSet {
+    pub(crate) fn present(self) -> RowSet {
         RowSet::ALL.filter(|row| self.versions[row.index()].is_some_and(|it| it.value.is_some()))
     }
 
-    pub fn counts(self) -> Counts {
+    pub(crate) fn counts(self) -> Counts {
         Counts { values: self.versions.map(|version| version.map(Version::count)) }
     }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Table {
+pub(crate) struct Table {
     /// Oldest first. A row's first version is committed, and is in every open snapshot.
-    pub rows: [Vec<Version>; 4],
-    pub last_number: u32,
+    pub(crate) rows: [Vec<Version>; 4],
+    pub(crate) last_number: u32,
 }
 
 impl Default for Table {
@@ -67,7 +67,7 @@ impl Default for Table {
 
 impl Table {
     /// Returns the reader's own version of each row, or else the one that the level allows.
-    pub fn find(&self, rows: RowSet, reader: &Transaction, level: Level) -> Reading {
+    pub(crate) fn find(&self, rows: RowSet, reader: &Transaction, level: Level) -> Reading {
         let is_allowed = |version: Version| match level {
             Level::ReadUncommitted => true,
             Level::ReadCommitted => version.committed.is_some(),
@@ -81,15 +81,15 @@ impl Table {
         reading
     }
 
-    pub fn newest(&self, row: Row) -> Version {
+    pub(crate) fn newest(&self, row: Row) -> Version {
         self.newest_if(row, |_| true)
     }
 
-    pub fn newest_committed(&self, row: Row) -> Version {
+    pub(crate) fn newest_committed(&self, row: Row) -> Version {
         self.newest_if(row, |version| version.committed.is_some())
     }
 
-    pub fn has_changed_since(&self, row: Row, snapshot: Tick) -> bool {
+    pub(crate) fn has_changed_since(&self, row: Row, snapshot: Tick) -> bool {
         !self.newest_committed(row).is_in(snapshot)
     }
 
@@ -98,7 +98,7 @@ impl Table {
     }
 
     /// Adds an uncommitted version. The writer must hold the row's lock.
-    pub fn append(&mut self, writer: TxId, row: Row, change: Change) -> Write {
+    pub(crate) fn append(&mut self, writer: TxId, row: Row, change: Change) -> Write {
         self.last_number += 1;
         let old = self.newest(row);
         let value = Some(change.apply(old.count()));
@@ -108,20 +108,20 @@ impl Table {
         Write { row, change, old, new }
     }
 
-    pub fn commit(&mut self, writer: TxId, now: Tick) {
+    pub(crate) fn commit(&mut self, writer: TxId, now: Tick) {
         for version in self.rows.iter_mut().flatten().filter(|it| it.writer == Some(writer)) {
             version.committed = Some(now);
         }
     }
 
-    pub fn discard(&mut self, writer: TxId) {
+    pub(crate) fn discard(&mut self, writer: TxId) {
         for versions in &mut self.rows {
             versions.retain(|version| version.writer != Some(writer));
         }
     }
 
     /// Drops the versions that no transaction can read anymore.
-    pub fn prune(&mut self, oldest_snapshot: Tick) {
+    pub(crate) fn prune(&mut self, oldest_snapshot: Tick) {
         for versions in &mut self.rows {
             let needed = versions.iter().rposition(|version| version.is_in(oldest_snapshot));
             versions.drain(..needed.unwrap_or(0));

@@ -8,26 +8,26 @@ use crate::engine::rows::{Row, RowSet};
 use crate::settings::Settings;
 
 pub struct Deadlock {
-    pub event: u32,
-    pub victim: TxId,
+    pub(crate) event: u32,
+    pub(crate) victim: TxId,
     /// Starts with the rejected request. Each holder is the next waiter.
-    pub waits: Vec<Dependency>,
+    pub(crate) waits: Vec<Dependency>,
 }
 
 /// The holders of the locks, and the transactions that wait for them.
-pub struct LockReplay {
+pub(crate) struct LockReplay {
     reads_lock: bool,
     holders: [Option<TxId>; 4],
     waiters: Vec<(TxId, Row)>,
 }
 
 impl LockReplay {
-    pub fn new(settings: &Settings) -> LockReplay {
+    pub(crate) fn new(settings: &Settings) -> LockReplay {
         LockReplay { reads_lock: settings.for_update, holders: [None; 4], waiters: Vec::new() }
     }
 
     /// Follows a note about a transaction whose latest statement is `statement`.
-    pub fn apply(&mut self, Note(tx, step): Note, statement: Statement) {
+    pub(crate) fn apply(&mut self, Note(tx, step): Note, statement: Statement) {
         match step {
             Step::Read(reading) if self.reads_lock => {
                 for row in reading.present().iter() {
@@ -52,7 +52,7 @@ impl LockReplay {
     }
 
     /// Returns the cycle that `statement` would close.
-    pub fn cycle(&mut self, victim: TxId, statement: Statement) -> Option<Vec<Dependency>> {
+    pub(crate) fn cycle(&mut self, victim: TxId, statement: Statement) -> Option<Vec<Dependency>> {
         rows_of(statement).iter().find_map(|row| {
             let holder = *self.holders[row.index()].get_or_insert(victim);
             if holder == victim { None } else { self.cycle_from(victim, row) }

@@ -14,19 +14,19 @@ use lesson::{Shot, pluralize};
 use sim::NodeId;
 
 /// The word, the color and the sign for the state of a transaction.
-pub type State = (&'static str, Color, Option<Sign>);
+pub(crate) type State = (&'static str, Color, Option<Sign>);
 
-pub struct Desk {
-    pub clerk: NodeId,
-    pub is_misled: bool,
+pub(crate) struct Desk {
+    pub(crate) clerk: NodeId,
+    pub(crate) is_misled: bool,
     attempt: u8,
-    pub state: Option<State>,
-    pub buying: Vec<Party>,
-    pub turned_away: Vec<Party>,
+    pub(crate) state: Option<State>,
+    pub(crate) buying: Vec<Party>,
+    pub(crate) turned_away: Vec<Party>,
 }
 
 impl Desk {
-    pub fn of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Desk {
+    pub(crate) fn of(shot: &Shot<'_, Isolation>, clerk: NodeId) -> Desk {
         let mut desk = Desk {
             clerk,
             is_misled: false,
@@ -73,7 +73,7 @@ impl Desk {
         }
     }
 
-    pub fn mood(&self) -> Mood {
+    pub(crate) fn mood(&self) -> Mood {
         match self.state {
             _ if self.is_misled => Mood::Sad,
             Some((_, Color::Bad, _)) => Mood::Sad,
@@ -83,7 +83,7 @@ impl Desk {
     }
 
     /// Returns the state, with the attempt if a retry waits.
-    pub fn full_state(&self) -> String {
+    pub(crate) fn full_state(&self) -> String {
         match self.state {
             Some((word, _, Some(Sign::Wait))) if self.attempt > 1 => {
                 format!("{word}, attempt {}", self.attempt)
@@ -94,7 +94,7 @@ impl Desk {
     }
 
     /// Returns a sentence for screen readers, followed by a space.
-    pub fn summary(&self) -> String {
+    pub(crate) fn summary(&self) -> String {
         let mut text = format!("{}: {}", name(self.clerk), self.full_state());
         if !self.turned_away.is_empty() {
             text +=

@@ -21,14 +21,14 @@ use sim::Status;
 const ENTRIES_MAX: usize = 11;
 
 /// One row of a result.
-pub struct Value {
-    pub words: String,
-    pub is_behind_anomaly: bool,
+pub(crate) struct Value {
+    pub(crate) words: String,
+    pub(crate) is_behind_anomaly: bool,
 }
 
 /// The end of an entry's last line.
 #[derive(Copy, Clone, PartialEq)]
-pub enum Mark {
+pub(crate) enum Mark {
     Sign(Sign, Color),
     /// The write is a lost update.
     Lost,
@@ -37,7 +37,7 @@ pub enum Mark {
 }
 
 impl Mark {
-    pub fn words(self) -> Option<String> {
+    pub(crate) fn words(self) -> Option<String> {
         match self {
             Mark::Sign(..) => None,
             Mark::Lost => Some("lost".into()),
@@ -47,17 +47,17 @@ impl Mark {
     }
 }
 
-pub struct Entry {
-    pub key: String,
-    pub tx: TxId,
+pub(crate) struct Entry {
+    pub(crate) key: String,
+    pub(crate) tx: TxId,
     /// Empty for a reply.
-    pub sql: Sql,
+    pub(crate) sql: Sql,
     /// The words and the color of a reply. A late read has only values.
-    pub reply: Option<(String, Color)>,
-    pub values: Vec<Value>,
-    pub mark: Option<Mark>,
+    pub(crate) reply: Option<(String, Color)>,
+    pub(crate) values: Vec<Value>,
+    pub(crate) mark: Option<Mark>,
     /// Such as "waits for Ana".
-    pub wait: Option<String>,
+    pub(crate) wait: Option<String>,
 }
 
 /// Returns the latest entries, oldest first.
@@ -141,7 +141,7 @@ impl Entry {
     }
 
     /// Returns a sentence for screen readers, followed by a space.
-    pub fn summary(&self) -> String {
+    pub(crate) fn summary(&self) -> String {
         let mut clauses = Vec::new();
         match &self.reply {
             Some((words, _)) => clauses.extend((!words.is_empty()).then(|| words.clone())),

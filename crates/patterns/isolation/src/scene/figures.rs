@@ -15,17 +15,17 @@ const DOG_NOSE: &str = "M-2 3h4l-2 2z";
 const WHISKERS: &str = "M-9 4l-10-1M-9 7l-9 3M9 4l10-1M9 7l9 3";
 
 /// Returns a path whose line gets thinner as it gets smaller.
-pub fn outline(at: Point, scale: f64, path: &'static str) -> Shape {
+pub(crate) fn outline(at: Point, scale: f64, path: &'static str) -> Shape {
     Shape::path(at, path).scaled(scale).stroke(Color::Ink, 1.5 * scale)
 }
 
 /// Returns the head of a passenger, with a radius of 14 units at scale 1.
-pub fn head(center: Point, scale: f64, row: Row, mood: Mood) -> Vec<Shape> {
+pub(crate) fn head(center: Point, scale: f64, row: Row, mood: Mood) -> Vec<Shape> {
     head_with_hair(center, scale, row, mood, Color::Soft)
 }
 
 /// Returns the head that stands for a clerk, or for one of that clerk's transactions.
-pub fn face(key: &str, center: Point, scale: f64, clerk: NodeId, mood: Mood) -> Item {
+pub(crate) fn face(key: &str, center: Point, scale: f64, clerk: NodeId, mood: Mood) -> Item {
     let shapes = head_with_hair(center, scale, Row::Adults, mood, color_of(clerk));
     Item::new(key, Rect::around(center, 28.0 * scale, 28.0 * scale)).shapes(shapes)
 }
@@ -56,7 +56,7 @@ fn head_with_hair(center: Point, scale: f64, row: Row, mood: Mood, hair: Color) 
 }
 
 /// Returns a passenger, who wears the color of the clerk who served them.
-pub fn passenger(key: String, feet: Point, scale: f64, who: Passenger, mood: Mood) -> Item {
+pub(crate) fn passenger(key: String, feet: Point, scale: f64, who: Passenger, mood: Mood) -> Item {
     let bounds = Rect::around(feet.offset(0.0, -26.0 * scale), 36.0 * scale, 52.0 * scale);
     let scale = if who.row == Row::Adults { scale } else { 0.86 * scale };
     let shirt = who.clerk.map_or(Color::METAL, color_of);
@@ -66,7 +66,7 @@ pub fn passenger(key: String, feet: Point, scale: f64, who: Passenger, mood: Moo
 }
 
 /// Returns the raised arm and the ticket of a passenger who stands at `feet`.
-pub fn raised_ticket(feet: Point, scale: f64, who: Passenger) -> [Shape; 3] {
+pub(crate) fn raised_ticket(feet: Point, scale: f64, who: Passenger) -> [Shape; 3] {
     let sleeve = who.clerk.map_or(Color::METAL, color_of);
     let hand = feet.offset(23.0 * scale, -49.0 * scale);
     let ticket = "M-11-7h22v4a3 3 0 0 0 0 6v4h-22v-4a3 3 0 0 0 0-6z";
@@ -78,7 +78,7 @@ pub fn raised_ticket(feet: Point, scale: f64, who: Passenger) -> [Shape; 3] {
 }
 
 /// Returns an eye, which stands for a read. It is 18 units wide.
-pub fn eye(center: Point, color: Color) -> [Shape; 2] {
+pub(crate) fn eye(center: Point, color: Color) -> [Shape; 2] {
     [
         Shape::path(center, "M-9 0q9-10 18 0-9 10-18 0").stroke(color, 1.5),
         Shape::circle(center, 3.2).solid(color),

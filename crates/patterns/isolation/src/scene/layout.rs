@@ -8,37 +8,37 @@ use pieces::scene::Grid;
 const LIST_ENTRY_WIDTH: f64 = 280.0;
 
 /// The place of the real boat. The pier is to its left.
-pub struct River {
-    pub area: Rect,
+pub(crate) struct River {
+    pub(crate) area: Rect,
     /// The left end of the part of the pier on which customers can stand.
-    pub left: f64,
+    pub(crate) left: f64,
     /// The boat's left end, on the waterline.
-    pub bow: Point,
-    pub scale: f64,
+    pub(crate) bow: Point,
+    pub(crate) scale: f64,
     /// The distance between two seats, before scaling.
-    pub pitch: f64,
+    pub(crate) pitch: f64,
 }
 
-pub const POSTER_RIVER: River =
+pub(crate) const POSTER_RIVER: River =
     River { area: POSTER, left: 0.0, bow: Point::new(120.0, 116.0), scale: 0.6, pitch: 43.0 };
 
-pub struct Layout {
-    pub room: Room,
+pub(crate) struct Layout {
+    pub(crate) room: Room,
     clerks: usize,
     /// The area that the clerks' windows or cards share.
     windows: Rect,
     /// The area that the entries of all clerks share.
-    pub entries: Rect,
+    pub(crate) entries: Rect,
     /// The room above and below the words of an entry.
-    pub entry_padding: f64,
-    pub has_full_sql: bool,
-    pub database: Rect,
-    pub inset: Rect,
-    pub river: River,
+    pub(crate) entry_padding: f64,
+    pub(crate) has_full_sql: bool,
+    pub(crate) database: Rect,
+    pub(crate) inset: Rect,
+    pub(crate) river: River,
 }
 
 impl Layout {
-    pub fn new(room: Room, clerks: usize) -> Layout {
+    pub(crate) fn new(room: Room, clerks: usize) -> Layout {
         let area = room.area();
         let river = |left, bow, scale, pitch| River { area, left, bow, scale, pitch };
         match room {
@@ -84,17 +84,17 @@ impl Layout {
         }
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
     /// Whether a third clerk takes the room that is otherwise used for details.
-    pub fn is_crowded(&self) -> bool {
+    pub(crate) fn is_crowded(&self) -> bool {
         self.clerks > 2
     }
 
     /// Returns the window or the card of the clerk with this index.
-    pub fn window(&self, index: usize) -> Rect {
+    pub(crate) fn window(&self, index: usize) -> Rect {
         if self.is_narrow() {
             return Grid::new(self.windows, 1, self.clerks, 4.0).cell(index);
         }
@@ -102,7 +102,7 @@ impl Layout {
     }
 
     /// Returns the area for the entries of the clerk with this index.
-    pub fn column(&self, index: usize) -> Rect {
+    pub(crate) fn column(&self, index: usize) -> Rect {
         if self.is_narrow() {
             let indent = (self.entries.width - LIST_ENTRY_WIDTH) / (self.clerks - 1) as f64;
             let x = self.entries.x + indent * index as f64;
@@ -114,7 +114,7 @@ impl Layout {
 
     /// Returns the track from the clerk with this index to the database. The last one leaves from
     /// the side of its window, and the others pass over the windows.
-    pub fn track(&self, index: usize) -> Track {
+    pub(crate) fn track(&self, index: usize) -> Track {
         let window = self.window(index);
         let lane = self.database.y + 14.0 + 42.0 * index as f64;
         let y = if self.is_narrow() { window.center().y } else { lane };

@@ -36,7 +36,7 @@ use pieces::scene::Connection;
 use sim::NodeId;
 use transcript::Transcript;
 
-pub const fn color_of(clerk: NodeId) -> Color {
+pub(crate) const fn color_of(clerk: NodeId) -> Color {
     match clerk {
         ANA => Color::Id(3),
         BEN => Color::Id(1),
@@ -54,7 +54,7 @@ struct View<'s> {
     layout: Layout,
 }
 
-pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scene {
+pub(crate) fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scene {
     let view = View::new(settings, shot, room);
     let order = Order::of(&view);
     let entries = entry::latest(&view);
@@ -74,7 +74,7 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Isolation>, room: Room) -> Scen
 }
 
 /// Draws the card on the home page: Ben's words above the boat and the pier.
-pub fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
+pub(crate) fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Item> {
     let view = View::new(settings, shot, Room::Narrow);
     let ben = &view.desks[1];
     let counted = requests::latest_of(shot, BEN).map_or(0, |request| request.seen.total());

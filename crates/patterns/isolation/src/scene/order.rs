@@ -15,25 +15,25 @@ use sim::sorted::sort_by_key;
 use sim::{Status, Time};
 use std::fmt::{self, Display};
 
-pub struct Order {
-    pub title: String,
+pub(crate) struct Order {
+    pub(crate) title: String,
     /// The name of what went wrong, for where the title does not fit.
-    pub anomaly: Option<&'static str>,
+    pub(crate) anomaly: Option<&'static str>,
     /// Whether the only arrow is the reason for an abort, and not part of an order.
-    pub explains_abort: bool,
+    pub(crate) explains_abort: bool,
     /// Whether the arrows are waits that their clerks have abandoned.
-    pub is_past: bool,
+    pub(crate) is_past: bool,
     /// The transactions, clockwise from the left.
-    pub members: Vec<TxId>,
+    pub(crate) members: Vec<TxId>,
     /// The members that are rolled back or aborted.
-    pub undone: Vec<TxId>,
-    pub arrows: Vec<Dependency>,
-    pub verdict: String,
-    pub color: Color,
+    pub(crate) undone: Vec<TxId>,
+    pub(crate) arrows: Vec<Dependency>,
+    pub(crate) verdict: String,
+    pub(crate) color: Color,
 }
 
 /// Returns the tail and the head of an arrow. A wait points from the waiter to the holder.
-pub fn ends(&Dependency { first, then, reason, .. }: &Dependency) -> [TxId; 2] {
+pub(crate) fn ends(&Dependency { first, then, reason, .. }: &Dependency) -> [TxId; 2] {
     if reason == Reason::Locked { [then, first] } else { [first, then] }
 }
 

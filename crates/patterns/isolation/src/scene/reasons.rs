@@ -10,11 +10,11 @@ use lesson::draw::{Color, Item, Rect, Shape};
 use pieces::scene::Grid;
 
 /// The width of the longest reason.
-pub const WIDTH: f64 = 196.0;
+pub(crate) const WIDTH: f64 = 196.0;
 /// More arrows than this get no words.
-pub const ARROWS_MAX: usize = 4;
+pub(crate) const ARROWS_MAX: usize = 4;
 
-pub fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
+pub(crate) fn items(order: &Order, history: &History, area: Rect) -> Vec<Item> {
     if order.arrows.is_empty() {
         let hint = ["Arrows, if any, show who", "has to go first, and why."].map(String::from);
         let lines = two_lines(hint, area).map(|line| line.fill(Color::Soft));

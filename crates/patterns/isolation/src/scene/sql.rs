@@ -8,10 +8,10 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::rows::{Change, Row, RowSet};
 
 #[derive(Default)]
-pub struct Sql {
+pub(crate) struct Sql {
     /// Has a line for each clause.
-    pub full: String,
-    pub short: String,
+    pub(crate) full: String,
+    pub(crate) short: String,
 }
 
 pub(super) fn of(view: &View<'_>, exchange: &Exchange) -> Sql {

@@ -16,46 +16,46 @@ const EVENTS_MAX: u32 = 300;
 
 /// The end of a statement, as its clerk has learned it.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Answer {
+pub(crate) enum Answer {
     Done,
     Aborted,
     TimedOut,
 }
 
 /// A statement and its course so far.
-pub struct Exchange {
-    pub id: StatementId,
-    pub statement: Statement,
-    pub has_arrived: bool,
+pub(crate) struct Exchange {
+    pub(crate) id: StatementId,
+    pub(crate) statement: Statement,
+    pub(crate) has_arrived: bool,
     /// The last transaction for whose lock it had to wait.
-    pub blocker: Option<TxId>,
-    pub reading: Option<Reading>,
-    pub write: Option<Write>,
+    pub(crate) blocker: Option<TxId>,
+    pub(crate) reading: Option<Reading>,
+    pub(crate) write: Option<Write>,
     /// The cause of its transaction's abort.
-    pub abort: Option<Cause>,
-    pub answer: Option<Answer>,
+    pub(crate) abort: Option<Cause>,
+    pub(crate) answer: Option<Answer>,
     /// All values that its transaction knows after it.
-    pub seen: Counts,
+    pub(crate) seen: Counts,
 }
 
 /// A place in the order, with the index of its exchange.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Turn {
+pub(crate) enum Turn {
     Statement(usize),
     /// An error, or a result that came after a wait.
     Reply(usize),
 }
 
 #[derive(Default)]
-pub struct Transcript {
-    pub exchanges: Vec<Exchange>,
-    pub turns: Vec<Turn>,
+pub(crate) struct Transcript {
+    pub(crate) exchanges: Vec<Exchange>,
+    pub(crate) turns: Vec<Turn>,
     /// The latest broken deadlock, unless one of its clerks has begun a new transaction.
-    pub deadlock: Option<Deadlock>,
+    pub(crate) deadlock: Option<Deadlock>,
 }
 
 impl Transcript {
-    pub fn of(settings: &Settings, shot: &Shot<'_, Isolation>) -> Transcript {
+    pub(crate) fn of(settings: &Settings, shot: &Shot<'_, Isolation>) -> Transcript {
         let mut transcript = Transcript::default();
         let mut locks = LockReplay::new(settings);
         let first = shot.event.saturating_sub(EVENTS_MAX);

@@ -15,27 +15,27 @@ const FIRST_TOTAL: u8 = 4;
 #[derive(Default)]
 pub(super) struct Attempt {
     /// The clerk has the reply to its last read.
-    pub saw: Option<u32>,
-    pub seen: Counts,
+    pub(crate) saw: Option<u32>,
+    pub(crate) seen: Counts,
     /// The reply to each read.
-    pub reads: Vec<(u32, Counts)>,
+    pub(crate) reads: Vec<(u32, Counts)>,
     /// Whether it read a version that was not committed.
-    pub is_dirty: bool,
+    pub(crate) is_dirty: bool,
     /// A read begins to wait for a lock.
-    pub read_waits: Option<u32>,
-    pub write_waits: Option<u32>,
+    pub(crate) read_waits: Option<u32>,
+    pub(crate) write_waits: Option<u32>,
     /// The clerk has the reply to its last write.
-    pub saved: Option<u32>,
-    pub sold_out: Option<u32>,
+    pub(crate) saved: Option<u32>,
+    pub(crate) sold_out: Option<u32>,
     /// The database ends it.
-    pub ended: Option<(u32, End)>,
+    pub(crate) ended: Option<(u32, End)>,
     /// The clerk learns of that end.
-    pub told: Option<u32>,
-    pub gave_up: Option<u32>,
+    pub(crate) told: Option<u32>,
+    pub(crate) gave_up: Option<u32>,
 }
 
 impl Attempt {
-    pub fn first(run: &Run, clerk: NodeId) -> Attempt {
+    pub(crate) fn first(run: &Run, clerk: NodeId) -> Attempt {
         Attempt::of(run, TxId { clerk, number: 1, attempt: 1 })
     }
 
@@ -70,21 +70,21 @@ impl Attempt {
     }
 
     /// Returns the event at which the clerk has counted the 4 tickets of the start.
-    pub fn saw_free_seats(&self) -> Option<u32> {
+    pub(crate) fn saw_free_seats(&self) -> Option<u32> {
         self.saw.filter(|_| self.seen.total() == FIRST_TOTAL)
     }
 
     /// Returns the event at which the database ends it, if it does so in this way.
-    pub fn ended_as(&self, wanted: End) -> Option<u32> {
+    pub(crate) fn ended_as(&self, wanted: End) -> Option<u32> {
         self.ended.filter(|(_, end)| *end == wanted).map(|(event, _)| event)
     }
 
-    pub fn is_open_at(&self, event: u32) -> bool {
+    pub(crate) fn is_open_at(&self, event: u32) -> bool {
         self.ended.is_none_or(|(ended, _)| ended > event)
     }
 
     /// Returns the event at which its sale is committed.
-    pub fn sold(&self) -> Option<u32> {
+    pub(crate) fn sold(&self) -> Option<u32> {
         self.saved.and(self.ended_as(End::Committed))
     }
 }
@@ -92,8 +92,8 @@ impl Attempt {
 /// Both clerks have tried to sell the last 2 seats, and Ana's sale is committed.
 pub(super) struct Race {
     /// The event at which Ben knows his result.
-    pub at: u32,
-    pub result: RaceResult,
+    pub(crate) at: u32,
+    pub(crate) result: RaceResult,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -113,7 +113,7 @@ pub(super) enum RaceResult {
 }
 
 impl Race {
-    pub fn find(run: &Run) -> Option<Race> {
+    pub(crate) fn find(run: &Run) -> Option<Race> {
         let ana = Attempt::first(run, ANA);
         let ben = Attempt::first(run, BEN);
         let anas_commit = ana.sold()?;
@@ -137,7 +137,7 @@ impl Race {
         Some(Race { at: ben.told.unwrap_or(ended).max(anas_commit), result })
     }
 
-    pub fn is_aborted(&self) -> bool {
+    pub(crate) fn is_aborted(&self) -> bool {
         use RaceResult::{CyclePrevented, ReadRejected, WriteRejected};
         matches!(self.result, WriteRejected | ReadRejected | CyclePrevented)
     }
@@ -150,7 +150,7 @@ pub(super) enum Reaction {
 }
 
 impl Reaction {
-    pub fn find(run: &Run) -> Option<Reaction> {
+    pub(crate) fn find(run: &Run) -> Option<Reaction> {
         let retry = Attempt::of(run, TxId { clerk: BEN, number: 1, attempt: 2 });
         let gave_up = Attempt::first(run, BEN).gave_up;
         gave_up.map(Reaction::GivesUp).or(retry.sold_out.map(Reaction::FindsBoatFull))

@@ -10,7 +10,7 @@ use lesson::kit::story::command_at;
 use sim::Span;
 
 /// Returns the default run: both clerks count, sell the last two seats to adults, and commit.
-pub fn script() -> Vec<Cue<Isolation>> {
+pub(crate) fn script() -> Vec<Cue<Isolation>> {
     let count = Command::Send(Statement::Read(RowSet::ALL));
     let sell = Command::Sell(Party { row: Row::Adults, size: 2 });
     let commit = Command::Send(Statement::Commit);

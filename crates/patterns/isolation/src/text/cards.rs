@@ -9,7 +9,7 @@ use lesson::{Card, Row, Tone};
 use pieces::cards::{self, recent};
 use sim::{NodeId, World};
 
-pub fn card(world: &World<Isolation>, node: NodeId) -> Card {
+pub(crate) fn card(world: &World<Isolation>, node: NodeId) -> Card {
     let rows = match world.node(node) {
         Node::Clerk(clerk) => clerk_rows(clerk),
         Node::Database(database) => database_rows(database),
@@ -74,7 +74,7 @@ fn database_rows(database: &Database) -> Vec<Row> {
 }
 
 /// Returns the number of tickets that a clerk has seen, or that the database has committed.
-pub fn badge(world: &World<Isolation>, node: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &World<Isolation>, node: NodeId) -> (String, Tone) {
     let counts = match world.node(node) {
         Node::Clerk(clerk) => clerk.seen,
         Node::Database(database) => committed(database),
@@ -83,6 +83,6 @@ pub fn badge(world: &World<Isolation>, node: NodeId) -> (String, Tone) {
     (total.unwrap_or_default(), Tone::Plain)
 }
 
-pub fn committed(database: &Database) -> Counts {
+pub(crate) fn committed(database: &Database) -> Counts {
     Counts { values: rows::Row::ALL.map(|row| database.table.newest_committed(row).value) }
 }

@@ -51,7 +51,7 @@ check():  // X → Y: X missed Y's write
   if this transaction is doomed: abort     # doomed";
 
 /// The parts that stop at a clerk, but are about a decision of the database.
-pub const PART_LINES: &[(&str, &str)] = &[
+pub(crate) const PART_LINES: &[(&str, &str)] = &[
     ("ben-counts", "find"),
     ("same-sales", "find"),
     ("ana-commits", "first-wins"),
@@ -62,7 +62,7 @@ pub const PART_LINES: &[(&str, &str)] = &[
 ];
 
 /// Returns the pseudocode, without the lines that these settings do not use.
-pub fn algorithm(settings: &Settings) -> Algorithm {
+pub(crate) fn algorithm(settings: &Settings) -> Algorithm {
     let mut code = Pseudocode::parse(LISTING, &RULES, settings.off);
     if !settings.retry {
         code.remove(Line::Retry);

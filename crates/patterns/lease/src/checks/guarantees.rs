@@ -16,21 +16,21 @@ use sim::time::TRUE_RATE_PPM;
 use sim::{NodeId, Property, Protocol, Status, World};
 
 /// Mutual exclusion: at most one node uses the lease at a time.
-pub const ONE: &str = "one";
+pub(crate) const ONE: &str = "one";
 /// While a node uses the lease, a majority of the coordinators would not grant it to another node.
-pub const COVERED: &str = "covered";
+pub(crate) const COVERED: &str = "covered";
 /// Each new holder gets a higher fencing token than the holder before it.
-pub const TOKENS: &str = "tokens";
+pub(crate) const TOKENS: &str = "tokens";
 /// Writes are accepted in token order, which is the purpose of fencing.
-pub const ORDER: &str = "order";
+pub(crate) const ORDER: &str = "order";
 /// The store accepts no token below the highest that it has seen.
-pub const HIGHEST: &str = "highest";
+pub(crate) const HIGHEST: &str = "highest";
 /// No trade uses a stale price. This is the end-to-end goal.
-pub const FRESH: &str = "fresh";
+pub(crate) const FRESH: &str = "fresh";
 /// Reachability: another node gets the lease after its holder has failed.
-pub const TAKEOVER: &str = "takeover";
+pub(crate) const TAKEOVER: &str = "takeover";
 /// A node starts an update only while it holds the lease.
-pub const HOLDER: &str = "holder";
+pub(crate) const HOLDER: &str = "holder";
 
 /// The guarantees, ranked by how directly a user would notice a violation. `TAKEOVER` is a goal, so
 /// its statements mean "reached" and "not reached".
@@ -183,7 +183,7 @@ pub(super) fn worst_rates(lease: &Lease, world: &World<Lease>) -> (u32, u32) {
 
 /// Returns the nodes that are using the lease, each according to its own clock. The clocks are read
 /// at the history's current time, which is when any node last emitted a note.
-pub fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
+pub(crate) fn holders(lease: &Lease, world: &World<Lease>) -> Vec<(NodeId, Holding)> {
     let now = world.history().now();
     let holds = |id: NodeId| {
         let slot = world.slot(id);

@@ -22,11 +22,11 @@ pub struct History {
     /// For each pending read, the length of `prices` when the read began.
     pending_reads: SortedMap<OpId, u32>,
     /// Trade statistics, including stale trades.
-    pub trades: Trades,
+    pub(crate) trades: Trades,
     /// The outcomes of writes at the store.
-    pub writes: Writes,
+    pub(crate) writes: Writes,
     /// The record of lease holders.
-    pub holders: Holders,
+    pub(crate) holders: Holders,
     rates: SortedMap<NodeId, Rates>,
     /// The write that set the current price, if it was a `LateWrite`.
     late: DisplayOnly<Option<LateWrite>>,
@@ -52,19 +52,19 @@ pub(crate) struct LateWrite {
 
 /// The range of rates that a clock was set to during the run, in parts per million.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Rates {
+pub(crate) struct Rates {
     /// The slowest rate.
-    pub slowest: u32,
+    pub(crate) slowest: u32,
     /// The fastest rate.
-    pub fastest: u32,
+    pub(crate) fastest: u32,
     /// Whether the clock also ran at its initial rate, which `slowest` and `fastest` do not
     /// include.
-    pub at_first: InitialRate,
+    pub(crate) at_first: InitialRate,
 }
 
 /// Whether a clock actually ran at its initial rate, or had that rate replaced at the very start.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum InitialRate {
+pub(crate) enum InitialRate {
     /// The clock ran at its initial rate.
     Ran,
     /// The rate was replaced at time 0.
@@ -73,66 +73,66 @@ pub enum InitialRate {
 
 /// Trade statistics.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Trades {
+pub(crate) struct Trades {
     /// Total number of trades.
-    pub made: u32,
+    pub(crate) made: u32,
     /// Number of stale trades. A trade is stale if its price was not the current one at any moment
     /// between the trader's request and the trade.
-    pub stale: u32,
+    pub(crate) stale: u32,
     /// Total error of the stale trades in dollars: the sum of the absolute price differences,
     /// multiplied by the number of shares per trade.
-    pub off: i64,
+    pub(crate) off: i64,
     /// For each trader, the number of stale trades and their total error in dollars.
     by_trader: SortedMap<NodeId, (u32, i64)>,
     /// The first stale trade.
-    pub first: Option<StaleTrade>,
+    pub(crate) first: Option<StaleTrade>,
 }
 
 /// A trade at an outdated price.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct StaleTrade {
+pub(crate) struct StaleTrade {
     /// The price paid.
-    pub paid: i64,
+    pub(crate) paid: i64,
     /// The node that quoted the price.
-    pub at: NodeId,
+    pub(crate) at: NodeId,
     /// The true price at the time of the trade.
-    pub is: i64,
+    pub(crate) is: i64,
 }
 
 /// Statistics and anomalies of writes at the store.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Writes {
+pub(crate) struct Writes {
     /// Number of accepted writes.
-    pub accepted: u32,
+    pub(crate) accepted: u32,
     /// Number of rejected writes.
-    pub rejected: u32,
+    pub(crate) rejected: u32,
     /// The token of the last accepted write.
     pub(super) last_token: u32,
     /// The highest token that the store has seen.
     highest: u32,
     /// The first accepted write whose token was lower than that of the previous accepted write.
-    pub disorder: Option<StaleWrite>,
+    pub(crate) disorder: Option<StaleWrite>,
     /// The first accepted write whose token was lower than the highest that the store had seen.
     /// The store also sees tokens in reads (`Load` messages).
-    pub outdated: Option<StaleWrite>,
+    pub(crate) outdated: Option<StaleWrite>,
     /// The first update that a node began without the lease: the node and the new price.
-    pub unleased: Option<(NodeId, i64)>,
+    pub(crate) unleased: Option<(NodeId, i64)>,
 }
 
 /// A write that the store accepted although it had already seen a higher token.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct StaleWrite {
+pub(crate) struct StaleWrite {
     /// The price that it set.
-    pub price: i64,
+    pub(crate) price: i64,
     /// Its token, or 0 if it had none.
-    pub token: u32,
+    pub(crate) token: u32,
     /// The earlier, higher token.
-    pub higher: u32,
+    pub(crate) higher: u32,
 }
 
 /// The record of which nodes held the lease, and when.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Holders {
+pub(crate) struct Holders {
     /// The moment at which each current holder acquired the lease.
     since: SortedMap<NodeId, Time>,
     /// The holder with the highest token so far, and that token. Used only for captions.
@@ -146,16 +146,16 @@ pub struct Holders {
     /// The paused nodes, which do not count as holders when the time without one is measured.
     paused: DisplayOnly<SortedSet<NodeId>>,
     /// For each crash of a holder, how long it took until a node held the lease again.
-    pub gaps: Vec<Span>,
+    pub(crate) gaps: Vec<Span>,
     /// The moment of each holder's last renewal request.
     last_renewal: SortedMap<NodeId, Time>,
     /// The sum and the count of the intervals between renewals.
-    pub renewals: (Span, u32),
+    pub(crate) renewals: (Span, u32),
     /// The first case of a token that did not increase: the new holder and the previous holder,
     /// each with its token.
-    pub lower: Option<[(NodeId, u32); 2]>,
+    pub(crate) lower: Option<[(NodeId, u32); 2]>,
     /// The first node to take over from a holder that did not release the lease.
-    pub taken_over: Option<NodeId>,
+    pub(crate) taken_over: Option<NodeId>,
 }
 
 impl History {
@@ -243,7 +243,7 @@ impl History {
     }
 
     /// Returns the current price.
-    pub fn price(&self) -> i64 {
+    pub(crate) fn price(&self) -> i64 {
         self.prices.last().copied().unwrap_or(FIRST_PRICE)
     }
 
@@ -263,13 +263,13 @@ impl History {
     }
 
     /// Returns the true time of the last note.
-    pub fn now(&self) -> Time {
+    pub(crate) fn now(&self) -> Time {
         self.now
     }
 
     /// Returns the slowest and the fastest rate at which the clock of `who` ran, in parts per
     /// million. `initial` is its initial rate.
-    pub fn rates(&self, who: NodeId, initial: u32) -> (u32, u32) {
+    pub(crate) fn rates(&self, who: NodeId, initial: u32) -> (u32, u32) {
         match self.rates.get(&who) {
             None => (initial, initial),
             Some(Rates { slowest, fastest, at_first: InitialRate::Replaced }) => {
@@ -285,7 +285,7 @@ impl History {
 impl Trades {
     /// Returns the number of this trader's stale trades and their total error in dollars, if there
     /// were any.
-    pub fn of(&self, who: NodeId) -> Option<(u32, i64)> {
+    pub(crate) fn of(&self, who: NodeId) -> Option<(u32, i64)> {
         self.by_trader.get(&who).copied()
     }
 }

@@ -1,7 +1,7 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod ledger;
 pub(crate) mod failover;
 pub(crate) mod measures;

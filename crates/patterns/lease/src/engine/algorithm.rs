@@ -19,7 +19,7 @@ use sim::Lines;
 lines! {
     /// The pseudocode lines that the protocol reports as it executes them. Exports and links list
     /// lines in the order of these variants.
-    pub enum Line {
+    pub(crate) enum Line {
         CountFromRequest = "count-from-request",
         Ask = "ask",
         Renew = "renew",

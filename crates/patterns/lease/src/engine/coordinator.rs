@@ -21,7 +21,7 @@ use sim::{Context, Input, LocalTime, NodeId};
 
 /// A coordinator's record of the lease.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum LeaseRecord {
+pub(crate) enum LeaseRecord {
     /// No node has the lease.
     #[default]
     Free,
@@ -40,7 +40,7 @@ impl LeaseRecord {
     /// # Errors
     ///
     /// Returns the reason for the rejection.
-    pub fn grants(&self, asker: NodeId, now: LocalTime) -> Result<(), Why> {
+    pub(crate) fn grants(&self, asker: NodeId, now: LocalTime) -> Result<(), Why> {
         match self {
             LeaseRecord::Waiting(window) if window.is_open(now) => Err(Why::Waiting),
             LeaseRecord::Kept(reservation)
@@ -58,7 +58,7 @@ impl LeaseRecord {
     /// # Errors
     ///
     /// Returns the reason for the rejection.
-    pub fn renews(&self, holder: NodeId, token: u32, now: LocalTime) -> Result<(), Why> {
+    pub(crate) fn renews(&self, holder: NodeId, token: u32, now: LocalTime) -> Result<(), Why> {
         self.grants(holder, now)?;
         match self {
             LeaseRecord::Kept(reservation) if reservation.window.is_open(now) => {
@@ -74,23 +74,23 @@ impl LeaseRecord {
 
 /// A lease from a coordinator's point of view.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Reservation {
+pub(crate) struct Reservation {
     /// The node that the lease is reserved for.
-    pub holder: NodeId,
+    pub(crate) holder: NodeId,
     /// The sequence number of the holder's latest request that this coordinator granted or
     /// promised.
-    pub request: u32,
+    pub(crate) request: u32,
     /// The fencing token. It is `None` after a replicated coordinator has promised the lease and
     /// before the holder confirms its token.
-    pub token: Option<u32>,
+    pub(crate) token: Option<u32>,
     /// The interval during which the lease is reserved.
-    pub window: Window,
+    pub(crate) window: Window,
 }
 
 /// Whether a coordinator has accepted a `Confirm` or a `Renew` since it booted. Until then, a
 /// replicated coordinator may adopt a lease that was granted while it was down; see `on_renew`.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub enum LeaseSeen {
+pub(crate) enum LeaseSeen {
     /// The coordinator has accepted neither message.
     #[default]
     Nothing,
@@ -102,28 +102,28 @@ pub enum LeaseSeen {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
     /// Whether the coordinator has restarted after a crash.
-    pub boot: Boot,
+    pub(crate) boot: Boot,
     /// The highest token issued or seen. It survives a crash even if `table` does not. Tokens are
     /// assumed to be reserved on disk in advance, so those fsyncs are neither simulated nor counted
     /// in the costs.
-    pub highest: u32,
+    pub(crate) highest: u32,
     /// The record of the lease.
-    pub table: LeaseRecord,
+    pub(crate) table: LeaseRecord,
     /// Whether the coordinator has accepted a `Confirm` or a `Renew` since it booted.
-    pub known: LeaseSeen,
+    pub(crate) known: LeaseSeen,
     /// The holder and token of the last lease written to disk, if any.
-    pub disk: Option<(NodeId, u32)>,
+    pub(crate) disk: Option<(NodeId, u32)>,
     /// Leases that await their fsync, by token, each with its holder and request number.
-    pub forcing: SortedMap<u32, (NodeId, u32)>,
+    pub(crate) forcing: SortedMap<u32, (NodeId, u32)>,
     /// The highest request number seen from each node. A request whose number is not higher is a
     /// duplicate or outdated, and is ignored.
-    pub seen: SortedMap<NodeId, u32>,
+    pub(crate) seen: SortedMap<NodeId, u32>,
     /// Rejected nodes, to be notified when the lease is free.
-    pub waiters: SortedSet<NodeId>,
+    pub(crate) waiters: SortedSet<NodeId>,
 }
 
 /// Returns the token that follows `highest`.
-pub fn next_token(highest: u32) -> u32 {
+pub(crate) fn next_token(highest: u32) -> u32 {
     highest.saturating_add(1)
 }
 

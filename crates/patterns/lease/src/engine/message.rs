@@ -6,7 +6,7 @@
 use lesson::MessageRole;
 use sim::{LocalTime, NodeId};
 
-pub use super::note::{Loss, Note, Tenure};
+pub(crate) use super::note::{Loss, Note, Tenure};
 
 /// A message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -83,7 +83,7 @@ pub enum Command {
 }
 
 /// Number of shares per trade.
-pub const SHARES: i64 = 100;
+pub(crate) const SHARES: i64 = 100;
 
 /// The reason why a coordinator rejects a request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

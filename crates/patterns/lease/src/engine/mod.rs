@@ -22,16 +22,16 @@
 //! for the lease, and `price.rs`, `store.rs` and `trader.rs` for its use. `protocol.rs` connects
 //! the roles to the simulator, and `algorithm.rs` lists the rules that can be switched off.
 
-pub mod algorithm;
-pub mod client;
+pub(crate) mod algorithm;
+pub(crate) mod client;
 pub(crate) mod commands;
-pub mod coordinator;
+pub(crate) mod coordinator;
 pub(crate) mod fingerprint;
-pub mod message;
+pub(crate) mod message;
 pub(crate) mod note;
 pub(crate) mod price;
-pub mod protocol;
-pub mod roles;
+pub(crate) mod protocol;
+pub(crate) mod roles;
 pub(crate) mod safety_margin;
-pub mod store;
-pub mod trader;
+pub(crate) mod store;
+pub(crate) mod trader;

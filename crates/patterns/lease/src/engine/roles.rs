@@ -12,18 +12,18 @@ use crate::{Coordination, Keeping, Lease};
 use sim::NodeId;
 
 /// Node A. The `skew` and `offset` settings apply to this node's clock.
-pub const A: NodeId = NodeId(0);
+pub(crate) const A: NodeId = NodeId(0);
 /// Node B.
-pub const B: NodeId = NodeId(1);
+pub(crate) const B: NodeId = NodeId(1);
 /// The initial price of the stock.
-pub const FIRST_PRICE: i64 = 100;
+pub(crate) const FIRST_PRICE: i64 = 100;
 /// The highest token that a coordinator knows at the start. It is chosen so that the first two
 /// grants have tokens 33 and 34, as in the diagram in Kleppmann 2016.
-pub const FIRST_TOKEN: u32 = 32;
+pub(crate) const FIRST_TOKEN: u32 = 32;
 
 /// Whether a node is in its first boot or has restarted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Boot {
+pub(crate) enum Boot {
     /// The first boot.
     #[default]
     First,
@@ -46,7 +46,7 @@ pub enum Node {
 
 impl Node {
     /// Returns the state of this node if it is a client.
-    pub fn client(&self) -> Option<&Client> {
+    pub(crate) fn client(&self) -> Option<&Client> {
         match self {
             Node::Client(client) => Some(client),
             _ => None,
@@ -54,7 +54,7 @@ impl Node {
     }
 
     /// Returns the state of this node if it is a coordinator.
-    pub fn coordinator(&self) -> Option<&Coordinator> {
+    pub(crate) fn coordinator(&self) -> Option<&Coordinator> {
         match self {
             Node::Coordinator(coordinator) => Some(coordinator),
             _ => None,
@@ -64,12 +64,12 @@ impl Node {
 
 impl Lease {
     /// Returns the ids of the clients.
-    pub fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn clients(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes).map(NodeId)
     }
 
     /// Returns the number of coordinators.
-    pub fn coordinators(&self) -> u16 {
+    pub(crate) fn coordinators(&self) -> u16 {
         match (self.coordination, self.keeping) {
             (Coordination::None, _) => 0,
             (Coordination::Lease, Keeping::Replicated) => 3,
@@ -78,22 +78,22 @@ impl Lease {
     }
 
     /// Returns the number of coordinators that must grant a lease.
-    pub fn majority(&self) -> usize {
+    pub(crate) fn majority(&self) -> usize {
         usize::from(self.coordinators() / 2 + 1)
     }
 
     /// Returns the ids of the coordinators.
-    pub fn coordinator_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn coordinator_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.nodes..self.nodes + self.coordinators()).map(NodeId)
     }
 
     /// Returns the id of the store.
-    pub fn store(&self) -> NodeId {
+    pub(crate) fn store(&self) -> NodeId {
         NodeId(self.nodes + self.coordinators())
     }
 
     /// Returns the id of Trader 1 or 2.
-    pub fn trader_id(&self, number: u16) -> NodeId {
+    pub(crate) fn trader_id(&self, number: u16) -> NodeId {
         NodeId(self.store().0 + number)
     }
 }

@@ -12,24 +12,6 @@
 //!                                              └─ margin ────────────┘
 //! ```
 //!
-//! This example computes when the lease ends on each side. The results are in true time, the
-//! simulator's reference time, which does not drift:
-//!
-//! ```
-//! # testing::facade!(lease);
-//! use patternscope::patterns::lease::timing::{Window, drift_safe};
-//! use patternscope::sim::{Clock, Span, Time};
-//!
-//! let (lease, deadline) = (Span::seconds(15), Span::seconds(10));
-//! // The holder's clock runs at 80%. It asks at 10 s and is granted the lease 40 ms later.
-//! let (holder, coordinator) = (Clock::new(0, 800_000), Clock::default());
-//! let used = Window::for_holder(holder.stopwatch(Time(10_000_000)), deadline);
-//! let reserved = Window::for_coordinator(coordinator.stopwatch(Time(10_040_000)), lease);
-//! assert_eq!(used.until(&holder), Time(22_500_000));
-//! assert_eq!(reserved.until(&coordinator), Time(25_040_000));
-//! assert!(drift_safe(lease, deadline, coordinator.rate_ppm(), holder.rate_ppm()));
-//! ```
-//!
 //! [`LeaseRecord::grants`](super::coordinator::LeaseRecord::grants) and
 //! [`LeaseRecord::renews`](super::coordinator::LeaseRecord::renews) decide a coordinator's replies,
 //! and [`admits`](super::store::admits) decides which writes the store accepts.
@@ -44,25 +26,13 @@ use sim::{Clock, LocalTime, Span, Time};
 ///
 /// Equality is safe: a window excludes its end, and the coordinator's window never starts before
 /// the holder's.
-pub fn drift_safe(lease: Span, deadline: Span, fastest_ppm: u32, slowest_ppm: u32) -> bool {
+pub(crate) fn drift_safe(lease: Span, deadline: Span, fastest_ppm: u32, slowest_ppm: u32) -> bool {
     let (lease, deadline) = (u128::from(lease.0), u128::from(deadline.0));
     lease * u128::from(slowest_ppm) >= deadline * u128::from(fastest_ppm)
 }
 
-/// Returns how long a holder can really use a lease: Gray and Cheriton's effective term. It
-/// excludes the grant's travel time, the processing time on both sides, and the clock uncertainty.
-///
-/// A simulated holder gets less than this. It cannot know when the coordinator granted the lease,
-/// so it counts from when it sent its request, and also loses the request's travel time. In return,
-/// it needs only its own clock.
-pub fn effective_term(lease: Span, propagation: Span, work: Span, uncertainty: Span) -> Span {
-    let lost =
-        [propagation.0, work.0, work.0, uncertainty.0].into_iter().fold(0, u64::saturating_add);
-    Span(lease.0.saturating_sub(lost))
-}
-
 /// Returns the true time that a clock at `rate_ppm` takes to count `span`.
-pub fn true_span(span: Span, rate_ppm: u32) -> Span {
+pub(crate) fn true_span(span: Span, rate_ppm: u32) -> Span {
     let us = u128::from(span.0) * u128::from(TRUE_RATE_PPM);
     let us = us.div_ceil(u128::from(rate_ppm.max(1)));
     Span(u64::try_from(us).unwrap_or(u64::MAX))
@@ -71,48 +41,53 @@ pub fn true_span(span: Span, rate_ppm: u32) -> Span {
 /// Returns the true time in microseconds from the end of the holder's window to the end of the
 /// coordinator's, assuming no network delay. A negative value is an overlap, during which two nodes
 /// may hold the lease.
-pub fn margin_us(lease: Span, deadline: Span, coordinator_ppm: u32, holder_ppm: u32) -> i128 {
+pub(crate) fn margin_us(
+    lease: Span,
+    deadline: Span,
+    coordinator_ppm: u32,
+    holder_ppm: u32,
+) -> i128 {
     let (reserved, used) = (true_span(lease, coordinator_ppm), true_span(deadline, holder_ppm));
     i128::from(reserved.0) - i128::from(used.0)
 }
 
 /// A half-open interval on a node's monotonic clock.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Window {
+pub(crate) struct Window {
     /// The monotonic time at which the window starts.
-    pub since: LocalTime,
+    pub(crate) since: LocalTime,
     /// The window's length.
-    pub span: Span,
+    pub(crate) span: Span,
 }
 
 impl Window {
     /// Returns a holder's window, which starts at the monotonic time of its request.
-    pub fn for_holder(asked: LocalTime, deadline: Span) -> Window {
+    pub(crate) fn for_holder(asked: LocalTime, deadline: Span) -> Window {
         Window { since: asked, span: deadline }
     }
 
     /// Returns a coordinator's window, which starts at the monotonic time of its grant.
-    pub fn for_coordinator(granted: LocalTime, lease: Span) -> Window {
+    pub(crate) fn for_coordinator(granted: LocalTime, lease: Span) -> Window {
         Window { since: granted, span: lease }
     }
 
     /// Returns the true time at which the window ends on `clock`.
-    pub fn until(&self, clock: &Clock) -> Time {
+    pub(crate) fn until(&self, clock: &Clock) -> Time {
         clock.when(self.end())
     }
 
     /// Whether the window is still open at monotonic time `now`.
-    pub fn is_open(&self, now: LocalTime) -> bool {
+    pub(crate) fn is_open(&self, now: LocalTime) -> bool {
         now.since(self.since) < self.span
     }
 
     /// Returns the monotonic time at which the window ends.
-    pub fn end(&self) -> LocalTime {
+    pub(crate) fn end(&self) -> LocalTime {
         LocalTime(self.since.0.saturating_add_unsigned(self.span.0))
     }
 
     /// Returns the time remaining at monotonic time `now`.
-    pub fn left(&self, now: LocalTime) -> Span {
+    pub(crate) fn left(&self, now: LocalTime) -> Span {
         Span(self.span.0.saturating_sub(now.since(self.since).0))
     }
 }
@@ -161,32 +136,10 @@ mod tests {
     }
 
     #[test]
-    fn the_settings_of_client_go() {
-        let (ms, fine) = (Span::ms, Ok(()));
-        assert_eq!(settings(ms(15_000), ms(10_000), ms(2_000)), fine);
-        assert_eq!(settings(ms(5_000), ms(3_300), ms(500)), fine);
-        assert!(settings(ms(10_000), ms(10_000), ms(2_000)).is_err());
-        assert!(settings(ms(15_000), ms(2_400), ms(2_000)).is_err());
-        assert_eq!(settings(ms(15_000), ms(2_401), ms(2_000)), fine);
-        // The deadline must exceed 1.2 times the 2 s retry, and one microsecond is enough.
-        assert!(settings(ms(15_000), Span(2_400_000), ms(2_000)).is_err());
-        assert_eq!(settings(ms(15_000), Span(2_400_001), ms(2_000)), fine);
-        assert!(settings(ms(0), ms(0), ms(0)).is_err() && settings(ms(2), ms(1), ms(0)).is_err());
-    }
-
-    #[test]
-    fn the_term_of_gray_and_cheriton() {
-        let ms = Span::ms;
-        // A 10 s term, 2.5 ms of propagation, 1 ms of processing per side, and clocks within 100
-        // ms.
-        assert_eq!(effective_term(ms(10_000), Span(2_500), ms(1), ms(100)), Span(9_895_500));
-        assert_eq!(effective_term(ms(1), ms(1), ms(1), ms(0)), Span(0), "too short to be of use");
-        // A holder that counts from its request has less time left when the grant arrives: the
-        // effective term, minus the request's delay.
-        let (lease, delay) = (ms(5_000), ms(20));
+    fn a_holder_that_counts_from_its_request_loses_the_round_trip() {
+        let (lease, delay) = (Span::ms(5_000), Span::ms(20));
         let window = Window { since: LocalTime(0), span: lease };
-        let left = window.left(LocalTime(2 * delay.0 as i64));
-        assert_eq!(left, Span(effective_term(lease, delay, ms(0), ms(0)).0 - delay.0));
+        assert_eq!(window.left(LocalTime(2 * delay.0 as i64)), Span::ms(4_960));
     }
 
     #[test]
@@ -199,5 +152,17 @@ mod tests {
         assert_eq!(true_span(Span(10), 500_000), Span(20));
         assert_eq!(true_span(Span(10), 1_500_000), Span(7), "rounded up: it has to be shown");
         assert_eq!(margin_us(Span(6), Span(4), 1_000_000, 500_000), -2, "they overlap by 2");
+    }
+
+    #[test]
+    fn a_slow_holder_stops_before_the_coordinator_frees_the_lease() {
+        let (lease, deadline) = (Span::seconds(15), Span::seconds(10));
+        // The holder's clock runs at 80%. It asks at 10 s and is granted the lease 40 ms later.
+        let (holder, coordinator) = (Clock::new(0, 800_000), Clock::default());
+        let used = Window::for_holder(holder.monotonic(Time(10_000_000)), deadline);
+        let reserved = Window::for_coordinator(coordinator.monotonic(Time(10_040_000)), lease);
+        assert_eq!(used.until(&holder), Time(22_500_000));
+        assert_eq!(reserved.until(&coordinator), Time(25_040_000));
+        assert!(drift_safe(lease, deadline, coordinator.rate_ppm(), holder.rate_ppm()));
     }
 }

@@ -17,18 +17,18 @@ use sim::{Context, Input, NodeId, OpId};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Store {
     /// The price.
-    pub price: i64,
+    pub(crate) price: i64,
     /// The highest token that it has seen.
-    pub highest: u32,
+    pub(crate) highest: u32,
     /// The token of the last write that it rejected.
-    pub rejected: Option<u32>,
+    pub(crate) rejected: Option<u32>,
     /// For each node, the sequence number of its last update that the store applied.
-    pub seen: SortedMap<NodeId, u32>,
+    pub(crate) seen: SortedMap<NodeId, u32>,
 }
 
 /// The fencing check: accepts a token that equals the highest one seen (the same holder) or exceeds
 /// it.
-pub fn admits(highest: u32, token: u32) -> bool {
+pub(crate) fn admits(highest: u32, token: u32) -> bool {
     token >= highest
 }
 

@@ -11,11 +11,11 @@ use sim::{Context, Input, NodeId, OpId};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Trader {
     /// The sequence number of the last price request. It survives a crash.
-    pub asked: u32,
+    pub(crate) asked: u32,
     /// The pending price requests by sequence number, each with the node that was asked.
-    pub open: SortedMap<u32, NodeId>,
+    pub(crate) open: SortedMap<u32, NodeId>,
     /// The price of the last trade, and the node that quoted it.
-    pub last: Option<(i64, NodeId)>,
+    pub(crate) last: Option<(i64, NodeId)>,
 }
 
 impl Lease {

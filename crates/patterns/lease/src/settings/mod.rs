@@ -126,7 +126,7 @@ fn clock_param(
 
 choice! {
     /// Whether there are leases.
-    pub enum Coordination with COORDINATION {
+    pub(crate) enum Coordination with COORDINATION {
         Lease = "lease";
         None = "none";
     }
@@ -134,7 +134,7 @@ choice! {
 
 choice! {
     /// The kind of coordinator: in memory, on disk or replicated.
-    pub enum Keeping with COORDINATOR {
+    pub(crate) enum Keeping with COORDINATOR {
         Single = "single";
         Durable = "durable";
         Replicated = "replicated";
@@ -144,7 +144,7 @@ choice! {
 choice! {
     /// The events that happen without user input: the story's script, or a crash of the holder at a
     /// random moment.
-    pub enum Workload with WORKLOAD {
+    pub(crate) enum Workload with WORKLOAD {
         Story = "story";
         Crash = "crash";
     }
@@ -152,7 +152,7 @@ choice! {
 
 choice! {
     /// A value of the legacy `mistake` setting, which switches off one rule. `off` replaces it.
-    pub enum Mistake with MISTAKE {
+    pub(crate) enum Mistake with MISTAKE {
         None = "none";
         FromAnswer = "from-answer";
         WallClock = "wall-clock";
@@ -170,12 +170,12 @@ impl Lease {
     }
 
     /// Returns the initial rate of Node A's clock, in parts per million.
-    pub fn skewed_rate_ppm(&self) -> u32 {
+    pub(crate) fn skewed_rate_ppm(&self) -> u32 {
         TRUE_RATE_PPM.saturating_add_signed(self.skew_ppm)
     }
 
     /// Returns the timeout for a client's write and for a trader's read.
-    pub fn reply_timeout(&self) -> Span {
+    pub(crate) fn reply_timeout(&self) -> Span {
         self.delay.times(50).max(Span::ms(200))
     }
 }

@@ -22,18 +22,18 @@ pub(crate) fn price(amount: i64) -> String {
 pub(crate) mod role {
     use super::NodeId;
 
-    pub const COORDINATOR: &str = "Coordinator";
-    pub const STORE: &str = "Store";
+    pub(crate) const COORDINATOR: &str = "Coordinator";
+    pub(crate) const STORE: &str = "Store";
 
-    pub fn node(id: NodeId) -> String {
+    pub(crate) fn node(id: NodeId) -> String {
         super::node(id)
     }
 
-    pub fn coordinator(number: u16) -> String {
+    pub(crate) fn coordinator(number: u16) -> String {
         format!("{COORDINATOR} {number}")
     }
 
-    pub fn trader(number: u16) -> String {
+    pub(crate) fn trader(number: u16) -> String {
         format!("Trader {number}")
     }
 }

@@ -39,7 +39,7 @@ const REJECTION: Task = Task {
 };
 
 #[derive(Clone, Default)]
-pub struct FreePlay {
+pub(crate) struct FreePlay {
     observer: Observer,
     lost: Vec<Order>,
 }
@@ -69,7 +69,7 @@ impl FreePlay {
 }
 
 /// Whether free play loses an order at `event`.
-pub fn loses_order(trace: &Trace, event: u32) -> bool {
+pub(crate) fn loses_order(trace: &Trace, event: u32) -> bool {
     let Some(live) = trace.live() else { return false };
     let count = |event| match live.journal.score_at(LOST, event).figure {
         Figure::Count(count) => count,

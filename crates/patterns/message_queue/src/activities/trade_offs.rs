@@ -11,7 +11,7 @@ use sim::Time;
 
 type Scenario = pieces::trade_offs::Scenario<MessageQueue>;
 
-pub const TRADE_OFFS: TradeOffs = TradeOffs {
+pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("commit", commit, commit_picture),
         Setting::new("partitions", partitions, partitions_picture),

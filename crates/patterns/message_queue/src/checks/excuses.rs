@@ -13,7 +13,7 @@ type Reason = Option<&'static str>;
 
 /// Returns the obstacle of the first missing order, if every missing order has one. In a run
 /// without such an order, returns any fault that could have blocked one.
-pub fn unhandled(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<String> {
+pub(crate) fn unhandled(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<String> {
     world.broker()?;
     let obstacles = missing(world).map(|order| obstacle(settings, world, order));
     let first = obstacles.collect::<Option<Vec<_>>>()?.first().copied();

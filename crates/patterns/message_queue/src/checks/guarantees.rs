@@ -9,12 +9,12 @@ use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally};
 use sim::{Status, World};
 
-pub const HANDLED: &str = "handled";
-pub const ONCE: &str = "once";
-pub const IN_ORDER: &str = "in_order";
-pub const FORWARD: &str = "forward";
+pub(crate) const HANDLED: &str = "handled";
+pub(crate) const ONCE: &str = "once";
+pub(crate) const IN_ORDER: &str = "in_order";
+pub(crate) const FORWARD: &str = "forward";
 
-pub const GUARANTEES: Guarantees<MessageQueue> = guarantees![
+pub(crate) const GUARANTEES: Guarantees<MessageQueue> = guarantees![
     Guarantee::new(
         HANDLED,
         "Every order ships or becomes a dead letter",
@@ -62,14 +62,14 @@ fn has_offsets(settings: &MessageQueue) -> Finding {
 }
 
 /// Returns the orders that have neither shipped nor become dead letters.
-pub fn missing(world: &World<MessageQueue>) -> impl Iterator<Item = Order> {
+pub(crate) fn missing(world: &World<MessageQueue>) -> impl Iterator<Item = Order> {
     let is_dead = |order| world.broker().is_some_and(|it| it.dead_letters.contains(order));
     let orders = world.shop().orders.iter();
     orders.filter(move |it| !world.history().shipped.contains(*it) && !is_dead(*it)).copied()
 }
 
 /// Whether a node still has `order` and means to pass it on.
-pub fn is_kept(world: &World<MessageQueue>, order: Order) -> bool {
+pub(crate) fn is_kept(world: &World<MessageQueue>, order: Order) -> bool {
     world.slots().iter().any(|slot| match &slot.node {
         // The broker ignores a resent order that it has appended already.
         Node::Shop(_) => world.broker().is_some_and(|broker| order.number > broker.appended()),

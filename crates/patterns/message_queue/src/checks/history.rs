@@ -8,29 +8,29 @@ use sim::{SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    pub shipped: SortedSet<Order>,
-    pub shipped_twice: Option<Order>,
+    pub(crate) shipped: SortedSet<Order>,
+    pub(crate) shipped_twice: Option<Order>,
     /// An order, and the later order of the same customer that shipped before it.
-    pub overtaken: Option<(Order, Order)>,
+    pub(crate) overtaken: Option<(Order, Order)>,
     /// A partition, and its offset before and after it moved back.
-    pub moved_back: Option<(u32, u32, u32)>,
-    pub counts: DisplayOnly<Counts>,
+    pub(crate) moved_back: Option<(u32, u32, u32)>,
+    pub(crate) counts: DisplayOnly<Counts>,
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct Counts {
-    pub repeats: u32,
-    pub rejected_commits: u32,
-    pub peak_lag: u32,
-    pub last_parcel: Option<Time>,
+pub(crate) struct Counts {
+    pub(crate) repeats: u32,
+    pub(crate) rejected_commits: u32,
+    pub(crate) peak_lag: u32,
+    pub(crate) last_parcel: Option<Time>,
     /// Whether the last two orders were placed at the same moment.
-    pub is_rush: bool,
+    pub(crate) is_rush: bool,
     last_order: Option<Time>,
     lag: u32,
 }
 
 impl History {
-    pub fn record(&mut self, now: Time, note: &Note) {
+    pub(crate) fn record(&mut self, now: Time, note: &Note) {
         match *note {
             Note::Shipped(order) => {
                 let later = self.shipped.iter().find(|other| other.follows(order));

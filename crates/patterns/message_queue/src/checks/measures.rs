@@ -12,7 +12,7 @@ use sim::Time;
 
 const ORDERS: Unit = Count("order", "orders");
 
-pub const QUANTITIES: &[Quantity] = &[
+pub(crate) const QUANTITIES: &[Quantity] = &[
     quantity("parcels", Count("parcel", "parcels"), "the dock shipped {}")
         .if_zero("no parcel has shipped"),
     quantity("repeats", Count("repeat", "repeats"), "the dock received {}")
@@ -26,7 +26,7 @@ pub const QUANTITIES: &[Quantity] = &[
         .if_zero("no order overtook an earlier one"),
 ];
 
-pub fn metrics(settings: &MessageQueue, run: &Run<'_, MessageQueue>) -> Vec<Metric> {
+pub(crate) fn metrics(settings: &MessageQueue, run: &Run<'_, MessageQueue>) -> Vec<Metric> {
     let world = run.world;
     let (counts, parcels) = (&world.history().counts.0, &world.dock().parcels);
     let count = |number: usize| Some(number as f64);

@@ -5,7 +5,7 @@ use lesson::kit::tables::{Commands, breaks, holds};
 use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
-pub const TWO_ORDERS: Commands = &["order.S.Ana", "order.S.Ana"];
+pub(crate) const TWO_ORDERS: Commands = &["order.S.Ana", "order.S.Ana"];
 
 /// Returns the bounds of a search that starts once both orders are in the log, and Packer 1 has got
 /// the first one and made `moves`. Three timers let a session expire and two orders be packed.
@@ -26,8 +26,8 @@ macro_rules! takeover {
 }
 
 const PACKS: &str = "timer.P1.Pack";
-pub const PACKED: Bounds = takeover!(PACKS);
-pub const COMMITTED: Bounds =
+pub(crate) const PACKED: Bounds = takeover!(PACKS);
+pub(crate) const COMMITTED: Bounds =
     takeover!(PACKS, "deliver.P1-D.Ship", "deliver.D-P1.ACK", "deliver.P1-B.Commit");
 const CLAIMED: Bounds = takeover!("deliver.P1-B.Commit", "deliver.B-P1.Committed", PACKS);
 
@@ -39,7 +39,7 @@ const fn commit_first(title: &'static str) -> Check {
     breaks(title, "commit=before&partitions=1&work=100ms", TWO_ORDERS, CLAIMED, IN_ORDER, 19)
 }
 
-pub const CHECKS: ModelChecks = model_checks![
+pub(crate) const CHECKS: ModelChecks = model_checks![
     ("once", survives("One parcel despite a takeover and a crash", ONCE)),
     ("in-order", survives("Parcels stay in order despite a takeover and a crash", IN_ORDER)),
     ("forward", survives("No offset moves back despite a takeover and a crash", FORWARD)),

@@ -10,7 +10,7 @@ use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         SendOrder = "send-order",
         OnStored = "on-stored",
         ResendOrders = "resend-orders",
@@ -39,10 +39,10 @@ lines! {
 }
 
 /// The values that the `off` parameter accepts in links.
-pub const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 /// A rule's index is its bit in the value of the `off` setting, so the order must never change.
-pub static RULES: [Rule; 5] = [
+pub(crate) static RULES: [Rule; 5] = [
     rule(
         "by-key",
         IN_ORDER,

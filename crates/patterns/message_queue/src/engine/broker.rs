@@ -13,36 +13,36 @@ use std::cmp::Reverse;
 /// The broker's state. Only `polls` is lost in a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Broker {
-    pub partitions: Vec<Partition>,
-    pub members: SortedSet<PackerId>,
-    pub generation: u32,
-    pub dead_letters: Vec<Order>,
+    pub(crate) partitions: Vec<Partition>,
+    pub(crate) members: SortedSet<PackerId>,
+    pub(crate) generation: u32,
+    pub(crate) dead_letters: Vec<Order>,
     /// The latest turn of each packer.
-    pub turns: SortedMap<PackerId, u32>,
+    pub(crate) turns: SortedMap<PackerId, u32>,
     /// The turn of each poll that waits for a record.
-    pub polls: SortedMap<PackerId, u32>,
+    pub(crate) polls: SortedMap<PackerId, u32>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Partition {
-    pub log: Vec<Order>,
+    pub(crate) log: Vec<Order>,
     /// The committed offset: the index of the next record to hand out.
-    pub offset: u32,
-    pub owner: Option<PackerId>,
+    pub(crate) offset: u32,
+    pub(crate) owner: Option<PackerId>,
     /// The generation in which the owner last changed.
-    pub since: u32,
+    pub(crate) since: u32,
 }
 
 impl Partition {
     /// Returns the records that are not committed yet.
-    pub fn backlog(&self) -> &[Order] {
+    pub(crate) fn backlog(&self) -> &[Order] {
         &self.log[self.offset as usize..]
     }
 }
 
 impl Broker {
     /// Creates generation 1, in which the partitions are dealt to the packers in rotation.
-    pub fn new(settings: &MessageQueue) -> Broker {
+    pub(crate) fn new(settings: &MessageQueue) -> Broker {
         let partition = |index| {
             let owner = Some(PackerId(index % settings.packers + 1));
             Partition { owner, since: 1, ..Partition::default() }
@@ -53,24 +53,29 @@ impl Broker {
     }
 
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Broker {
+    pub(crate) fn restarted(&self) -> Broker {
         Broker { polls: SortedMap::new(), ..self.clone() }
     }
 
-    pub fn appended(&self) -> u32 {
+    pub(crate) fn appended(&self) -> u32 {
         self.partitions.iter().map(|partition| partition.log.len() as u32).sum()
     }
 
-    pub fn lag(&self) -> u32 {
+    pub(crate) fn lag(&self) -> u32 {
         self.partitions.iter().map(|partition| partition.backlog().len() as u32).sum()
     }
 
     /// Returns the number of partitions that `packer` owns.
-    pub fn load(&self, packer: PackerId) -> usize {
+    pub(crate) fn load(&self, packer: PackerId) -> usize {
         self.partitions.iter().filter(|partition| partition.owner == Some(packer)).count()
     }
 
-    pub fn step(&mut self, settings: &MessageQueue, input: Input<MessageQueue>, io: &mut Io<'_>) {
+    pub(crate) fn step(
+        &mut self,
+        settings: &MessageQueue,
+        input: Input<MessageQueue>,
+        io: &mut Io<'_>,
+    ) {
         match input {
             Input::Boot => self.on_boot(settings, io),
             Input::Message { message: Message::Order(order), .. } => self.on_order(order, io),

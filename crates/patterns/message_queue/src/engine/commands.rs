@@ -27,7 +27,7 @@ impl fmt::Display for Command {
 }
 
 impl Command {
-    pub fn specs() -> Vec<CommandSpec> {
+    pub(crate) fn specs() -> Vec<CommandSpec> {
         const NAME: ArgKind = ArgKind::Row("customer", "Ana");
         const CUSTOMER: &[ArgSpec] = &[ArgSpec { label: "Customer", kind: NAME }];
         const COUNT: &[ArgSpec] =
@@ -40,7 +40,7 @@ impl Command {
         ]
     }
 
-    pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+    pub(crate) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
         let customer = |name: &str| {
             let found = Customer::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name));
             found.ok_or("the customer must be Ana, Ben or Cy")

@@ -11,13 +11,13 @@ use sim::{Input, NodeId, SortedMap};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Dock {
     /// The order of each parcel, oldest first.
-    pub parcels: Vec<Order>,
+    pub(crate) parcels: Vec<Order>,
     /// The latest turn of each packer.
-    pub turns: SortedMap<NodeId, u32>,
+    pub(crate) turns: SortedMap<NodeId, u32>,
 }
 
 impl Dock {
-    pub fn step(&mut self, input: Input<MessageQueue>, io: &mut Io<'_>) {
+    pub(crate) fn step(&mut self, input: Input<MessageQueue>, io: &mut Io<'_>) {
         let Input::Message { from, message: Message::Ship { turn, order } } = input else { return };
         let latest = self.turns.get(&from).copied().unwrap_or(0);
         if turn < latest {

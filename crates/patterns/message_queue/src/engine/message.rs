@@ -12,9 +12,9 @@ pub enum Customer {
 }
 
 impl Customer {
-    pub const ALL: [Customer; 3] = [Customer::Ana, Customer::Ben, Customer::Cy];
+    pub(crate) const ALL: [Customer; 3] = [Customer::Ana, Customer::Ben, Customer::Cy];
 
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         ["Ana", "Ben", "Cy"][self as usize]
     }
 }
@@ -23,17 +23,17 @@ impl Customer {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Order {
     /// Its position among all orders, from 1.
-    pub number: u32,
-    pub customer: Customer,
+    pub(crate) number: u32,
+    pub(crate) customer: Customer,
     /// Its position among its customer's orders, from 1.
-    pub nth: u32,
+    pub(crate) nth: u32,
     /// Whether it has a bad address, so that packing always fails.
-    pub is_poison: bool,
+    pub(crate) is_poison: bool,
 }
 
 impl Order {
     /// Whether the same customer placed this order after `other`.
-    pub fn follows(self, other: Order) -> bool {
+    pub(crate) fn follows(self, other: Order) -> bool {
         self.customer == other.customer && self.nth > other.nth
     }
 }
@@ -57,9 +57,9 @@ impl fmt::Display for PackerId {
 /// The place of a record in the log, and the generation in which the broker handed it out.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    pub partition: u32,
-    pub offset: u32,
-    pub generation: u32,
+    pub(crate) partition: u32,
+    pub(crate) offset: u32,
+    pub(crate) generation: u32,
 }
 
 /// A message. `turn` pairs a packer's request with its reply, as a TCP connection would. `Stored`
@@ -95,7 +95,7 @@ describe! {
 }
 
 impl Message {
-    pub fn turn(self) -> Option<u32> {
+    pub(crate) fn turn(self) -> Option<u32> {
         match self {
             Message::Poll { turn }
             | Message::Record { turn, .. }
@@ -107,7 +107,7 @@ impl Message {
         }
     }
 
-    pub fn order(self) -> Option<Order> {
+    pub(crate) fn order(self) -> Option<Order> {
         match self {
             Message::Order(order) | Message::Record { order, .. } | Message::Ship { order, .. } => {
                 Some(order)

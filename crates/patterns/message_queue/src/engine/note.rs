@@ -31,7 +31,7 @@ pub enum Cause {
 }
 
 /// Returns the operation that lasts from placing `order` to its parcel.
-pub fn op(order: Order) -> OpId {
+pub(crate) fn op(order: Order) -> OpId {
     OpId { at: SHOP, number: order.number }
 }
 
@@ -73,7 +73,7 @@ describe! {
 const SENDS: &[&str] = &["sends"];
 
 /// The narrator's wording for the flagged notes.
-pub const FACTS: &[Phrase] = &[
+pub(crate) const FACTS: &[Phrase] = &[
     phrase("failed", "Packing fails", ""),
     phrase("dropped", "An order is dropped", ""),
     phrase("shipped", "A parcel ships", ""),

@@ -11,30 +11,30 @@ use sim::Input;
 use std::collections::VecDeque;
 
 /// Number of failed tries after which an order becomes a dead letter.
-pub const TRIES: u32 = 3;
+pub(crate) const TRIES: u32 = 3;
 
 /// A packer's state. Only `turn` is on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Packer {
     /// Number of turns begun. Requests and replies carry it, so that late ones can be ignored.
-    pub turn: u32,
+    pub(crate) turn: u32,
     /// The work of this turn, or `None` while the packer waits for an order.
-    pub job: Option<Job>,
+    pub(crate) job: Option<Job>,
     /// The orders that came straight from the shop, if there is no queue.
-    pub inbox: VecDeque<Order>,
+    pub(crate) inbox: VecDeque<Order>,
 }
 
 /// An order in a packer's hands.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Job {
-    pub order: Order,
-    pub position: Position,
-    pub stage: Stage,
-    pub failures: u32,
+pub(crate) struct Job {
+    pub(crate) order: Order,
+    pub(crate) position: Position,
+    pub(crate) stage: Stage,
+    pub(crate) failures: u32,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     Packing,
     /// Waiting for the dock's acknowledgment.
     Shipping,
@@ -43,7 +43,12 @@ pub enum Stage {
 }
 
 impl Packer {
-    pub fn step(&mut self, settings: &MessageQueue, input: Input<MessageQueue>, io: &mut Io<'_>) {
+    pub(crate) fn step(
+        &mut self,
+        settings: &MessageQueue,
+        input: Input<MessageQueue>,
+        io: &mut Io<'_>,
+    ) {
         match input {
             Input::Boot => {
                 self.next_turn(settings, io);

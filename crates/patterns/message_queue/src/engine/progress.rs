@@ -13,7 +13,7 @@ use sim::{NodeId, Span, World};
 const BLOCKED: Span = Span::seconds(3);
 
 /// Returns how long the run continues after the last intervention, or `None` for no limit.
-pub fn rests(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<Span> {
+pub(crate) fn rests(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<Span> {
     let has_work = !world.shop().unconfirmed().is_empty()
         || world.broker().is_some_and(|broker| broker.lag() > 0)
         || settings.packer_ids().any(|packer| world.job(settings.node_of(packer)).is_some());
@@ -28,7 +28,7 @@ pub fn rests(settings: &MessageQueue, world: &World<MessageQueue>) -> Option<Spa
 
 /// Whether clocks differ so much that a running packer's session expires between its heartbeats.
 /// The group then rebalances forever, and may never accept a commit.
-pub fn has_flapping_member(settings: &MessageQueue, world: &World<MessageQueue>) -> bool {
+pub(crate) fn has_flapping_member(settings: &MessageQueue, world: &World<MessageQueue>) -> bool {
     let rate = |node| u64::from(world.slot(node).clock.rate_ppm());
     let is_late = |node| HEARTBEAT.0 * rate(BROKER) >= settings.session.0 * rate(node);
     let mut nodes = settings.packer_ids().map(|packer| settings.node_of(packer));
@@ -84,10 +84,10 @@ fn will_rebalance(
 }
 
 /// Whether the heartbeats of the packer at `node` can reach the broker.
-pub fn is_heard(world: &World<MessageQueue>, node: NodeId) -> bool {
+pub(crate) fn is_heard(world: &World<MessageQueue>, node: NodeId) -> bool {
     world.is_up(node) && world.reaches(node, BROKER)
 }
 
-pub fn can_talk(world: &World<MessageQueue>, a: NodeId, b: NodeId) -> bool {
+pub(crate) fn can_talk(world: &World<MessageQueue>, a: NodeId, b: NodeId) -> bool {
     world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
 }

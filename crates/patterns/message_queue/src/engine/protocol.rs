@@ -19,17 +19,17 @@ use sim::{
     Context, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span, Status, Time, World,
 };
 
-pub const SHOP: NodeId = NodeId(0);
+pub(crate) const SHOP: NodeId = NodeId(0);
 /// The broker, if there is a queue. The packers follow, and the dock is last.
-pub const BROKER: NodeId = NodeId(1);
+pub(crate) const BROKER: NodeId = NodeId(1);
 
 /// The one-way delay of every message.
-pub const DELAY: Span = Span::ms(50);
-pub const HEARTBEAT: Span = Span::ms(500);
+pub(crate) const DELAY: Span = Span::ms(50);
+pub(crate) const HEARTBEAT: Span = Span::ms(500);
 /// How long a node waits for a reply before it repeats its request.
-pub const RESEND: Span = Span::seconds(1);
+pub(crate) const RESEND: Span = Span::seconds(1);
 
-pub type Io<'a> = Context<'a, MessageQueue>;
+pub(crate) type Io<'a> = Context<'a, MessageQueue>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
@@ -40,7 +40,7 @@ pub enum Node {
 }
 
 /// Typed access to the nodes of a world.
-pub trait Cluster {
+pub(crate) trait Cluster {
     fn shop(&self) -> &Shop;
     fn broker(&self) -> Option<&Broker>;
     fn dock(&self) -> &Dock;

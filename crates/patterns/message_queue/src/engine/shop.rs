@@ -15,13 +15,18 @@ const WINDOW: usize = 12;
 /// The shop's state, which is all on disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Shop {
-    pub orders: Vec<Order>,
+    pub(crate) orders: Vec<Order>,
     /// Number of orders that need no resending.
-    pub confirmed: u32,
+    pub(crate) confirmed: u32,
 }
 
 impl Shop {
-    pub fn step(&mut self, settings: &MessageQueue, input: Input<MessageQueue>, io: &mut Io<'_>) {
+    pub(crate) fn step(
+        &mut self,
+        settings: &MessageQueue,
+        input: Input<MessageQueue>,
+        io: &mut Io<'_>,
+    ) {
         match input {
             Input::Command(Command::Order(customer)) => {
                 self.place(settings, self.next(customer), io)
@@ -52,7 +57,7 @@ impl Shop {
         }
     }
 
-    pub fn unconfirmed(&self) -> &[Order] {
+    pub(crate) fn unconfirmed(&self) -> &[Order] {
         &self.orders[self.confirmed as usize..]
     }
 

@@ -56,7 +56,7 @@ impl Slots {
     }
 }
 
-pub fn item(view: &View<'_>, index: usize, partition: &Partition) -> Item {
+pub(crate) fn item(view: &View<'_>, index: usize, partition: &Partition) -> Item {
     let slots = Slots::new(view, index, partition);
     let Row { frame, belt, record_height } = slots.row;
     let color = partition.owner.map_or(Color::Warn, packer_color);

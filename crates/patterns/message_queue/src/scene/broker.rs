@@ -12,7 +12,7 @@ use sim::Status;
 const SKULL: Icon =
     Icon::Custom(20.0, |left, color| vec![icons::skull(left.offset(8.0, 0.0), color, 0.85)]);
 
-pub fn item(view: &View<'_>, broker: &Broker) -> Item {
+pub(crate) fn item(view: &View<'_>, broker: &Broker) -> Item {
     let status = view.shot.status(BROKER);
     let belts = broker.partitions.iter().enumerate();
     things::server("broker", view.layout.broker, "Broker", Color::Ink, status)

@@ -16,7 +16,7 @@ use sim::NodeId;
 
 const RIBS: u32 = 14;
 
-pub fn add(view: &View<'_>, scene: &mut Scene) {
+pub(crate) fn add(view: &View<'_>, scene: &mut Scene) {
     for packer in view.settings.packer_ids() {
         add_dock_track(view, scene, packer);
     }

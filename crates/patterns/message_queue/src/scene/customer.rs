@@ -10,7 +10,7 @@ use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Item, Point, Rect};
 use lesson::pluralize;
 
-pub fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
+pub(crate) fn items(view: &View<'_>, feet: Point, slot: Rect) -> Vec<Item> {
     let (who, speech) = news(view);
     let mood = speech.as_ref().map_or(Mood::Plain, |(_, mood)| *mood);
     let appearance = (customer_color(who), Outfit::Casual);

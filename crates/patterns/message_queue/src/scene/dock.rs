@@ -14,7 +14,7 @@ use sim::sorted::sort_by_key;
 
 /// The content of a place on a shelf.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Place {
+pub(crate) enum Place {
     Shipped,
     Again,
     Skipped,
@@ -22,7 +22,7 @@ pub enum Place {
     Waiting,
 }
 
-pub fn item(view: &View<'_>) -> Item {
+pub(crate) fn item(view: &View<'_>) -> Item {
     let frame = view.layout.dock;
     let node = view.settings.dock();
     let status = view.shot.status(node);
@@ -100,7 +100,7 @@ fn places(view: &View<'_>, most: usize) -> Vec<(usize, Order, Place)> {
 }
 
 /// Draws a parcel or its outline, which stands on the bottom of `cell`.
-pub fn place(order: Order, content: Place, cell: Rect) -> Item {
+pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
     let scale = cell.width * 0.88 / 30.0;
     let center = cell.at(cell.width / 2.0, cell.height - 12.0 * scale);
     let frame = Rect::around(center, 30.0 * scale, 24.0 * scale);

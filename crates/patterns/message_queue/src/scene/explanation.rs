@@ -14,15 +14,15 @@ use lesson::kit::words::listed;
 use lesson::pluralize;
 
 /// The content of the inset. Each text has a full and a short wording.
-pub struct Explanation<'v> {
-    pub title: [String; 2],
-    pub line: [String; 2],
-    pub color: Color,
-    pub picture: Picture<'v>,
+pub(crate) struct Explanation<'v> {
+    pub(crate) title: [String; 2],
+    pub(crate) line: [String; 2],
+    pub(crate) color: Color,
+    pub(crate) picture: Picture<'v>,
 }
 
 /// The small picture in front of an explanation's line.
-pub enum Picture<'v> {
+pub(crate) enum Picture<'v> {
     Blank,
     Order(Order),
     Lag(&'v Broker),
@@ -32,7 +32,7 @@ pub enum Picture<'v> {
     Loss(Order),
 }
 
-pub fn choose<'v>(view: &'v View<'_>) -> Explanation<'v> {
+pub(crate) fn choose<'v>(view: &'v View<'_>) -> Explanation<'v> {
     let Some(broker) = view.shot.world.broker() else { return open_orders(view) };
     if let Some(repeat) = &view.repeat {
         return repeated(repeat);

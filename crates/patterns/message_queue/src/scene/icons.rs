@@ -14,19 +14,19 @@ const SKULL: &str = "M-5 9V5a9 8 0 1 1 10 0v4h-2.4V6H1.2v3h-2.4V6h-1.4v3z\
 
 /// The state of the order on a slip.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Stamp {
+pub(crate) enum Stamp {
     Open,
     Committed,
     /// Committed, although it will never ship.
     Lost,
 }
 
-pub fn skull(center: Point, color: Color, scale: f64) -> Shape {
+pub(crate) fn skull(center: Point, color: Color, scale: f64) -> Shape {
     Shape::path(center, SKULL).solid(color).scaled(scale)
 }
 
 /// Returns a person without a name, 56 units high at scale 1.
-pub fn figure(feet: Point, color: Color, mood: Mood, scale: f64) -> Vec<Shape> {
+pub(crate) fn figure(feet: Point, color: Color, mood: Mood, scale: f64) -> Vec<Shape> {
     let resize = |mut shape: Shape| {
         if let Geometry::Rect(head, radius) = shape.geometry {
             let center = feet.toward(head.center(), scale);
@@ -39,7 +39,7 @@ pub fn figure(feet: Point, color: Color, mood: Mood, scale: f64) -> Vec<Shape> {
     shapes.into_iter().filter(|shape| shape.as_text().is_none()).map(resize).collect()
 }
 
-pub fn worker(feet: Point, packer: PackerId, mood: Mood, scale: f64) -> Vec<Shape> {
+pub(crate) fn worker(feet: Point, packer: PackerId, mood: Mood, scale: f64) -> Vec<Shape> {
     let mut shapes = figure(feet, packer_color(packer), mood, scale);
     let helmet = Shape::path(feet, HELMET).fill(Color::GOLD).stroke(Color::Ink, 1.5 * scale);
     shapes.push(helmet.scaled(scale));
@@ -47,13 +47,13 @@ pub fn worker(feet: Point, packer: PackerId, mood: Mood, scale: f64) -> Vec<Shap
 }
 
 /// Returns an order's name, or only its number if the name is wider than `width`.
-pub fn name(order: Order, center: Point, width: f64) -> Shape {
+pub(crate) fn name(order: Order, center: Point, width: f64) -> Shape {
     let wordings = [order.to_string(), format!("#{}", order.nth)];
     Shape::label(center, first_fitting(&wordings, MIN_SIZE, width), MIN_SIZE)
 }
 
 /// Draws an order as a slip of paper. A low slip has only the name, and any skull on its corner.
-pub fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
+pub(crate) fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
     let (paper, ink) = paper(order, stamp, frame);
     let item = Item::new(format!("order-{}", order.number), frame).shape(paper);
     let name = name(order, frame.at(frame.width / 2.0, frame.height - 10.5), frame.width);
@@ -70,7 +70,7 @@ pub fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
 }
 
 /// Draws a slip without its name, 24 × 30 units.
-pub fn small_slip(order: Order, stamp: Stamp, center: Point) -> Item {
+pub(crate) fn small_slip(order: Order, stamp: Stamp, center: Point) -> Item {
     let frame = Rect::around(center, 24.0, 30.0);
     let (paper, ink) = paper(order, stamp, frame);
     let emblem = emblem(order, stamp, frame.part(0.0, 5.0, 24.0, 22.0), ink);

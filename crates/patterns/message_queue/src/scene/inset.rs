@@ -17,7 +17,7 @@ use pieces::scene::{missing_parcel, parcel};
 /// The lag has a picture for up to this many orders.
 const SLIPS_MAX: usize = 7;
 
-pub fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
+pub(crate) fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
     let Explanation { title, line, color, .. } = explanation;
     let frame = view.layout.inset;
     let title = first_fitting(title, MIN_SIZE, frame.width - 16.0);

@@ -8,22 +8,22 @@ use lesson::draw::things::TITLE_HEIGHT;
 use lesson::draw::{Point, Rect, Room, Track};
 
 /// The height that a flag needs above the records.
-pub const FLAG: f64 = 22.0;
+pub(crate) const FLAG: f64 = 22.0;
 /// The height that the bracket of blocked orders needs below a belt.
-pub const BRACKET: f64 = 22.0;
+pub(crate) const BRACKET: f64 = 22.0;
 
-pub struct Layout {
-    pub room: Room,
+pub(crate) struct Layout {
+    pub(crate) room: Room,
     /// The frame of the shop at its tallest.
-    pub shop: Rect,
-    pub broker: Rect,
-    pub dock: Rect,
-    pub inset: Rect,
+    pub(crate) shop: Rect,
+    pub(crate) broker: Rect,
+    pub(crate) dock: Rect,
+    pub(crate) inset: Rect,
     /// The customer's feet and speech bubble, if there is room for them.
-    pub customer: Option<(Point, Rect)>,
+    pub(crate) customer: Option<(Point, Rect)>,
     /// The frame of the dead letters, if there are any and the belts leave room for it.
-    pub tray: Option<Rect>,
-    pub bench_height: f64,
+    pub(crate) tray: Option<Rect>,
+    pub(crate) bench_height: f64,
     /// The greatest height of a packer with its bench.
     packer_height: f64,
     /// The greatest height of a record.
@@ -35,10 +35,10 @@ pub struct Layout {
 }
 
 /// The place of one partition.
-pub struct Row {
-    pub frame: Rect,
-    pub belt: Rect,
-    pub record_height: f64,
+pub(crate) struct Row {
+    pub(crate) frame: Rect,
+    pub(crate) belt: Rect,
+    pub(crate) record_height: f64,
 }
 
 const WIDE: Layout = Layout {
@@ -92,7 +92,7 @@ const NARROW_WITHOUT_BROKER: Layout = Layout {
 };
 
 impl Layout {
-    pub fn new(settings: &MessageQueue, broker: Option<&Broker>, room: Room) -> Layout {
+    pub(crate) fn new(settings: &MessageQueue, broker: Option<&Broker>, room: Room) -> Layout {
         let mut layout = match room {
             Room::Wide => WIDE,
             Room::Presenting => PRESENTING,
@@ -109,11 +109,11 @@ impl Layout {
         layout
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
-    pub fn row(&self, partition: usize) -> Row {
+    pub(crate) fn row(&self, partition: usize) -> Row {
         let bottom = self.tray.map_or(self.broker.bottom(), |tray| tray.y);
         self.row_among(partition, self.partitions, bottom)
     }
@@ -133,7 +133,7 @@ impl Layout {
 
     /// Returns a packer's frame. With one belt for each packer, the benches are level with the
     /// belts, as far as the column allows.
-    pub fn packer(&self, packer: PackerId) -> Rect {
+    pub(crate) fn packer(&self, packer: PackerId) -> Rect {
         let pitch = self.column.height / self.packers as f64;
         let row = self.row_among(usize::from(packer.0 - 1), self.packers, self.broker.bottom());
         let lowest = self.column.y + pitch * f64::from(packer.0);
@@ -149,7 +149,7 @@ impl Layout {
     }
 
     /// Returns the track from the shop to a partition. In the narrow layout, all share one.
-    pub fn order_track(&self, partition: usize) -> Track {
+    pub(crate) fn order_track(&self, partition: usize) -> Track {
         let y = self.shop.center().y;
         if self.is_narrow() {
             return straight(Point::new(self.shop.x, y), Point::new(self.broker.right(), y));
@@ -159,19 +159,19 @@ impl Layout {
     }
 
     /// Returns a level track to `packer` from the shop or the broker.
-    pub fn direct_track(&self, source: Rect, packer: PackerId) -> Track {
+    pub(crate) fn direct_track(&self, source: Rect, packer: PackerId) -> Track {
         let end = self.intake(packer);
         straight(Point::new(source.right(), end.y), end)
     }
 
     /// Returns the track from a belt to `packer`. Those of several belts end side by side.
-    pub fn chute(&self, partition: usize, packer: PackerId) -> Track {
+    pub(crate) fn chute(&self, partition: usize, packer: PackerId) -> Track {
         let start = Point::new(self.broker.right(), self.row(partition).belt.center().y);
         let share = (partition as f64 + 0.5) / self.partitions as f64 - 0.5;
         curve(start, self.intake(packer).offset(0.0, share * self.bench_height * 0.85))
     }
 
-    pub fn dock_track(&self, packer: PackerId) -> Track {
+    pub(crate) fn dock_track(&self, packer: PackerId) -> Track {
         let intake = self.intake(packer);
         if self.is_narrow() {
             return straight(intake.offset(0.0, 10.0), self.dock.at(self.dock.width, 22.0));

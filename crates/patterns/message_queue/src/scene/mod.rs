@@ -28,10 +28,10 @@ use lesson::draw::{Color, Item, Point, Rect, Room, Scene};
 use repeat::Repeat;
 
 /// Cue: work out the partition of the latest order, in place of the lag.
-pub const KEY: &str = "key";
+pub(crate) const KEY: &str = "key";
 
-pub const CUSTOMER_COLORS: [Color; 3] = [Color::Id(3), Color::Id(1), Color::Id(4)];
-pub const PACKER_COLORS: [Color; 3] = [Color::Id(0), Color::Request, Color::Id(2)];
+pub(crate) const CUSTOMER_COLORS: [Color; 3] = [Color::Id(3), Color::Id(1), Color::Id(4)];
+pub(crate) const PACKER_COLORS: [Color; 3] = [Color::Id(0), Color::Request, Color::Id(2)];
 
 /// The inputs for drawing one moment.
 struct View<'s> {
@@ -50,7 +50,7 @@ impl<'s> View<'s> {
     }
 }
 
-pub fn draw(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>, room: Room) -> Scene {
+pub(crate) fn draw(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>, room: Room) -> Scene {
     let view = View::new(settings, shot, room);
     let explanation = explanation::choose(&view);
     let mut scene = Scene::new(room);
@@ -69,7 +69,7 @@ pub fn draw(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>, room: Room) 
     scene
 }
 
-pub fn poster(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<Item> {
+pub(crate) fn poster(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<Item> {
     let view = View::new(settings, shot, Room::Wide);
     let bubble = Rect::new(62.0, 10.0, 98.0, 52.0);
     let mut items = customer::items(&view, Point::new(28.0, 74.0), bubble);

@@ -13,8 +13,8 @@ use sim::Status;
 const OPEN_BOX: &str = "M-27 0v-12l-5-7 5 7h54l5-7-5 7v12z";
 
 /// The label on a bench.
-pub struct State {
-    pub word: &'static str,
+pub(crate) struct State {
+    pub(crate) word: &'static str,
     /// The word for the narrow layout.
     short: &'static str,
     color: Color,
@@ -31,7 +31,7 @@ impl State {
     }
 }
 
-pub fn item(view: &View<'_>, packer: PackerId, frame: Rect) -> Item {
+pub(crate) fn item(view: &View<'_>, packer: PackerId, frame: Rect) -> Item {
     let node = view.settings.node_of(packer);
     let status = view.shot.status(node);
     let state = state(view, packer);
@@ -100,7 +100,7 @@ fn state(view: &View<'_>, packer: PackerId) -> State {
 }
 
 /// Returns the state of a packer's job.
-pub fn work(view: &View<'_>, job: Job) -> State {
+pub(crate) fn work(view: &View<'_>, job: Job) -> State {
     let partition =
         view.shot.world.broker().map(|it| &it.partitions[job.position.partition as usize]);
     if let Some(lost) = partition.filter(|it| job.position.generation < it.since) {

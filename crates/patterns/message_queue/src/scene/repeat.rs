@@ -11,19 +11,19 @@ use sim::sorted::sort_by_key;
 type Now<'s> = Shot<'s, MessageQueue>;
 
 /// An order that has reached the dock again.
-pub struct Repeat {
-    pub order: Order,
-    pub is_skipped: bool,
+pub(crate) struct Repeat {
+    pub(crate) order: Order,
+    pub(crate) is_skipped: bool,
     /// The packer that brought it first, and the one that has brought it now.
-    pub packers: [PackerId; 2],
+    pub(crate) packers: [PackerId; 2],
     /// The full and the short wording of the reason.
-    pub cause: [String; 2],
+    pub(crate) cause: [String; 2],
 }
 
 impl Repeat {
     /// Returns the latest repeat, until there is other news. The rejection of its packer's commit
     /// still belongs to it.
-    pub fn find(settings: &MessageQueue, shot: &Now<'_>) -> Option<Repeat> {
+    pub(crate) fn find(settings: &MessageQueue, shot: &Now<'_>) -> Option<Repeat> {
         let is_news = |note: &Note| !matches!(note, Note::Ordered(_) | Note::Took(_));
         let mut news = shot.notes().iter().rev().filter(|(.., note)| is_news(note)).peekable();
         let rejection = news.next_if(|(.., note)| matches!(note, Note::Rejected { .. }));

@@ -13,7 +13,7 @@ use pieces::scene::{Tile, casing};
 const HEADER: f64 = 56.0;
 const ROW: f64 = 44.0;
 
-pub fn item(view: &View<'_>) -> Item {
+pub(crate) fn item(view: &View<'_>) -> Item {
     let orders = &view.shot.world.shop().orders;
     let most = view.layout.shop;
     if most.height < HEADER {

@@ -12,7 +12,7 @@ use lesson::pluralize;
 /// Maximum number of orders that one list names.
 const NAMED: usize = 3;
 
-pub fn text(view: &View<'_>, explanation: &Explanation<'_>) -> String {
+pub(crate) fn text(view: &View<'_>, explanation: &Explanation<'_>) -> String {
     let world = view.shot.world;
     let orders = pluralize(world.shop().orders.len() as u64, "order");
     let mut text = format!("The shop has taken {orders}.");

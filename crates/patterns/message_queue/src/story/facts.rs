@@ -71,14 +71,14 @@ pub(super) fn crash<'r>(run: &Run<'r>, packer: PackerId, from: u32) -> Option<&'
 /// The rebalance that removes Packer 1 from the group.
 #[derive(Copy, Clone)]
 pub(super) struct Removal {
-    pub at: u32,
-    pub generation: u32,
+    pub(crate) at: u32,
+    pub(crate) generation: u32,
     /// The new owner of partition 0, unless the group is empty.
-    pub successor: Option<PackerId>,
+    pub(crate) successor: Option<PackerId>,
 }
 
 impl Removal {
-    pub fn find(run: &Run) -> Option<Removal> {
+    pub(crate) fn find(run: &Run) -> Option<Removal> {
         let (at, generation) = run.first(0, |note| match *note {
             Note::Rebalanced { packer: PACKER_1, cause: Cause::Silent, generation } => {
                 Some(generation)
@@ -91,14 +91,14 @@ impl Removal {
 
 /// The pause of Packer 1, with one of Ana's orders in its hands.
 pub(super) struct Pause {
-    pub from: u32,
-    pub to: u32,
-    pub job: Job,
-    pub removal: Option<Removal>,
+    pub(crate) from: u32,
+    pub(crate) to: u32,
+    pub(crate) job: Job,
+    pub(crate) removal: Option<Removal>,
 }
 
 impl Pause {
-    pub fn find(run: &Run) -> Option<Pause> {
+    pub(crate) fn find(run: &Run) -> Option<Pause> {
         let kind = StretchKind::Paused(run.settings.node_of(PACKER_1));
         let stretch = run.trace.stretches.iter().find(|it| it.kind == kind)?;
         let from = stretch.from;
@@ -117,7 +117,7 @@ pub(super) enum Repeat {
 }
 
 impl Repeat {
-    pub fn find(run: &Run, order: Order) -> Option<(u32, Repeat)> {
+    pub(crate) fn find(run: &Run, order: Order) -> Option<(u32, Repeat)> {
         run.first(0, |note| match *note {
             Note::ShippedAgain(it) if it == order => Some(Repeat::Shipped),
             Note::Skipped(it) if it == order => Some(Repeat::Skipped),

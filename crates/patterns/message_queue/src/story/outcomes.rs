@@ -45,7 +45,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 }
 
 /// Returns the orders that can no longer ship, because no node and no message has them.
-pub fn lost(shot: &Shot<'_, MessageQueue>) -> Vec<Order> {
+pub(crate) fn lost(shot: &Shot<'_, MessageQueue>) -> Vec<Order> {
     let flights = shot.flights();
     let moving = flights.iter().filter(|(flight, _)| flight.is_in_transit());
     let carried: Vec<Order> = moving.filter_map(|(_, sent)| sent.message.order()).collect();

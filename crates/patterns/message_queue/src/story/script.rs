@@ -9,7 +9,7 @@ use lesson::kit::story::command_at;
 use sim::{Fault, Intervention, Span, Time};
 
 /// Returns the default run, in which three orders are placed while Packer 1 is down.
-pub fn script(settings: &MessageQueue) -> Vec<Cue<MessageQueue>> {
+pub(crate) fn script(settings: &MessageQueue) -> Vec<Cue<MessageQueue>> {
     let crash = Intervention::Fault(Fault::Crash(settings.node_of(PackerId(1))));
     let order = |ms, customer| command_at(Span::ms(ms), SHOP, Command::Order(customer));
     vec![

@@ -14,7 +14,7 @@ fn list<T: ToString>(all: impl IntoIterator<Item = T>) -> String {
     recent(all.into_iter().map(|it| it.to_string()))
 }
 
-pub fn badge(world: &World<MessageQueue>, node: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &World<MessageQueue>, node: NodeId) -> (String, Tone) {
     let text = match world.node(node) {
         Node::Shop(shop) => pluralize(shop.orders.len() as u64, "order"),
         Node::Broker(broker) => format!("lag {}", broker.lag()),
@@ -24,7 +24,7 @@ pub fn badge(world: &World<MessageQueue>, node: NodeId) -> (String, Tone) {
     (text, Tone::Plain)
 }
 
-pub fn card(settings: &MessageQueue, world: &World<MessageQueue>, node: NodeId) -> Card {
+pub(crate) fn card(settings: &MessageQueue, world: &World<MessageQueue>, node: NodeId) -> Card {
     let rows = match world.node(node) {
         Node::Shop(shop) => shop_rows(shop),
         Node::Broker(broker) => broker_rows(broker),
@@ -76,7 +76,7 @@ fn packer_rows(settings: &MessageQueue, packer: &Packer) -> Vec<Row> {
     rows
 }
 
-pub fn lasting(world: &World<MessageQueue>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn lasting(world: &World<MessageQueue>, node: NodeId) -> Vec<Lasting> {
     let packing = world.job(node).filter(|job| job.stage == Stage::Packing);
     packing
         .map(|job| Lasting::new(format!("packs {}", job.order), Tone::Active))

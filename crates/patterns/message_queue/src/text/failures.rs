@@ -14,7 +14,7 @@ use lesson::kit::words::listed;
 const NAMED_MAX: usize = 3;
 
 /// Returns one sentence for each kind of failure, with the event that decides its latest order.
-pub fn sentences(end: &Shot<'_, MessageQueue>) -> Vec<(u32, String)> {
+pub(crate) fn sentences(end: &Shot<'_, MessageQueue>) -> Vec<(u32, String)> {
     let mut all = Vec::new();
     let last_dead = end.notes().iter().rfind(|(.., note)| matches!(note, Note::DeadLettered(_)));
     if let Some(((event, ..), broker)) = last_dead.zip(end.world.broker()) {

@@ -75,7 +75,7 @@ on Ship(order):                             # +send-ack
   ship a parcel                             # ship
   send Ack                                  # send-ack";
 
-pub fn algorithm(settings: &MessageQueue) -> Algorithm {
+pub(crate) fn algorithm(settings: &MessageQueue) -> Algorithm {
     let start = if settings.queue { SHOP_AND_BROKER } else { NO_QUEUE };
     let mut code = Pseudocode::parse(start, &RULES, settings.off);
     if settings.commits_before() {

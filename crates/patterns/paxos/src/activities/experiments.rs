@@ -8,7 +8,7 @@ use pieces::{Experiment, Experiments, experiments};
 const REPORTS_DIFFER: &str =
     both!("~120ms.cut.M-B~0.drop.M-C.2~0.drop.T-A.1~0.drop.T-A.2", "~320ms.cut.T-C~0.drop.M-A.4");
 
-pub const EXPERIMENTS: Experiments = experiments![
+pub(crate) const EXPERIMENTS: Experiments = experiments![
     Experiment::claim(
         1,
         "no-overlap",

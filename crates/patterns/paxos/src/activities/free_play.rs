@@ -106,7 +106,7 @@ fn unknown_choice(now: &Moment<'_, Paxos>, car: Car) -> String {
 }
 
 #[derive(Clone, Default)]
-pub struct FreePlay {
+pub(crate) struct FreePlay {
     observer: Observer,
     /// The car of the learner's latest proposal. Only that car completes tasks.
     own_car: Option<Car>,

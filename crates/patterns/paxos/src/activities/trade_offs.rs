@@ -13,7 +13,7 @@ use lesson::kit::trade_offs::{
 use lesson::{Values, pluralize};
 use pieces::trade_offs::{Scenario, at_last};
 
-pub const TRADE_OFFS: TradeOffs = TradeOffs {
+pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("q1", q1, quorum_picture),
         Setting::new("q2", q2, quorum_picture),

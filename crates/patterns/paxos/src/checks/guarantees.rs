@@ -11,11 +11,11 @@ use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::World;
 
-pub const AGREEMENT: &str = "agreement";
-pub const VALIDITY: &str = "validity";
-pub const PROGRESS: &str = "progress";
+pub(crate) const AGREEMENT: &str = "agreement";
+pub(crate) const VALIDITY: &str = "validity";
+pub(crate) const PROGRESS: &str = "progress";
 
-pub const GUARANTEES: Guarantees<Paxos> = guarantees![
+pub(crate) const GUARANTEES: Guarantees<Paxos> = guarantees![
     Guarantee::new(
         AGREEMENT,
         "At most one color is chosen or painted",
@@ -41,7 +41,7 @@ pub const GUARANTEES: Guarantees<Paxos> = guarantees![
     .checked(|id| guarantee(id, Always, check_progress).of_history().given(never)),
 ];
 
-pub fn has_overlap(Paxos(settings): &Paxos) -> Finding {
+pub(crate) fn has_overlap(Paxos(settings): &Paxos) -> Finding {
     match settings.protocol {
         Variant::Paxos => {
             require(settings.quorums_overlap(), "with Q1 + Q2 ≤ N, two quorums can miss each other")

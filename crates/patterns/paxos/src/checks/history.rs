@@ -8,12 +8,12 @@ use sim::fault::Disturbance;
 use sim::{MessageFault, MessageName, NodeId, Renaming, SortedMap, SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct CarHistory {
-    pub proposed: SortedSet<Paint>,
+pub(crate) struct CarHistory {
+    pub(crate) proposed: SortedSet<Paint>,
     /// The acceptors of each vote, including those that have since overwritten or forgotten it.
-    pub votes: SortedMap<Vote, SortedSet<NodeId>>,
+    pub(crate) votes: SortedMap<Vote, SortedSet<NodeId>>,
     /// Mia's half, and Tom's.
-    pub halves: [Option<Paint>; 2],
+    pub(crate) halves: [Option<Paint>; 2],
 }
 
 static UNTOUCHED: CarHistory =
@@ -21,18 +21,18 @@ static UNTOUCHED: CarHistory =
 
 impl CarHistory {
     /// Returns the lowest vote for `color` that `q2` acceptors have accepted.
-    pub fn choice(&self, color: Paint, q2: u16) -> Option<Vote> {
+    pub(crate) fn choice(&self, color: Paint, q2: u16) -> Option<Vote> {
         self.with_quorum(q2).find(|vote| vote.color == color)
     }
 
     /// Returns the [choice](Self::choice) of each color that has one.
-    pub fn choices(&self, q2: u16) -> Vec<Vote> {
+    pub(crate) fn choices(&self, q2: u16) -> Vec<Vote> {
         Paint::ALL.into_iter().filter_map(|color| self.choice(color, q2)).collect()
     }
 
     /// Returns the color that is chosen for a proposal of `robot`: its own, or else one that it has
     /// adopted and got accepted by `q2` acceptors.
-    pub fn chosen_for(&self, robot: NodeId, own_color: Paint, q2: u16) -> Option<Paint> {
+    pub(crate) fn chosen_for(&self, robot: NodeId, own_color: Paint, q2: u16) -> Option<Paint> {
         let adopted = || self.with_quorum(q2).find(|vote| vote.ballot.owner() == robot);
         self.choice(own_color, q2).or_else(adopted).map(|vote| vote.color)
     }
@@ -42,55 +42,55 @@ impl CarHistory {
     }
 
     /// Returns the votes that `acceptor` has ever accepted, lowest first.
-    pub fn votes_of(&self, acceptor: NodeId) -> impl Iterator<Item = Vote> {
+    pub(crate) fn votes_of(&self, acceptor: NodeId) -> impl Iterator<Item = Vote> {
         self.votes.iter().filter(move |(_, voters)| voters.contains(&acceptor)).map(|it| *it.0)
     }
 
-    pub fn is_ruined(&self) -> bool {
+    pub(crate) fn is_ruined(&self) -> bool {
         matches!(self.halves, [Some(rear), Some(front)] if rear != front)
     }
 
     /// Whether both halves have the same color.
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         matches!(self.halves, [Some(rear), Some(front)] if rear == front)
     }
 }
 
 /// The figures of a run so far.
 #[derive(Clone, Debug, Default)]
-pub struct Tally {
-    pub ballots: u32,
-    pub adoptions: u32,
-    pub finished_cars: u32,
-    pub ruined_cars: u32,
+pub(crate) struct Tally {
+    pub(crate) ballots: u32,
+    pub(crate) adoptions: u32,
+    pub(crate) finished_cars: u32,
+    pub(crate) ruined_cars: u32,
     /// The times at which any vote first had 1 acceptor, 2 acceptors, and so on.
-    pub quorum_times: Vec<Time>,
-    pub last_painted: Option<Time>,
+    pub(crate) quorum_times: Vec<Time>,
+    pub(crate) last_painted: Option<Time>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
-    pub cars: SortedMap<Car, CarHistory>,
+    pub(crate) cars: SortedMap<Car, CarHistory>,
     /// The car whose record changed last. No other can have a new violation.
-    pub changed_car: Car,
+    pub(crate) changed_car: Car,
     /// The robot that gave up last.
-    pub gave_up: Option<NodeId>,
-    pub tally: DisplayOnly<Tally>,
+    pub(crate) gave_up: Option<NodeId>,
+    pub(crate) tally: DisplayOnly<Tally>,
     /// The message faults whose messages may still be in flight.
     message_faults: DisplayOnly<Vec<Disturbance>>,
 }
 
 impl History {
-    pub fn car(&self, car: Car) -> &CarHistory {
+    pub(crate) fn car(&self, car: Car) -> &CarHistory {
         self.cars.get(&car).unwrap_or(&UNTOUCHED)
     }
 
     /// Returns the car in the scene: the highest one for which a robot has proposed.
-    pub fn current_car(&self) -> Car {
+    pub(crate) fn current_car(&self) -> Car {
         self.cars.last_key_value().map_or(FIRST_CAR, |(car, _)| *car)
     }
 
-    pub fn record(&mut self, now: Time, who: NodeId, note: Note) {
+    pub(crate) fn record(&mut self, now: Time, who: NodeId, note: Note) {
         match note {
             Note::Proposes(request, color) => {
                 self.change(request.number).proposed.insert(color);
@@ -125,17 +125,17 @@ impl History {
         self.tally.0.last_painted = Some(now);
     }
 
-    pub fn record_message_fault(&mut self, now: Time, disturbance: &Disturbance) {
+    pub(crate) fn record_message_fault(&mut self, now: Time, disturbance: &Disturbance) {
         self.message_faults.0.retain(|earlier| earlier.due >= Some(now));
         self.message_faults.0.push(*disturbance);
     }
 
-    pub fn is_delayed(&self, message: MessageName) -> bool {
+    pub(crate) fn is_delayed(&self, message: MessageName) -> bool {
         let mut faults = self.message_faults.0.iter();
         faults.any(|it| it.name == message && matches!(it.fault, MessageFault::Delay(_)))
     }
 
-    pub fn rename(&mut self, names: &Renaming) {
+    pub(crate) fn rename(&mut self, names: &Renaming) {
         for car in self.cars.values_mut() {
             car.votes.values_mut().for_each(|voters| names.set(voters));
         }

@@ -9,7 +9,7 @@ use lesson::statement::{Quantity, quantity};
 use lesson::{Metric, Run};
 use sim::Time;
 
-pub const QUANTITIES: &[Quantity] = &[
+pub(crate) const QUANTITIES: &[Quantity] = &[
     quantity("ballots", Count("ballot", "ballots"), "the robots started {}"),
     quantity("gold_halves", Count("half", "halves"), "the robots painted {} gold")
         .if_zero("no robot has painted gold"),
@@ -19,7 +19,7 @@ pub const QUANTITIES: &[Quantity] = &[
         .if_unmeasured("no robot has painted"),
 ];
 
-pub fn metrics(settings: &Settings, run: &Run<'_, Paxos>) -> Vec<Metric> {
+pub(crate) fn metrics(settings: &Settings, run: &Run<'_, Paxos>) -> Vec<Metric> {
     let history = run.world.history();
     let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
     let rejects = sent.filter(|envelope| matches!(envelope.message, Message::Reject(..)));

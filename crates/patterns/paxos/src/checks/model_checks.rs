@@ -6,8 +6,8 @@ use lesson::kit::tables::{CRASH, Commands, breaks, holds};
 use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
-pub const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];
-pub const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
+pub(crate) const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];
+pub(crate) const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
 
 const CALM: Bounds = Bounds::CALM;
 const ONE_TIMER: Bounds = Bounds { timers: Timers::AtMost(1), ..CALM };
@@ -37,10 +37,10 @@ const TWO_COLORS: Bounds = Bounds {
     ..ONE_TIMER
 };
 
-pub const BOTH_REPORTED: Check =
+pub(crate) const BOTH_REPORTED: Check =
     safe_in("A retry that may hear both colors", "backoff=on", TWO_COLORS, 16_876);
 
-pub const CHECKS: ModelChecks = model_checks![
+pub(crate) const CHECKS: ModelChecks = model_checks![
     ("no-overlap", unsafe_in("Quorums that do not overlap", "backoff=on&q1=1", CALM, 10)),
     ("majorities", safe_in("Majorities choose one color", "backoff=on", CALM, 65_743)),
     ("flexible", safe_in("Q1 = 3 and Q2 = 1, with a crash", "backoff=on&q1=3&q2=1", CRASH, 27_467)),

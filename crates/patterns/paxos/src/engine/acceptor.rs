@@ -11,15 +11,15 @@ use sim::{Input, SortedMap};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Acceptor {
-    pub cars: SortedMap<Car, Slot>,
+    pub(crate) cars: SortedMap<Car, Slot>,
 }
 
 /// An acceptor's state for one car.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Slot {
+pub(crate) struct Slot {
     /// The number of the lowest ballot that is still open, or 0 before any promise.
-    pub promised: u32,
-    pub accepted: Option<Vote>,
+    pub(crate) promised: u32,
+    pub(crate) accepted: Option<Vote>,
 }
 
 impl Acceptor {

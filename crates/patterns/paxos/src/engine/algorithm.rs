@@ -10,7 +10,7 @@ use pieces::rule;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnPropose = "on-propose",
         SaveBallot = "save-ballot",
         SendPrepare = "send-prepare",
@@ -39,7 +39,7 @@ lines! {
 }
 
 /// The values that the setting `off` accepts in links.
-pub const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
+pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 
 /// Expands to the query of a run in which Mia proposes gold, and Tom later purple. The arguments
 /// are appended.
@@ -60,7 +60,7 @@ pub(crate) use sharing_b;
 
 /// A rule's index is its bit in the value of `off`, so new rules go at the end. A rule has no check
 /// if the search for its shortest run is too large for a browser.
-pub static RULES: [Rule; 10] = [
+pub(crate) static RULES: [Rule; 10] = [
     Rule {
         check: shortest("backoff=on&off=adopt", PROPOSALS, Bounds::CALM, AGREEMENT, 14),
         ..rule(

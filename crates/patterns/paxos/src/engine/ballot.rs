@@ -7,12 +7,12 @@ use std::fmt::{self, Display};
 /// The number of a car, which is an instance of Paxos.
 pub type Car = u32;
 
-pub const FIRST_CAR: Car = 1;
+pub(crate) const FIRST_CAR: Car = 1;
 /// An acceptor may never forget a car, so this limit bounds its state.
-pub const LAST_CAR: Car = 999;
+pub(crate) const LAST_CAR: Car = 999;
 
 /// Returns words such as " for car 2". Most runs have only one car, so the first gets none.
-pub fn for_car(car: Car) -> String {
+pub(crate) fn for_car(car: Car) -> String {
     if car == FIRST_CAR { String::new() } else { format!(" for car {car}") }
 }
 
@@ -24,9 +24,9 @@ pub enum Paint {
 }
 
 impl Paint {
-    pub const ALL: [Paint; 2] = [Paint::Gold, Paint::Purple];
+    pub(crate) const ALL: [Paint; 2] = [Paint::Gold, Paint::Purple];
 
-    pub const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Paint::Gold => "gold",
             Paint::Purple => "purple",
@@ -43,23 +43,23 @@ impl Display for Paint {
 /// One attempt to settle a car's color. Mia's numbers are odd, and Tom's are even.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    pub car: Car,
-    pub number: u32,
+    pub(crate) car: Car,
+    pub(crate) number: u32,
 }
 
 impl Ballot {
     /// Returns the lowest ballot of `robot` whose number exceeds `floor`.
-    pub fn above(floor: u32, car: Car, robot: NodeId) -> Ballot {
+    pub(crate) fn above(floor: u32, car: Car, robot: NodeId) -> Ballot {
         let next = Ballot { car, number: floor + 1 };
         if next.owner() == robot { next } else { Ballot { car, number: floor + 2 } }
     }
 
-    pub fn owner(self) -> NodeId {
+    pub(crate) fn owner(self) -> NodeId {
         if self.number.is_multiple_of(2) { TOM } else { MIA }
     }
 
     /// Returns the request that it serves. A robot has at most one open request for a car.
-    pub fn request(self) -> OpId {
+    pub(crate) fn request(self) -> OpId {
         OpId { at: self.owner(), number: self.car }
     }
 }
@@ -73,8 +73,8 @@ impl Display for Ballot {
 /// A color that is proposed or accepted in a ballot. Votes compare by their ballots first.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vote {
-    pub ballot: Ballot,
-    pub color: Paint,
+    pub(crate) ballot: Ballot,
+    pub(crate) color: Paint,
 }
 
 impl Display for Vote {

@@ -7,8 +7,8 @@ use std::fmt::{self, Display};
 /// A request to propose a color for a car.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Command {
-    pub car: Car,
-    pub color: Paint,
+    pub(crate) car: Car,
+    pub(crate) color: Paint,
 }
 
 impl Display for Command {
@@ -17,7 +17,7 @@ impl Display for Command {
     }
 }
 
-pub fn specs() -> Vec<CommandSpec> {
+pub(crate) fn specs() -> Vec<CommandSpec> {
     const COLORS: &[&str] = &[Paint::Gold.name(), Paint::Purple.name()];
     const COLOR: ArgSpec = ArgSpec { label: "Color", kind: ArgKind::Word(COLORS) };
     const CAR: ArgSpec =
@@ -30,7 +30,7 @@ pub fn specs() -> Vec<CommandSpec> {
 }
 
 /// Builds a command from arguments that are within the ranges of [`specs`].
-pub fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
+pub(crate) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
     let (word, car) = match (verb, args) {
         ("propose", [Arg::Word(word)]) => (word, FIRST_CAR),
         ("order", [Arg::Word(word), Arg::Number(car)]) => (word, *car as Car),

@@ -35,7 +35,7 @@ describe! {
 }
 
 impl Message {
-    pub fn ballot(self) -> Ballot {
+    pub(crate) fn ballot(self) -> Ballot {
         match self {
             Message::Prepare(ballot) | Message::Promise(ballot, _) | Message::Reject(ballot, _) => {
                 ballot
@@ -45,7 +45,7 @@ impl Message {
     }
 
     /// Returns the vote that it proposes, confirms or reports.
-    pub fn vote(self) -> Option<Vote> {
+    pub(crate) fn vote(self) -> Option<Vote> {
         match self {
             Message::Prepare(_) | Message::Reject(..) => None,
             Message::Promise(_, report) => report,
@@ -72,8 +72,8 @@ impl Display for Timer {
 /// A Promise or an Accepted that a proposer has counted.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Reply {
-    pub from: NodeId,
-    pub vote: Option<Vote>,
+    pub(crate) from: NodeId,
+    pub(crate) vote: Option<Vote>,
 }
 
 /// An event that a node reports, for the captions, the guarantees and the scene.

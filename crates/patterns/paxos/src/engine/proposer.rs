@@ -11,7 +11,7 @@ use crate::settings::Settings;
 use sim::{Input, NodeId, OpId, SortedMap, Span};
 
 /// Maximum number of ballots for one command. A real proposer would go on forever.
-pub const TRIES_MAX: u32 = 6;
+pub(crate) const TRIES_MAX: u32 = 6;
 pub(crate) const TIMEOUT: Span = Span::ms(300);
 const BACKOFF_MIN: Span = Span::ms(100);
 const BACKOFF_MAX: Span = Span::ms(200);
@@ -19,27 +19,27 @@ const BACKOFF_MAX: Span = Span::ms(200);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Proposer {
     /// The number of its latest ballot for each car. On disk.
-    pub ballots: SortedMap<Car, u32>,
+    pub(crate) ballots: SortedMap<Car, u32>,
     /// The color of its half of each car, which no crash removes.
-    pub painted: SortedMap<Car, Paint>,
+    pub(crate) painted: SortedMap<Car, Paint>,
     /// The cars that it is busy with. In memory.
-    pub attempts: SortedMap<Car, Attempt>,
+    pub(crate) attempts: SortedMap<Car, Attempt>,
 }
 
 /// A ballot in progress, or the wait after it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Attempt {
-    pub ballot: Ballot,
-    pub own_color: Paint,
+pub(crate) struct Attempt {
+    pub(crate) ballot: Ballot,
+    pub(crate) own_color: Paint,
     /// Number of ballots for this command, including this one.
-    pub tries: u32,
-    pub phase: Phase,
+    pub(crate) tries: u32,
+    pub(crate) phase: Phase,
     /// The replies of this phase. They are sorted, so that their order makes no new state.
-    pub replies: Vec<Reply>,
+    pub(crate) replies: Vec<Reply>,
 }
 
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     Preparing,
     Accepting,
     /// The ballot has failed, and the next one must exceed this number.
@@ -48,7 +48,7 @@ pub enum Phase {
 
 impl Proposer {
     /// Returns the state that survives a crash.
-    pub fn restarted(&self) -> Proposer {
+    pub(crate) fn restarted(&self) -> Proposer {
         Proposer { attempts: SortedMap::new(), ..self.clone() }
     }
 
@@ -174,14 +174,14 @@ impl Attempt {
     }
 
     /// Whether the current phase counts replies of this kind.
-    pub fn is_in_phase_of(&self, reply: Message) -> bool {
+    pub(crate) fn is_in_phase_of(&self, reply: Message) -> bool {
         matches!(
             (self.phase, reply),
             (Phase::Preparing, Message::Promise(..)) | (Phase::Accepting, Message::Accepted(_))
         )
     }
 
-    pub fn insert(&mut self, reply: Reply) {
+    pub(crate) fn insert(&mut self, reply: Reply) {
         let index = self.replies.partition_point(|other| *other < reply);
         self.replies.insert(index, reply);
     }

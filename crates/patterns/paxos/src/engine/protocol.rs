@@ -22,7 +22,7 @@ const LATENCY: Delay = Delay::Constant(Span::ms(10));
 const LATENCY_WITH_WRITE: Delay = Delay::Constant(Span::ms(30));
 
 /// A node's interface to the simulator.
-pub type Io<'a> = Context<'a, Paxos>;
+pub(crate) type Io<'a> = Context<'a, Paxos>;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
@@ -30,18 +30,18 @@ pub enum Node {
     Acceptor(Acceptor),
 }
 
-pub fn network() -> Network {
+pub(crate) fn network() -> Network {
     Network { legs: vec![LATENCY, LATENCY_WITH_WRITE], ..Network::calm(LATENCY) }
 }
 
 /// Returns the attempt of `robot` for `car`, unless it is idle or a crash has erased its memory.
-pub fn attempt(world: &World<Paxos>, robot: NodeId, car: Car) -> Option<&Attempt> {
+pub(crate) fn attempt(world: &World<Paxos>, robot: NodeId, car: Car) -> Option<&Attempt> {
     let Node::Proposer(proposer) = world.node(robot) else { unreachable!("a robot's id") };
     proposer.attempts.get(&car).filter(|_| world.slot(robot).status != Status::Down)
 }
 
 /// Returns the state of the acceptor `id` for `car`.
-pub fn slot(world: &World<Paxos>, id: NodeId, car: Car) -> Slot {
+pub(crate) fn slot(world: &World<Paxos>, id: NodeId, car: Car) -> Slot {
     let Node::Acceptor(acceptor) = world.node(id) else { unreachable!("an acceptor's id") };
     acceptor.cars.get(&car).copied().unwrap_or_default()
 }

@@ -7,7 +7,7 @@ use crate::Paxos;
 use crate::checks::history::History;
 use sim::{Renaming, Symmetry};
 
-pub fn of_acceptors(n: u16) -> Symmetry<Paxos> {
+pub(crate) fn of_acceptors(n: u16) -> Symmetry<Paxos> {
     Symmetry {
         nodes: acceptors(n).collect(),
         rename_node,

@@ -9,7 +9,7 @@ use lesson::draw::{Color, Item, Sign, things};
 const GAP: f64 = 14.0;
 
 pub(super) struct Statement {
-    pub words: String,
+    pub(crate) words: String,
     color: Color,
     sign: Option<Sign>,
 }

@@ -9,31 +9,31 @@ use sim::NodeId;
 /// Maximum distance from one row to the next.
 const PITCH_MAX: f64 = 62.0;
 
-pub struct Layout {
-    pub room: Room,
+pub(crate) struct Layout {
+    pub(crate) room: Room,
     /// Number of rows.
     n: u16,
     robot: Rect,
     /// The area of the acceptors' rows.
     board: Rect,
     /// The width of a row's name.
-    pub label_width: f64,
+    pub(crate) label_width: f64,
     /// Number of ballots in a row.
-    pub columns: u32,
+    pub(crate) columns: u32,
     /// The center of the chips above the board.
-    pub headline: Point,
+    pub(crate) headline: Point,
     /// The point on the floor below the middle of the car.
-    pub floor: Point,
+    pub(crate) floor: Point,
     /// The scale of the car and the arms.
-    pub scale: f64,
+    pub(crate) scale: f64,
     /// The shoulder, the elbow and the wrist.
-    pub arm: [Point; 3],
-    pub feet: Point,
-    pub speech: Option<Rect>,
+    pub(crate) arm: [Point; 3],
+    pub(crate) feet: Point,
+    pub(crate) speech: Option<Rect>,
 }
 
 impl Layout {
-    pub fn new(room: Room, settings: &Settings) -> Layout {
+    pub(crate) fn new(room: Room, settings: &Settings) -> Layout {
         let n = settings.n;
         // A capsule with a ballot number needs a longer track.
         let narrow_board = if settings.is_paxos() { 124.0 } else { 136.0 };
@@ -83,11 +83,11 @@ impl Layout {
         }
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
-    pub fn robot(&self, robot: NodeId) -> Rect {
+    pub(crate) fn robot(&self, robot: NodeId) -> Rect {
         self.frame_on_side_of(robot, self.robot)
     }
 
@@ -101,45 +101,45 @@ impl Layout {
     }
 
     /// Returns the strip from one robot to the other in which `acceptor` stands.
-    pub fn lane(&self, acceptor: NodeId) -> Rect {
+    pub(crate) fn lane(&self, acceptor: NodeId) -> Rect {
         let y = self.top() + self.pitch() * f64::from(position(acceptor));
         let width = self.room.area().width - 2.0 * self.robot.right();
         Rect::new(self.robot.right(), y, width, self.pitch())
     }
 
-    pub fn row(&self, acceptor: NodeId) -> Rect {
+    pub(crate) fn row(&self, acceptor: NodeId) -> Rect {
         let gap = if self.pitch() > 50.0 { 9.0 } else { 4.0 };
         Rect::around(self.lane(acceptor).center(), self.board.width, self.pitch() - gap)
     }
 
     /// Returns the line above the rows, which names the columns.
-    pub fn heading(&self) -> Rect {
+    pub(crate) fn heading(&self) -> Rect {
         Rect::new(self.board.x, self.top() - 20.0, self.board.width, 16.0)
     }
 
     /// Returns the part of `row` that belongs to the column with this index.
-    pub fn cell(&self, row: Rect, column: usize) -> Rect {
+    pub(crate) fn cell(&self, row: Rect, column: usize) -> Rect {
         let width = (row.width - self.label_width - 2.0) / f64::from(self.columns);
         row.part(self.label_width + width * column as f64, 0.0, width, row.height)
     }
 
     /// Returns the line above the tracks of `robot`, which has the count of its replies.
-    pub fn tally(&self, robot: NodeId) -> Rect {
+    pub(crate) fn tally(&self, robot: NodeId) -> Rect {
         let left = self.robot.right();
         self.frame_on_side_of(robot, Rect { x: left, width: self.board.x - left, ..self.heading() })
     }
 
-    pub fn track(&self, robot: NodeId, acceptor: NodeId) -> Track {
+    pub(crate) fn track(&self, robot: NodeId, acceptor: NodeId) -> Track {
         let point = |x| self.on_side_of(robot, Point::new(x, self.lane(acceptor).center().y));
         Track::from(point(self.robot.right())).line_to(point(self.board.x))
     }
 
     /// Moves a point from Mia's side to the side of `robot`.
-    pub fn on_side_of(&self, robot: NodeId, point: Point) -> Point {
+    pub(crate) fn on_side_of(&self, robot: NodeId, point: Point) -> Point {
         if robot == MIA { point } else { Point::new(self.room.area().width - point.x, point.y) }
     }
 
-    pub fn frame_on_side_of(&self, robot: NodeId, frame: Rect) -> Rect {
+    pub(crate) fn frame_on_side_of(&self, robot: NodeId, frame: Rect) -> Rect {
         Rect::around(self.on_side_of(robot, frame.center()), frame.width, frame.height)
     }
 }

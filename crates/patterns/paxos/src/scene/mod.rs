@@ -30,7 +30,7 @@ use sim::{NodeId, Span};
 const PROMISES_SHOWN: Span = Span::ms(100);
 
 /// Shows whether Tom's promises meet the acceptors of Mia's ballot.
-pub const OVERLAP_CUE: &str = "overlap";
+pub(crate) const OVERLAP_CUE: &str = "overlap";
 
 /// The inputs for drawing one moment.
 struct View<'s> {
@@ -45,7 +45,7 @@ struct View<'s> {
     rounds: [Option<Round>; 2],
 }
 
-pub fn draw(settings: &Settings, shot: &Shot<'_, Paxos>, room: Room) -> Scene {
+pub(crate) fn draw(settings: &Settings, shot: &Shot<'_, Paxos>, room: Room) -> Scene {
     let view = View::new(settings, shot, room);
     let mut scene = Scene::new(room);
     scene.items.extend(booth::items(&view));
@@ -63,7 +63,7 @@ pub fn draw(settings: &Settings, shot: &Shot<'_, Paxos>, room: Room) -> Scene {
 }
 
 /// Draws the card on the home page: Mia and Tom beside their ruined car.
-pub fn poster(shot: &Shot<'_, Paxos>) -> Vec<Item> {
+pub(crate) fn poster(shot: &Shot<'_, Paxos>) -> Vec<Item> {
     let halves = shot.world.history().car(FIRST_CAR).halves;
     vec![
         things::chip(

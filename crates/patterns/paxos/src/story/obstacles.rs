@@ -15,19 +15,19 @@ pub(super) struct Obstacles(Vec<(NodeId, Obstacle)>);
 
 impl Obstacles {
     /// Returns the faults that have hit any try of `request` by `event`.
-    pub fn of_request(run: &Run, request: OpId, event: u32) -> Obstacles {
+    pub(crate) fn of_request(run: &Run, request: OpId, event: u32) -> Obstacles {
         Obstacles::find(run, event, &|_, content| content.ballot().request() == request)
     }
 
     /// Returns the faults that have hit the phase in which `round` is at `event`.
-    pub fn of_phase(run: &Run, round: &Round, event: u32) -> Obstacles {
+    pub(crate) fn of_phase(run: &Run, round: &Round, event: u32) -> Obstacles {
         let phase = round.asked.filter(|asked| *asked < event).unwrap_or(0)..event;
         Obstacles::find(run, event, &|it, content| {
             content.ballot() == round.ballot && phase.contains(&it.sent_by)
         })
     }
 
-    pub fn at_end(run: &Run, robot: NodeId) -> Obstacles {
+    pub(crate) fn at_end(run: &Run, robot: NodeId) -> Obstacles {
         let obstacle = |id| Some((id, barrier(run, id, robot, run.trace.last())?));
         Obstacles(acceptors(run.settings.0.n).filter_map(obstacle).collect())
     }
@@ -50,12 +50,12 @@ impl Obstacles {
     }
 
     /// Number of the other acceptors.
-    pub fn spared(&self, run: &Run) -> u16 {
+    pub(crate) fn spared(&self, run: &Run) -> u16 {
         run.settings.0.n - self.0.len() as u16
     }
 
     /// Lists the acceptors by their obstacles: "A and B are down and C is paused".
-    pub fn clause(&self, run: &Run, event: u32) -> Option<String> {
+    pub(crate) fn clause(&self, run: &Run, event: u32) -> Option<String> {
         let mut clauses = Vec::new();
         for (acceptor, obstacle) in &self.0 {
             let words = wording(run, *obstacle, event);

@@ -11,14 +11,14 @@ use lesson::kit::story::command_at;
 use sim::{Intervention, MessageFault, MessageName, Span, Time};
 
 /// Tom's Prepare arrives between Mia's two phases.
-pub const DUEL: &str = "skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple";
+pub(crate) const DUEL: &str = "skip=all&do=100ms.propose.M.gold~130ms.propose.T.purple";
 
 /// With this delay, Mia's Accept arrives just after Tom's Prepare.
 const LATE: MessageFault = MessageFault::Delay(Span::ms(180));
 
 /// Returns the default run. Mia's Accept is in time only at the first Q2 acceptors, and Tom's
 /// Prepare reaches only the last Q1. So their quorums overlap as little as possible.
-pub fn script(settings: &Settings) -> Vec<Cue<Paxos>> {
+pub(crate) fn script(settings: &Settings) -> Vec<Cue<Paxos>> {
     let mut cues = vec![
         command_at(Span::ms(100), MIA, Command { car: FIRST_CAR, color: Paint::Gold }),
         command_at(Span::ms(300), TOM, Command { car: FIRST_CAR, color: Paint::Purple }),
@@ -38,7 +38,7 @@ pub fn script(settings: &Settings) -> Vec<Cue<Paxos>> {
 
 /// Returns the run in which one acceptor misses Mia's first message while another is down, as far
 /// as there are enough acceptors for that.
-pub fn split_vote(settings: &Settings) -> &'static str {
+pub(crate) fn split_vote(settings: &Settings) -> &'static str {
     match settings.n {
         1 => both!(),
         2 => both!("~0.drop.M-B.1"),

@@ -12,7 +12,7 @@ use pieces::cards::{self, recent};
 use sim::{NodeId, World};
 use std::fmt::Display;
 
-pub fn card(settings: &Settings, world: &World<Paxos>, node: NodeId) -> Card {
+pub(crate) fn card(settings: &Settings, world: &World<Paxos>, node: NodeId) -> Card {
     let car = highest_car(world.node(node));
     let mut rows = match world.node(node) {
         Node::Proposer(proposer) => proposer_rows(settings, proposer, car),
@@ -22,7 +22,7 @@ pub fn card(settings: &Settings, world: &World<Paxos>, node: NodeId) -> Card {
     cards::card(rows, world.slot(node).status)
 }
 
-pub fn badge(world: &World<Paxos>, node: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &World<Paxos>, node: NodeId) -> (String, Tone) {
     let car = highest_car(world.node(node));
     let color = match world.node(node) {
         Node::Proposer(proposer) => proposer.painted.get(&car).copied(),
@@ -63,7 +63,7 @@ fn acceptor_rows(settings: &Settings, slot: Slot) -> Vec<Row> {
     vec![Row::durable("accepted", or_none(slot.accepted)), Row::durable("promised", slot.promised)]
 }
 
-pub fn activity(phase: Phase) -> &'static str {
+pub(crate) fn activity(phase: Phase) -> &'static str {
     match phase {
         Phase::Preparing => "waiting for promises",
         Phase::Accepting => "waiting for accepts",

@@ -8,7 +8,7 @@ use lesson::{Phrase, Shot, phrase};
 use sim::{NodeId, SortedMap, SortedSet};
 
 /// Returns the event at which each color is first chosen.
-pub fn deciding_accepts(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, Phrase)> {
+pub(crate) fn deciding_accepts(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, Phrase)> {
     let text = if !settings.is_paxos() {
         "A quorum has accepted this color, so it is chosen."
     } else if settings.is_safe() {

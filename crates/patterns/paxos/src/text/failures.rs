@@ -17,7 +17,7 @@ const UNPAINTED: [(Fate, &str, &str); 3] = [
 ];
 
 /// Returns one sentence for each robot, fate and chosen color, with its latest event.
-pub fn sentences(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, String)> {
+pub(crate) fn sentences(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, String)> {
     let requests = requests(end);
     let of_robot = |robot| {
         let own: Vec<&Request> = requests.iter().filter(|it| it.id.at == robot).collect();

@@ -62,7 +62,7 @@ on Accept(color):                          # on-accept
   accepted = color                         # accept
   save; send Accepted(accepted)            # +accept";
 
-pub fn algorithm(settings: &Settings) -> Algorithm {
+pub(crate) fn algorithm(settings: &Settings) -> Algorithm {
     let mut code = if settings.is_paxos() {
         Pseudocode::parse(PAXOS, &RULES, settings.off)
     } else {

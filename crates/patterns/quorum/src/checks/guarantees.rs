@@ -18,19 +18,19 @@ use sim::{NodeId, Status, Time, World};
 /// A read returns the latest confirmed write. This is the purpose of R + W > N.
 pub const FRESH: &str = "fresh";
 /// A weaker form of freshness: a read returns the newest of the replies that it received.
-pub const NEWEST: &str = "newest";
+pub(crate) const NEWEST: &str = "newest";
 /// A confirmed write is stored on at least W replicas.
-pub const DURABLE: &str = "durable";
+pub(crate) const DURABLE: &str = "durable";
 /// The store is linearizable. Requires write-back.
-pub const LINEARIZABLE: &str = "linearizable";
+pub(crate) const LINEARIZABLE: &str = "linearizable";
 /// Replicas eventually converge, through read repair and anti-entropy.
-pub const CONVERGED: &str = "converged";
+pub(crate) const CONVERGED: &str = "converged";
 /// Every request eventually gets a result or an error.
-pub const ANSWERED: &str = "answered";
+pub(crate) const ANSWERED: &str = "answered";
 /// At least one write is confirmed.
-pub const PROGRESS: &str = "progress";
+pub(crate) const PROGRESS: &str = "progress";
 /// A read shows every entry that was added and confirmed before it began. Requires siblings.
-pub const COMPLETE: &str = "complete";
+pub(crate) const COMPLETE: &str = "complete";
 
 /// The guarantees, ranked by how directly a user would notice a violation. Their titles in exports
 /// never change.

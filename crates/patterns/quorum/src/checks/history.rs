@@ -13,7 +13,7 @@ use std::rc::Rc;
 
 /// The outcome of an operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     /// The write was confirmed.
     Saved,
     /// The read returned `copy`; `newest` is the newest copy among its replies.
@@ -26,17 +26,17 @@ pub enum Outcome {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     /// Kind of operation: read or write.
-    pub ask: OpKind,
+    pub(crate) ask: OpKind,
     /// The value, if this is a write.
     pub value: String,
     /// The version, if this is a write that has been sent.
-    pub version: Option<Version>,
+    pub(crate) version: Option<Version>,
     /// The logical time of the invocation: its position among all invocations and completions.
-    pub began: u32,
+    pub(crate) began: u32,
     /// The simulated time of the invocation.
-    pub began_at: Time,
+    pub(crate) began_at: Time,
     /// The completion: logical time, simulated time and outcome.
-    pub ended: Option<(u32, Time, Outcome)>,
+    pub(crate) ended: Option<(u32, Time, Outcome)>,
 }
 
 /// A read that has its result. It is a doctor's read, or the first step of an add.
@@ -218,14 +218,14 @@ impl History {
     }
 
     /// The highest confirmed version.
-    pub fn highest(&self) -> Option<Version> {
+    pub(crate) fn highest(&self) -> Option<Version> {
         self.highest
     }
 
     /// Returns the read that just completed: id, entry, returned copy, and newest copy among the
     /// replies. Properties check only this read, because earlier reads were checked when they
     /// completed.
-    pub fn last_read(&self) -> Option<(OpId, &Entry, &Copy, &Copy)> {
+    pub(crate) fn last_read(&self) -> Option<(OpId, &Entry, &Copy, &Copy)> {
         let op = self.just_ended?;
         let entry = &self.entries[&op];
         match &entry.ended {
@@ -235,14 +235,14 @@ impl History {
     }
 
     /// Returns the versions confirmed before the logical time `position`.
-    pub fn saved_before(&self, position: u32) -> impl Iterator<Item = Version> {
+    pub(crate) fn saved_before(&self, position: u32) -> impl Iterator<Item = Version> {
         let saved = self.saved.iter();
         saved.take_while(move |(_, saved)| *saved < position).map(|(version, _)| *version)
     }
 
     /// Returns the first clinic to issue a timestamp other than the true time. Either its clock was
     /// skewed, or its timestamp had to exceed an earlier skewed one.
-    pub fn skewed(&self) -> Option<NodeId> {
+    pub(crate) fn skewed(&self) -> Option<NodeId> {
         self.skewed
     }
 
@@ -253,14 +253,14 @@ impl History {
 
     /// Returns the write with this version. Searches recently confirmed writes first, as the
     /// likeliest match.
-    pub fn write_of(&self, version: Version) -> Option<&Entry> {
+    pub(crate) fn write_of(&self, version: Version) -> Option<&Entry> {
         let has_version = |entry: &&Entry| entry.version == Some(version);
         let known = self.confirmed().rev().find(has_version);
         known.or_else(|| self.entries.values().map(|entry| &**entry).find(has_version))
     }
 
     /// Confirmed writes, in the order in which they were confirmed.
-    pub fn confirmed(&self) -> impl DoubleEndedIterator<Item = &Entry> {
+    pub(crate) fn confirmed(&self) -> impl DoubleEndedIterator<Item = &Entry> {
         self.confirmed_writes.iter().map(|entry| &**entry)
     }
 
@@ -292,7 +292,7 @@ impl History {
 impl Entry {
     /// Whether this write was confirmed before `other` began. A confirmation and a start in the
     /// same microsecond count as concurrent, because no clock can order them.
-    pub fn precedes(&self, other: &Entry) -> bool {
+    pub(crate) fn precedes(&self, other: &Entry) -> bool {
         match &self.ended {
             Some((position, at, Outcome::Saved)) => {
                 *position < other.began && *at != other.began_at
@@ -302,7 +302,7 @@ impl Entry {
     }
 
     /// Returns the latency, if the operation succeeded.
-    pub fn latency(&self) -> Option<Span> {
+    pub(crate) fn latency(&self) -> Option<Span> {
         match &self.ended {
             Some((_, at, Outcome::Saved | Outcome::Answered { .. })) => {
                 Some(at.since(self.began_at))

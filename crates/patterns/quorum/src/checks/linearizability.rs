@@ -74,7 +74,7 @@ impl History {
     ///
     /// Also returns `Ok` if the history is too large to check.
     /// [`within_limits`](History::within_limits) reports that case.
-    pub fn linearizable(&self) -> Result<(), String> {
+    pub(crate) fn linearizable(&self) -> Result<(), String> {
         // Skip the check unless an operation just completed, because an invocation cannot break
         // linearizability. Also skip a history that is too long: its prefix was checked earlier.
         if self.just_ended.is_none() || self.entries.len() > MAX_CHECKED_OPS {
@@ -87,7 +87,7 @@ impl History {
     }
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
-    pub fn within_limits(&self) -> Result<(), String> {
+    pub(crate) fn within_limits(&self) -> Result<(), String> {
         match self.entries.len() {
             count if count + self.read_by_adds.len() <= SHORT => Ok(()),
             count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),

@@ -9,8 +9,6 @@ use lesson::statement::{Quantity, quantity};
 use lesson::{Metric, Run};
 use sim::sorted::sort_by_key;
 
-pub use super::theory::{Means, Wars, miss_probability, wars, wars_means};
-
 /// The sentences with which exercises report a metric.
 pub(crate) const QUANTITIES: &[Quantity] = &[
     quantity("writes", Count("write", "writes"), "the clinics confirmed {}")

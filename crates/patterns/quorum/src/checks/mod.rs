@@ -2,11 +2,11 @@
 
 pub(crate) mod completeness;
 pub mod guarantees;
-pub mod history;
+pub(crate) mod history;
 pub(crate) mod inclusion;
 pub(crate) mod linearizability;
-pub mod measures;
+pub(crate) mod measures;
 pub(crate) mod model_checks;
 pub(crate) mod symmetry;
-pub(crate) mod theory;
+pub mod theory;
 pub(crate) mod violations;

@@ -22,25 +22,13 @@ use crate::{Contact, Handoff, Latency, Mistake, Quorum, Workload, text};
 use lesson::{Lesson, Theory};
 use sim::Span;
 use sim::random::{Random, Tag, below};
-use sim::sorted::sort_numbers;
 
 /// Returns the probability that a random set of R clinics and a random set of W clinics, both out
 /// of N, have no clinic in common. It is C(N−W, R) / C(N, R), where C is the binomial coefficient.
-pub fn miss_probability(n: u16, r: u16, w: u16) -> f64 {
+pub(crate) fn miss_probability(n: u16, r: u16, w: u16) -> f64 {
     (0..r)
         .map(|k| (f64::from(n) - f64::from(w) - f64::from(k)).max(0.0) / f64::from(n - k))
         .product()
-}
-
-/// The WARS model's prediction for one write and one read.
-#[derive(Clone, Debug)]
-pub struct Wars {
-    /// The fraction of reads that are fresh.
-    pub fresh: f64,
-    /// Latencies of reads in ms, sorted.
-    pub reads_ms: Vec<f64>,
-    /// Latencies of writes in ms, sorted.
-    pub writes_ms: Vec<f64>,
 }
 
 /// The timing of a request to one clinic, in microseconds after it was sent.
@@ -66,33 +54,19 @@ fn is_among_first(trips: &[RoundTrip], at: usize, count: u16) -> bool {
     trips.iter().enumerate().map(earlier).map(u16::from).sum::<u16>() < count
 }
 
-/// Samples `runs` pairs of a write and a read from the pattern's delay distributions, using the
-/// WARS model. `after` is the time from the confirmation of a write to the start of its read.
-pub fn wars(quorum: &Quorum, after: Span, runs: u32) -> Wars {
-    let (mut reads, mut writes) = (Vec::new(), Vec::new());
-    let fresh = simulate_wars(quorum, after, runs, |read, write| {
-        reads.push(read);
-        writes.push(write);
-    });
-    let sorted = |mut all: Vec<u64>| {
-        sort_numbers(&mut all);
-        all.into_iter().map(|us| Span(us).as_ms()).collect()
-    };
-    Wars { fresh, reads_ms: sorted(reads), writes_ms: sorted(writes) }
-}
-
 /// The means of the WARS samples.
 #[derive(Copy, Clone, Debug)]
 pub struct Means {
     /// The fraction of reads that are fresh.
     pub fresh: f64,
     /// The latency of a read in ms.
-    pub read_ms: f64,
+    pub(crate) read_ms: f64,
     /// The latency of a write in ms.
-    pub write_ms: f64,
+    pub(crate) write_ms: f64,
 }
 
-/// Returns the means of [`wars`] without storing or sorting the samples.
+/// Samples `runs` pairs of a write and a read from the pattern's delay distributions, using the
+/// WARS model. `after` is the time from the confirmation of a write to the start of its read.
 pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
     let (mut reads, mut writes) = (0, 0);
     let fresh = simulate_wars(quorum, after, runs, |read, write| {

@@ -12,7 +12,7 @@ use sim::Lines;
 
 lines! {
     /// The named lines of the pseudocode, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnWrite = "on-write",
         AskFirst = "ask-first",
         NewVersion = "new-version",

@@ -22,7 +22,7 @@ const MAX_COMPLETED_OPS: usize = 8;
 
 /// The phase of an operation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Waiting for read replies.
     Query,
     /// Waiting for write acknowledgments.
@@ -34,32 +34,32 @@ pub enum Phase {
 
 /// The coordinator's state for one operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Op {
+pub(crate) struct Op {
     /// Kind of operation: read or write.
-    pub ask: OpKind,
+    pub(crate) ask: OpKind,
     /// The current phase.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The value to write.
-    pub value: String,
+    pub(crate) value: String,
     /// The replicas contacted in the current phase.
-    pub asked: SortedSet<NodeId>,
+    pub(crate) asked: SortedSet<NodeId>,
     /// The read replies, by sender.
-    pub heard: SortedMap<NodeId, Copy>,
+    pub(crate) heard: SortedMap<NodeId, Copy>,
     /// The newest copy among the replies that formed the read quorum.
-    pub newest: Option<Copy>,
+    pub(crate) newest: Option<Copy>,
     /// The copy of the patient record that is being written.
-    pub copy: Option<Copy>,
+    pub(crate) copy: Option<Copy>,
     /// The replicas that have acknowledged the write, directly or through a fallback node.
-    pub acks: SortedSet<NodeId>,
+    pub(crate) acks: SortedSet<NodeId>,
     /// The number of replies counted in this phase. It equals the number of distinct senders,
     /// unless the `CountOnce` rule is off and duplicates count too.
-    pub counted: u16,
+    pub(crate) counted: u16,
     /// The first replica to reply. If the `NewestCopy` rule is off, its copy is used instead of the
     /// newest one.
-    pub first: Option<NodeId>,
+    pub(crate) first: Option<NodeId>,
     /// With `latency=wan`, the one replica that has short message delays for this operation. It is
     /// chosen at random.
-    pub near: Option<NodeId>,
+    pub(crate) near: Option<NodeId>,
 }
 
 impl Op {

@@ -17,7 +17,7 @@ use sim::{Context, NodeId, OpId, Span};
 
 impl Quorum {
     /// The delay before hints are created, and the interval between attempts to deliver them.
-    pub fn hint_interval(&self) -> Span {
+    pub(crate) fn hint_interval(&self) -> Span {
         Span(self.timeout.0 / 4)
     }
 

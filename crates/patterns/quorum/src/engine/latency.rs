@@ -8,7 +8,7 @@ use sim::{Delay, Span};
 
 choice! {
     /// The one-way delays of the network.
-    pub enum Latency with LATENCY {
+    pub(crate) enum Latency with LATENCY {
         Constant = "constant";
         Uniform = "uniform";
         Exponential = "exponential";

@@ -21,17 +21,17 @@
 //! 5. `algorithm.rs` and `chart.rs`: the rules that can be switched off, and the values of adds.
 //!    An add reads the chart, appends an entry and writes the result.
 
-pub mod algorithm;
+pub(crate) mod algorithm;
 pub(crate) mod anti_entropy;
 pub(crate) mod chart;
 pub(crate) mod commands;
-pub mod coordinator;
+pub(crate) mod coordinator;
 pub(crate) mod fingerprint;
 pub(crate) mod hinted_handoff;
 pub(crate) mod latency;
 pub mod message;
 pub(crate) mod note;
-pub mod protocol;
+pub(crate) mod protocol;
 pub(crate) mod read_repair;
 pub mod record;
-pub mod replica;
+pub(crate) mod replica;

@@ -4,7 +4,7 @@
 
 use crate::Conflict;
 use crate::text::names::value_text;
-pub use lesson::kit::names::letter;
+pub(crate) use lesson::kit::names::letter;
 use lesson::kit::names::named;
 use sim::sorted::SortedSet;
 use sim::{LocalTime, NodeId};
@@ -20,22 +20,22 @@ pub struct Version {
     /// writer knew of. `None` for the initial record, and when versions do not use timestamps.
     pub time: Option<LocalTime>,
     /// The version number. It is larger than every counter that the writer knew of.
-    pub counter: u32,
+    pub(crate) counter: u32,
     /// The clinic that coordinated the write, numbered from 1; 0 for the initial record.
     pub clinic: u16,
 }
 
 impl Version {
     /// Whether the two versions differ only in their clinic.
-    pub fn ties(self, other: Version) -> bool {
+    pub(crate) fn ties(self, other: Version) -> bool {
         (self.time, self.counter) == (other.time, other.counter) && self.clinic != other.clinic
     }
 }
 
 /// The version every copy starts with.
-pub const INITIAL_VERSION: Version = Version { time: None, counter: 1, clinic: 0 };
+pub(crate) const INITIAL_VERSION: Version = Version { time: None, counter: 1, clinic: 0 };
 /// The value every copy starts with.
-pub const INITIAL_VALUE: &str = "none";
+pub(crate) const INITIAL_VALUE: &str = "none";
 
 /// The name of a clinic: "Clinic A".
 pub fn clinic(node: NodeId) -> String {
@@ -56,13 +56,13 @@ impl fmt::Display for Version {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Item {
     /// The version of the value.
-    pub version: Version,
+    pub(crate) version: Version,
     /// The content of the record.
     pub value: String,
     /// With `conflict=siblings`: every version that the writing clinic knew of, and that this value
     /// therefore supersedes. This is the exact causal history, which production stores compress to
     /// a version vector. Empty under last-writer-wins.
-    pub past: SortedSet<Version>,
+    pub(crate) past: SortedSet<Version>,
 }
 
 /// One copy of the record. It holds a single value or, with `conflict=siblings`, one or more
@@ -111,19 +111,19 @@ impl Copy {
     }
 
     /// Returns the newest version.
-    pub fn newest(&self) -> Version {
+    pub(crate) fn newest(&self) -> Version {
         self.items.last().expect("never empty").version
     }
 
     /// Returns every version that this copy holds or supersedes.
-    pub fn known(&self) -> SortedSet<Version> {
+    pub(crate) fn known(&self) -> SortedSet<Version> {
         let versions = self.items.iter().map(|item| item.version);
         let past = self.items.iter().flat_map(|item| item.past.iter().copied());
         versions.chain(past).collect()
     }
 
     /// Whether this copy holds or supersedes `version`.
-    pub fn covers(&self, version: Version, conflict: Conflict) -> bool {
+    pub(crate) fn covers(&self, version: Version, conflict: Conflict) -> bool {
         match conflict {
             Conflict::LastWriterWins => self.newest() >= version,
             Conflict::Siblings => {
@@ -173,7 +173,7 @@ impl Copy {
 
     /// Returns the size in bytes: the length of each value, plus 6 per version, including those in
     /// `past`. A version takes 4 bytes for ordering and 2 for its clinic.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let size = |item: &Item| 6 + item.value.len() + 6 * item.past.len();
         self.items.iter().map(size).sum::<usize>() as u64
     }

@@ -18,7 +18,7 @@ use sim::sorted::SortedMap;
 use sim::{Context, LocalTime, NodeId};
 
 /// Number of fallback nodes that are added when the quorum is sloppy.
-pub const FALLBACK_NODES: u16 = 2;
+pub(crate) const FALLBACK_NODES: u16 = 2;
 
 /// A clinic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -26,15 +26,15 @@ pub struct Clinic {
     /// The clinic's copy of the record. Durable.
     pub copy: Copy,
     /// The last version counter issued. Durable.
-    pub issued: u32,
+    pub(crate) issued: u32,
     /// The last timestamp issued. Durable.
-    pub stamped: Option<LocalTime>,
+    pub(crate) stamped: Option<LocalTime>,
     /// Number of operation ids issued. Durable.
-    pub numbered: u32,
+    pub(crate) numbered: u32,
     /// The operations that this clinic coordinates. Lost in a crash.
-    pub ops: SortedMap<u32, Op>,
+    pub(crate) ops: SortedMap<u32, Op>,
     /// Writes held for unresponsive replicas, keyed by the intended replica. Lost in a crash.
-    pub hints: SortedMap<NodeId, Copy>,
+    pub(crate) hints: SortedMap<NodeId, Copy>,
 }
 
 impl Quorum {

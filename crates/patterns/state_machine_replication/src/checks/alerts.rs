@@ -12,13 +12,13 @@ const COLD_MAX: i32 = 30;
 /// A temperature that is far too low for an alert.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ColdReading {
-    pub sensor: NodeId,
-    pub degrees: i32,
+    pub(crate) sensor: NodeId,
+    pub(crate) degrees: i32,
 }
 
 impl ColdReading {
     /// Returns the cold reading that stands after `request`. Any temperature or reset ends `last`.
-    pub fn after(last: Option<ColdReading>, request: Request) -> Option<ColdReading> {
+    pub(crate) fn after(last: Option<ColdReading>, request: Request) -> Option<ColdReading> {
         match request.ask {
             Action::Reading(Quantity::Temperature, degrees) => {
                 (degrees <= COLD_MAX).then_some(ColdReading { sensor: request.client, degrees })

@@ -13,23 +13,23 @@ use sim::{NodeId, OpId, Span, Time};
 
 /// One client request and its reply.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Call {
+pub(crate) struct Call {
     /// The client and its sequence number.
-    pub op: OpId,
+    pub(crate) op: OpId,
     /// The requested operation.
-    pub ask: Action,
+    pub(crate) ask: Action,
     /// Position of the invocation in the order of all invocations and responses.
-    pub began: u32,
+    pub(crate) began: u32,
     /// Time of the invocation.
-    pub began_at: Time,
+    pub(crate) began_at: Time,
     /// The response, if there was one: its position in the same order as `began`, its time and its
     /// value.
-    pub ended: Option<(u32, Time, View)>,
+    pub(crate) ended: Option<(u32, Time, View)>,
 }
 
 /// All client requests of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Calls {
+pub(crate) struct Calls {
     calls: Vec<Call>,
     /// Replies that contradict the first reply to the same request. This happens only with
     /// `replication=none`, where several nodes answer independently. The check must explain these
@@ -119,7 +119,7 @@ impl Calls {
     }
 
     /// Returns all requests in invocation order.
-    pub fn iter(&self) -> impl Iterator<Item = &Call> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Call> {
         self.calls.iter()
     }
 
@@ -136,7 +136,7 @@ impl Calls {
     }
 
     /// Returns the latency of each completed request.
-    pub fn latencies(&self) -> impl Iterator<Item = Span> {
+    pub(crate) fn latencies(&self) -> impl Iterator<Item = Span> {
         let latency = |call: &Call| call.ended.map(|(_, at, _)| at.since(call.began_at));
         self.calls.iter().filter_map(latency)
     }
@@ -144,7 +144,7 @@ impl Calls {
     /// Checks that some sequential order of the requests explains every reply. The error describes
     /// a minimal set of requests that has no such order. A history that exceeds the checker's
     /// bounds passes here, and [`Calls::judged`] reports it.
-    pub fn linearizable(&self) -> Result<(), String> {
+    pub(crate) fn linearizable(&self) -> Result<(), String> {
         // Only a response can break linearizability, so skip the search after an invocation. Also
         // skip it once the history is too long. Earlier steps have checked its beginning.
         if !self.last_was_response || self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
@@ -159,7 +159,7 @@ impl Calls {
 
     /// Returns `Ok` if the whole history is within the checker's bounds. The error names the bound
     /// that was exceeded.
-    pub fn judged(&self) -> Result<(), String> {
+    pub(crate) fn judged(&self) -> Result<(), String> {
         if self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
             return Err(too_long(MAX_CHECKED_OPS));
         }

@@ -11,7 +11,7 @@ use sim::sorted::SortedMap;
 
 /// Published events and each subscriber's progress.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Deliveries {
+pub(crate) struct Deliveries {
     /// Every event, oldest first.
     items: Vec<Item>,
     /// Log index of the entry that caused the last published change of the machine's status.
@@ -22,12 +22,13 @@ pub struct Deliveries {
 
 impl Deliveries {
     /// Returns every event, oldest first. Event numbers start at 1.
-    pub fn items(&self) -> &[Item] {
+    pub(crate) fn items(&self) -> &[Item] {
         &self.items
     }
 
     /// Returns the number of the last event that `who` consumed.
-    pub fn last_consumed(&self, who: NodeId) -> u32 {
+    #[cfg(test)]
+    pub(crate) fn last_consumed(&self, who: NodeId) -> u32 {
         self.consumed.get(&who).copied().unwrap_or(0)
     }
 

@@ -26,49 +26,49 @@ use sim::When::{Always, Finally, Sometimes};
 use sim::{NodeId, Property, Status as NodeStatus, World};
 
 /// Election Safety: at most one leader per term.
-pub const ONE_LEADER: &str = "one_leader";
+pub(crate) const ONE_LEADER: &str = "one_leader";
 /// A node votes for at most one candidate per term.
-pub const ONE_VOTE: &str = "one_vote";
+pub(crate) const ONE_VOTE: &str = "one_vote";
 /// Leader Append-Only: a leader never overwrites or deletes its own entries.
-pub const APPEND_ONLY: &str = "append_only";
+pub(crate) const APPEND_ONLY: &str = "append_only";
 /// Leader Completeness: every later leader has all committed entries.
-pub const COMPLETE: &str = "complete";
+pub(crate) const COMPLETE: &str = "complete";
 /// A node's term never decreases, and its commitIndex decreases only when it crashes.
-pub const FORWARD: &str = "forward";
+pub(crate) const FORWARD: &str = "forward";
 /// A disruptive node cannot depose a leader that a majority follows (PreVote).
-pub const NOT_DEPOSED: &str = "not_deposed";
+pub(crate) const NOT_DEPOSED: &str = "not_deposed";
 /// A leader can commit the entries of earlier terms (the no-op entry).
-pub const CAN_COMMIT: &str = "can_commit";
+pub(crate) const CAN_COMMIT: &str = "can_commit";
 /// A leader that cannot reach a majority steps down (CheckQuorum).
-pub const HEARD: &str = "heard";
+pub(crate) const HEARD: &str = "heard";
 /// A connected majority elects a leader (randomized timeouts).
-pub const ELECTED: &str = "elected";
+pub(crate) const ELECTED: &str = "elected";
 /// Log Matching: logs that share an entry are identical up to that entry.
-pub const MATCHING: &str = "matching";
+pub(crate) const MATCHING: &str = "matching";
 /// State Machine Safety: all nodes apply the same entry at each index.
-pub const SAME: &str = "same";
+pub(crate) const SAME: &str = "same";
 /// lastApplied ≤ commitIndex ≤ last log index.
-pub const IN_ORDER: &str = "in_order";
+pub(crate) const IN_ORDER: &str = "in_order";
 /// Every committed entry is on disk at a majority.
-pub const DURABLE: &str = "durable";
+pub(crate) const DURABLE: &str = "durable";
 /// A new node catches up before it becomes a voter.
-pub const COPIED: &str = "copied";
+pub(crate) const COPIED: &str = "copied";
 /// Each request takes effect at most once (client sessions).
-pub const ONCE: &str = "once";
+pub(crate) const ONCE: &str = "once";
 /// The client history is linearizable.
-pub const LINEARIZABLE: &str = "linearizable";
+pub(crate) const LINEARIZABLE: &str = "linearizable";
 /// The event stream holds only committed changes of the machine's status, in order.
-pub const PUBLISHED: &str = "published";
+pub(crate) const PUBLISHED: &str = "published";
 /// Subscribers consume each event once, in order.
-pub const TAKEN: &str = "taken";
+pub(crate) const TAKEN: &str = "taken";
 /// While a leader serves reads from its lease, no leader of a later term exists.
-pub const ALONE: &str = "reads_alone";
+pub(crate) const ALONE: &str = "reads_alone";
 /// Reachability: a leader is elected.
-pub const LED: &str = "led";
+pub(crate) const LED: &str = "led";
 /// Reachability: an entry is committed.
-pub const COMMITTED: &str = "committed";
+pub(crate) const COMMITTED: &str = "committed";
 /// Reachability: every voter shuts the machine down, which is the scenario's goal.
-pub const STOPPED: &str = "stopped";
+pub(crate) const STOPPED: &str = "stopped";
 
 pub(super) type Outcome = Result<(), String>;
 

@@ -29,26 +29,26 @@ use sim::{Fault, NodeId, OpId, Time};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// The leader of each term.
-    pub leaders: SortedMap<u32, NodeId>,
+    pub(crate) leaders: SortedMap<u32, NodeId>,
     /// The nodes that currently consider themselves leaders, with their terms.
-    pub leading: SortedMap<NodeId, u32>,
+    pub(crate) leading: SortedMap<NodeId, u32>,
     /// The candidate of each (voter, term), for the terms that the voter could return to when it
     /// last voted.
     votes: SortedMap<(NodeId, u32), NodeId>,
     /// The entries that leaders have appended.
     pub(super) appends: Appends,
     /// The highest term and commitIndex of each node.
-    pub reached: SortedMap<NodeId, HighWaterMarks>,
+    pub(crate) reached: SortedMap<NodeId, HighWaterMarks>,
     /// Every entry that any node has known to be committed, starting at index 1.
     committed: Vec<Entry>,
     /// Whether leaders have committed different entries at one index. `committed` has the first.
     has_rival_commits: bool,
     /// For each term, the position of the last entry that became committed during that term. The
     /// entry itself may be from an earlier term.
-    pub frontier: SortedMap<u32, Position>,
+    pub(crate) frontier: SortedMap<u32, Position>,
     /// The latest committed configuration (set of voters), or `None` before the first membership
     /// change.
-    pub voters: Option<Voters>,
+    pub(crate) voters: Option<Voters>,
     /// The union of all configurations that any node has switched to.
     all_voters: Voters,
     /// The request first applied at each index, starting at index 1.
@@ -60,17 +60,17 @@ pub struct History {
     /// harmless if the leader asked a majority first.
     pub(super) late_read: Option<String>,
     /// The most recent log modification: the node and the first modified index.
-    pub touched: Option<(NodeId, u32)>,
+    pub(crate) touched: Option<(NodeId, u32)>,
     /// A description of the first violation of each kind.
-    pub wrong: SortedMap<Violation, String>,
+    pub(crate) wrong: SortedMap<Violation, String>,
     /// Nodes whose log disk was damaged.
-    pub damaged: SortedSet<NodeId>,
+    pub(crate) damaged: SortedSet<NodeId>,
     /// Client requests and their replies.
-    pub calls: Calls,
+    pub(crate) calls: Calls,
     /// Published events and each subscriber's progress.
-    pub deliveries: Deliveries,
+    pub(crate) deliveries: Deliveries,
     /// Election and commit timings.
-    pub figures: Timings,
+    pub(crate) figures: Timings,
     /// The nodes that granted a PreVote, by term and candidate.
     prevotes: DisplayOnly<SortedMap<(u32, NodeId), SortedSet<NodeId>>>,
     /// The (term, candidate, supporter) of each PreVote granted after a voter has been removed.
@@ -105,16 +105,16 @@ pub struct History {
 
 /// The high-water marks of a node.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct HighWaterMarks {
+pub(crate) struct HighWaterMarks {
     /// The highest term that it has persisted.
-    pub term: u32,
+    pub(crate) term: u32,
     /// Its highest commitIndex since it last started.
-    pub commit: u32,
+    pub(crate) commit: u32,
 }
 
 /// A kind of violation that is detected while the nodes' notes are recorded.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Violation {
+pub(crate) enum Violation {
     /// Two leaders in one term.
     Leaders,
     /// A node voted for two candidates in one term.
@@ -314,7 +314,7 @@ impl History {
     }
 
     /// Returns every committed entry, starting at index 1.
-    pub fn committed(&self) -> &[Entry] {
+    pub(crate) fn committed(&self) -> &[Entry] {
         &self.committed
     }
 

@@ -19,11 +19,11 @@ macro_rules! slow_leader {
 }
 
 /// A leader whose clock is slower than the `drift` setting allows.
-pub const SLOW_LEADER: &str = slow_leader!("");
+pub(crate) const SLOW_LEADER: &str = slow_leader!("");
 /// The same run as `SLOW_LEADER`, but `drift` allows exactly the 60% by which the clock is slow.
-pub const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
+pub(crate) const SLOW_LEADER_ALLOWED: &str = slow_leader!("&drift=60%");
 /// The same run as `SLOW_LEADER_ALLOWED`, but with the lease's safety margin switched off.
-pub const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");
+pub(crate) const SLOW_LEADER_MISTAKE: &str = slow_leader!("&drift=60%&off=lease-margin");
 
 /// Builds a link query in which Node A has not heard from the leader, Node C, for a while. Node A
 /// requests a vote from Node B, which has just acknowledged a heartbeat from Node C and then
@@ -40,9 +40,9 @@ macro_rules! restarted {
 }
 
 /// A voter restarts during a lease, and waits before it grants a vote.
-pub const RESTARTED: &str = restarted!("");
+pub(crate) const RESTARTED: &str = restarted!("");
 /// A voter restarts during a lease, and grants a vote immediately.
-pub const RESTARTED_MISTAKE: &str = restarted!("&off=wait-after-restart");
+pub(crate) const RESTARTED_MISTAKE: &str = restarted!("&off=wait-after-restart");
 
 /// Builds a link query in which Node B's response to the heartbeat sent at 347 ms reaches Node C
 /// only at 675 ms. By then Node A leads.
@@ -58,6 +58,6 @@ macro_rules! late_answer {
 }
 
 /// A delayed heartbeat response, with the lease measured from when the heartbeat was sent.
-pub const LATE_ANSWER: &str = late_answer!("");
+pub(crate) const LATE_ANSWER: &str = late_answer!("");
 /// A delayed heartbeat response, with the lease wrongly measured from its arrival.
-pub const LATE_ANSWER_MISTAKE: &str = late_answer!("&off=lease-start");
+pub(crate) const LATE_ANSWER_MISTAKE: &str = late_answer!("&off=lease-start");

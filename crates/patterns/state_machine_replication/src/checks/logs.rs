@@ -130,13 +130,13 @@ pub(super) fn in_order(raft: &Raft, world: &World<Raft>) -> Outcome {
 /// A committed entry that is on too few disks.
 #[derive(Copy, Clone)]
 pub(super) struct UnderReplicated {
-    pub index: u32,
-    pub entry: Entry,
-    pub voters: Voters,
+    pub(crate) index: u32,
+    pub(crate) entry: Entry,
+    pub(crate) voters: Voters,
     /// Number of voters that have the entry on disk.
-    pub have: usize,
+    pub(crate) have: usize,
     /// Number of voters that must have it.
-    pub needed: usize,
+    pub(crate) needed: usize,
 }
 
 /// Whether `server` could read `entry` back from its disk.

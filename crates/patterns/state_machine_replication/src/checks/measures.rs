@@ -3,16 +3,6 @@
 //!
 //! `activities/experiments.rs` has the sweeps, which compare measured and predicted values over
 //! many seeds.
-//!
-//! For example, this predicts the probability of a split vote:
-//!
-//! ```
-//! # testing::facade!(state_machine_replication);
-//! use patternscope::patterns::state_machine_replication::measures::split_vote;
-//!
-//! // One of five nodes has failed. Message latency is a tenth of the election timeout range.
-//! assert!((split_vote(5, 4, 0.1) - 0.0523).abs() < 0.0001);
-//! ```
 
 use super::timings::ElectionOutcome;
 use crate::{Mistake, Raft, Replication, Workload, text};
@@ -77,7 +67,7 @@ fn choose(n: u32, k: u32) -> f64 {
 
 /// Returns P(X ≥ `least`), where X counts the successes in `n` independent trials that each succeed
 /// with probability `p`.
-pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
+pub(crate) fn at_least(least: u32, n: u32, p: f64) -> f64 {
     let one = |k: u32| {
         let (yes, no) = (libm::pow(p, f64::from(k)), libm::pow(1.0 - p, f64::from(n - k)));
         choose(n, k) * yes * no
@@ -96,7 +86,7 @@ pub fn at_least(least: u32, n: u32, p: f64) -> f64 {
 /// That happens if the first and the c-th timeout are less than l = `latency` apart. The
 /// probability of this is Σ_{k ≥ c−1} C(alive, k) l^k (1 − l)^{alive − k}. The result is 1 if no
 /// majority is alive.
-pub fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
+pub(crate) fn split_vote(nodes: u32, alive: u32, latency: f64) -> f64 {
     if alive <= nodes / 2 {
         return 1.0;
     }
@@ -126,7 +116,7 @@ fn round_trip_cdf(distribution: Latency, t: f64) -> f64 {
 /// Returns the mean time until ⌊nodes/2⌋ followers have responded, in units of the mean delay. This
 /// is the mean of an order statistic, computed by integrating its survival function with Simpson's
 /// rule.
-pub fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
+pub(crate) fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
     let needed = nodes / 2;
     if needed == 0 {
         return 0.0;
@@ -168,7 +158,7 @@ pub(crate) fn expected(raft: &Raft) -> Vec<Theory> {
 
 /// Returns the expected commit latency: a quorum round trip plus an fsync, or only the fsync for a
 /// single node.
-pub fn commit_ms(raft: &Raft) -> f64 {
+pub(crate) fn commit_ms(raft: &Raft) -> f64 {
     let force = raft.force.unwrap_or_default().as_ms();
     quorum_round_trip(raft.initial_voters().count() as u32, raft.latency) * raft.delay.as_ms()
         + force

@@ -3,17 +3,17 @@
 
 pub(crate) mod alerts;
 mod appends;
-pub mod calls;
-pub mod deliveries;
+pub(crate) mod calls;
+pub(crate) mod deliveries;
 mod excuses;
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod leaderless;
 pub(crate) mod leadership;
 pub(crate) mod lease_runs;
 pub(crate) mod logs;
-pub mod measures;
+pub(crate) mod measures;
 pub(crate) mod model_checks;
-pub mod paper;
-pub mod timings;
+pub(crate) mod paper;
+pub(crate) mod timings;
 pub(crate) mod violations;

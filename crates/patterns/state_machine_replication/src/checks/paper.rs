@@ -20,7 +20,7 @@
 
 /// Figure 7, with seven nodes: A to F are the figure's (a) to (f), and G becomes leader of term 8
 /// at 2.73 s. All logs then converge on G's.
-pub const FIGURE_7: &str = concat!(
+pub(crate) const FIGURE_7: &str = concat!(
     "workload=idle&nodes=7&sensors=6&latency=constant&delay=10ms&force=off&snapshot=off&",
     "prevote=off&check_quorum=off&election=2s&election_most=2s&heartbeat=200ms&retry=10s&",
     "do=0.clock.A.0,10%~0.clock.B.0,10%~0.clock.C.0,10%~0.clock.D.0,10%~0.clock.E.0,10%~",
@@ -54,7 +54,7 @@ pub const FIGURE_7: &str = concat!(
 /// and reaches no other node. A leads term 4 and replicates its term 2 entry to C and D. Then A
 /// crashes, and E leads term 5 and overwrites that entry, although a majority had it. The entry was
 /// never committed.
-pub const FIGURE_8_D: &str = concat!(
+pub(crate) const FIGURE_8_D: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~0.clock.D.0,20%~",
     "200ms.crash.E~200ms.clock.A.0,200%~350ms.cut.A-C,D~388ms.crash.A~388ms.heal~",
@@ -63,7 +63,7 @@ pub const FIGURE_8_D: &str = concat!(
 );
 
 /// Figure 8 with the mistake that it warns about: A commits its term 2 entry by counting replicas.
-pub const FIGURE_8_MISTAKE: &str = concat!(
+pub(crate) const FIGURE_8_MISTAKE: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&mistake=old-terms&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~",
     "0.clock.D.0,20%~200ms.crash.E~200ms.clock.A.0,200%~350ms.cut.A-C,D~388ms.crash.A~",
@@ -73,7 +73,7 @@ pub const FIGURE_8_MISTAKE: &str = concat!(
 
 /// Figure 8 (e): before it crashes, A replicates a term 4 entry to a majority, which also commits
 /// the term 2 entry. E can no longer win. The clocks then return to their normal rate.
-pub const FIGURE_8_E: &str = concat!(
+pub(crate) const FIGURE_8_E: &str = concat!(
     "workload=idle&sensors=1&latency=constant&delay=10ms&prevote=off&check_quorum=off&",
     "batch=1&do=0.clock.E.0,200%~0.clock.B.0,20%~0.clock.C.0,20%~0.clock.D.0,20%~",
     "200ms.crash.E~200ms.clock.A.0,200%~350ms.cut.A-C,D~388ms.crash.A~388ms.heal~",
@@ -97,9 +97,9 @@ macro_rules! figure_4_3 {
 }
 
 /// Figure 4.3 with every rule on: adding E has to wait, and C commits nothing.
-pub const FIGURE_4_3: &str = figure_4_3!("");
+pub(crate) const FIGURE_4_3: &str = figure_4_3!("");
 /// Figure 4.3 as printed: both nodes are added at once.
-pub const FIGURE_4_3_MISTAKE: &str = figure_4_3!("&off=one-change");
+pub(crate) const FIGURE_4_3_MISTAKE: &str = figure_4_3!("&off=one-change");
 
 /// The shortest run in which a node becomes a voter before it has received any entry.
 pub(crate) const ADDED_AT_ONCE: &str = concat!(
@@ -118,7 +118,7 @@ pub(crate) const REMOVED_CAMPAIGNS: &str = concat!(
 );
 
 /// The shortest run in which two concurrent membership changes lose an entry.
-pub const TWO_REMOVED: &str = concat!(
+pub(crate) const TWO_REMOVED: &str = concat!(
     "sensors=1&workload=idle&prevote=off&check_quorum=off&nodes=3&force=off&off=one-change&do=",
     "0.hold.A-C.1~0.hold.A-C.2~0.hold.A-C.3~0.hold.B-A.3~0.hold.B-A.4~0.hold.B-C.2~",
     "0.hold.C-A.1~0.hold.C-A.2~0.hold.C-A.3~0.delay.A-B.1.5ms~0.delay.A-B.2.15ms~",
@@ -151,11 +151,11 @@ macro_rules! two_changes {
 
 /// Two leaders try to change the same configuration, with every rule on. The second leader must
 /// commit an entry first, and cannot.
-pub const TWO_CHANGES: &str = two_changes!("");
+pub(crate) const TWO_CHANGES: &str = two_changes!("");
 /// Like `TWO_CHANGES`, but with the rule `commit-first` off. This is the counterexample that the
 /// model checker found.
-pub const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
+pub(crate) const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
 
 /// D is added with an empty log while a voter is down, so nothing can be committed without D.
-pub const EMPTY_LOG: &str = "nodes=4&standby=1&sensors=1&workload=steady&snapshot=off&batch=1&\
+pub(crate) const EMPTY_LOG: &str = "nodes=4&standby=1&sensors=1&workload=steady&snapshot=off&batch=1&\
                              latency=constant&off=copy-first&do=1.5s.crash.B~1.55s.add.C.D";

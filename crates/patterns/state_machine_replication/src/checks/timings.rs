@@ -15,13 +15,13 @@ pub struct Timings {
     /// The first term in which a node campaigned during that period.
     first_campaign_term: Option<u32>,
     /// Duration of each completed leaderless period, and the outcome of its first election.
-    pub vacancies: Vec<(Span, ElectionOutcome)>,
+    pub(crate) vacancies: Vec<(Span, ElectionOutcome)>,
     /// Time at which a leader appended each uncommitted entry, by index.
     appended_at: SortedMap<u32, Time>,
     /// Total commit latency, and the number of entries that it covers.
-    pub commits: (Span, u32),
+    pub(crate) commits: (Span, u32),
     /// Number of times that a candidate timed out without winning.
-    pub split_votes: u32,
+    pub(crate) split_votes: u32,
     /// Number of times that a candidate gave up because too many voters had rejected it.
     outvoted: DisplayOnly<u32>,
     /// Number of elections won. With a broken rule, a term can have several winners.
@@ -30,7 +30,7 @@ pub struct Timings {
 
 /// Outcome of the first election in a leaderless period.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum ElectionOutcome {
+pub(crate) enum ElectionOutcome {
     /// A candidate won it.
     Won,
     /// No candidate won it, so a later election was needed. This counts as a split vote, whatever
@@ -109,7 +109,7 @@ impl Timings {
     ///
     /// If there is no winner yet but `term` has passed the election's term, the election counts as
     /// split. Returning `None` would drop such runs from the statistics and undercount split votes.
-    pub fn first_election(&self, term: u32) -> Option<ElectionOutcome> {
+    pub(crate) fn first_election(&self, term: u32) -> Option<ElectionOutcome> {
         let open = match self.first_campaign_term {
             Some(first_term) if self.leaderless_since.is_some() && term > first_term => {
                 Some(ElectionOutcome::Split)
@@ -123,7 +123,7 @@ impl Timings {
     }
 
     /// Returns the start of the current leaderless period, if any.
-    pub fn leaderless_since(&self) -> Option<Time> {
+    pub(crate) fn leaderless_since(&self) -> Option<Time> {
         self.leaderless_since
     }
 }

@@ -25,39 +25,39 @@ impl Raft {
     }
 
     /// Returns the ids of the servers (the nodes with a copy of the log).
-    pub fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn servers(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.nodes).map(NodeId)
     }
 
     /// Returns the ids of all servers except `me`.
-    pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.servers().filter(move |id| *id != me)
     }
 
     /// Returns the id of a sensor. Sensors are numbered from 1.
-    pub fn sensor(&self, number: u16) -> NodeId {
+    pub(crate) fn sensor(&self, number: u16) -> NodeId {
         NodeId(self.nodes + number - 1)
     }
 
     /// Returns the id of the event stream.
-    pub fn stream(&self) -> NodeId {
+    pub(crate) fn stream(&self) -> NodeId {
         NodeId(self.nodes + self.sensors)
     }
 
     /// Returns the id of the database.
-    pub fn database(&self) -> NodeId {
+    pub(crate) fn database(&self) -> NodeId {
         NodeId(self.stream().0 + 1)
     }
 
     /// Returns the id of the operators.
-    pub fn operators(&self) -> NodeId {
+    pub(crate) fn operators(&self) -> NodeId {
         NodeId(self.stream().0 + 2)
     }
 
     /// Returns the servers that `client` sends to when there is no replication. The operators send
     /// to all servers. Each server listens to one sensor, and servers are assigned to sensors
     /// round-robin.
-    pub fn listeners(&self, client: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn listeners(&self, client: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         let (nodes, sensors) = (self.nodes, self.sensors);
         let listens = move |id: &NodeId| match client.0.checked_sub(nodes) {
             Some(at) if at < sensors => id.0 % sensors == at,

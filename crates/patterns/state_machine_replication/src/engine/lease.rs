@@ -33,24 +33,19 @@ use super::state::{Role, Server};
 use crate::{Raft, ReadsBy};
 use sim::{Context, LocalTime, NodeId, OpId, Span};
 
-pub use crate::checks::lease_runs::{
-    LATE_ANSWER, LATE_ANSWER_MISTAKE, RESTARTED, RESTARTED_MISTAKE, SLOW_LEADER,
-    SLOW_LEADER_ALLOWED, SLOW_LEADER_MISTAKE,
-};
-
 /// A leader's lease state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Lease {
+pub(crate) struct Lease {
     /// Heartbeat rounds not yet acknowledged by a majority, oldest first: each round's number and
     /// its start time on the leader's monotonic clock.
-    pub rounds: Vec<(u32, LocalTime)>,
+    pub(crate) rounds: Vec<(u32, LocalTime)>,
     /// Expiry on the leader's monotonic clock, or `None` before the first lease.
-    pub until: Option<LocalTime>,
+    pub(crate) until: Option<LocalTime>,
 }
 
 impl Lease {
     /// Returns the time remaining at `now`, or `None` if there is no valid lease.
-    pub fn left(&self, now: LocalTime) -> Option<Span> {
+    pub(crate) fn left(&self, now: LocalTime) -> Option<Span> {
         self.until.map(|until| until.since(now)).filter(|left| left.0 > 0)
     }
 }
@@ -58,15 +53,7 @@ impl Lease {
 /// Returns the lease duration: the minimum election timeout `election`, reduced by `drift_percent`
 /// to allow for clock drift. Ongaro's thesis divides the timeout by a drift bound b ≥ 1 instead, so
 /// `drift_percent` / 100 corresponds to 1 − 1/b.
-///
-/// ```
-/// # testing::facade!(state_machine_replication);
-/// use patternscope::patterns::state_machine_replication::lease::lease_duration;
-/// use patternscope::sim::Span;
-///
-/// assert_eq!(lease_duration(Span::ms(150), 10), Span::ms(135));
-/// ```
-pub fn lease_duration(election: Span, drift_percent: u32) -> Span {
+pub(crate) fn lease_duration(election: Span, drift_percent: u32) -> Span {
     Span(election.0 * u64::from(100_u32.saturating_sub(drift_percent)) / 100)
 }
 

@@ -22,14 +22,14 @@ use std::fmt;
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
     /// The term; 0 before the first entry.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The index; 0 before the first entry.
-    pub index: u32,
+    pub(crate) index: u32,
 }
 
 impl Position {
     /// Creates a position.
-    pub const fn new(term: u32, index: u32) -> Position {
+    pub(crate) const fn new(term: u32, index: u32) -> Position {
         Position { term, index }
     }
 }
@@ -46,7 +46,7 @@ impl fmt::Display for Position {
 
 /// The payload of a log entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Payload {
+pub(crate) enum Payload {
     /// A no-op, which a new leader appends first.
     Noop,
     /// A client request to apply.
@@ -59,15 +59,15 @@ pub enum Payload {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
     /// The term of the leader that created the entry.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The payload.
-    pub what: Payload,
+    pub(crate) what: Payload,
 }
 
 /// A log. `base` stands in for the compacted prefix. So even an empty log has a last position, and
 /// the term that precedes the first stored entry is always known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Log {
+pub(crate) struct Log {
     pub(crate) base: Position,
     pub(crate) entries: Vec<Entry>,
     /// Cached index of the last configuration entry, or 0 if there is none.
@@ -76,7 +76,8 @@ pub struct Log {
 
 impl Log {
     /// Creates a log that is compacted up to `base` and continues with `entries`.
-    pub fn new(base: Position, entries: Vec<Entry>) -> Log {
+    #[cfg(test)]
+    pub(crate) fn new(base: Position, entries: Vec<Entry>) -> Log {
         let mut log = Log { base, entries, ..Log::default() };
         log.update_last_config();
         log
@@ -91,7 +92,7 @@ impl Log {
 
     /// Returns the index and the voters of the last configuration entry, or `None` if there is none
     /// after the snapshot.
-    pub fn voters(&self) -> Option<(u32, Voters)> {
+    pub(crate) fn voters(&self) -> Option<(u32, Voters)> {
         match self.get(self.last_config.0)?.what {
             Payload::Voters(voters) => Some((self.last_config.0, voters)),
             Payload::Noop | Payload::Apply(_) => None,
@@ -99,28 +100,29 @@ impl Log {
     }
 
     /// Creates a log of no-op entries with the given terms, starting at index 1.
-    pub fn of_terms(terms: &[u32]) -> Log {
+    #[cfg(test)]
+    pub(crate) fn of_terms(terms: &[u32]) -> Log {
         let entry = |term: &u32| Entry { term: *term, what: Payload::Noop };
         Log::new(Position::default(), terms.iter().map(entry).collect())
     }
 
     /// Returns the last position included in the snapshot, or (0, 0) without a snapshot.
-    pub fn base(&self) -> Position {
+    pub(crate) fn base(&self) -> Position {
         self.base
     }
 
     /// Returns the first index after the snapshot, whether or not it holds an entry yet.
-    pub fn first(&self) -> u32 {
+    pub(crate) fn first(&self) -> u32 {
         self.base.index + 1
     }
 
     /// Returns the entries after the snapshot.
-    pub fn entries(&self) -> &[Entry] {
+    pub(crate) fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
     /// Returns the position of the last entry, or the base if there are no entries.
-    pub fn last(&self) -> Position {
+    pub(crate) fn last(&self) -> Position {
         match self.entries.last() {
             Some(entry) => Position::new(entry.term, self.base.index + self.entries.len() as u32),
             None => self.base,
@@ -128,7 +130,7 @@ impl Log {
     }
 
     /// Returns the term at `index`, or `None` if `index` is before the base or past the end.
-    pub fn term(&self, index: u32) -> Option<u32> {
+    pub(crate) fn term(&self, index: u32) -> Option<u32> {
         match index.checked_sub(self.base.index)? {
             0 => Some(self.base.term),
             at => self.entries.get(at as usize - 1).map(|entry| entry.term),
@@ -136,20 +138,20 @@ impl Log {
     }
 
     /// Returns the entry at `index`, unless it is compacted or past the end.
-    pub fn get(&self, index: u32) -> Option<&Entry> {
+    pub(crate) fn get(&self, index: u32) -> Option<&Entry> {
         let at = index.checked_sub(self.base.index + 1)?;
         self.entries.get(at as usize)
     }
 
     /// Returns at most `max_count` entries starting at `from`, or none if `from` is out of range.
-    pub fn slice(&self, from: u32, max_count: u32) -> &[Entry] {
+    pub(crate) fn slice(&self, from: u32, max_count: u32) -> &[Entry] {
         let Some(at) = from.checked_sub(self.base.index + 1) else { return &[] };
         let rest = self.entries.get(at as usize..).unwrap_or_default();
         &rest[..rest.len().min(max_count as usize)]
     }
 
     /// Appends `entry` and returns its index.
-    pub fn push(&mut self, entry: Entry) -> u32 {
+    pub(crate) fn push(&mut self, entry: Entry) -> u32 {
         self.entries.push(entry);
         let index = self.last().index;
         if matches!(entry.what, Payload::Voters(_)) {
@@ -160,7 +162,7 @@ impl Log {
 
     /// Replaces all entries from index `from` on with `entries`. The compacted prefix is
     /// unaffected.
-    pub fn replace(&mut self, from: u32, entries: &[Entry]) {
+    pub(crate) fn replace(&mut self, from: u32, entries: &[Entry]) {
         let compacted = (self.base.index + 1).saturating_sub(from);
         self.entries.truncate((from.max(self.first()) - self.first()) as usize);
         self.entries.extend_from_slice(entries.get(compacted as usize..).unwrap_or_default());
@@ -169,7 +171,7 @@ impl Log {
 
     /// Discards the entries that a snapshot up to `base` covers. Later entries are kept if the log
     /// matches `base`, and discarded otherwise.
-    pub fn compact(&mut self, base: Position) {
+    pub(crate) fn compact(&mut self, base: Position) {
         if base.index <= self.base.index {
             return;
         }

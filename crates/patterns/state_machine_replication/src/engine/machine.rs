@@ -35,12 +35,12 @@ pub enum Quantity {
 }
 
 /// All measured quantities, in the order in which readings are stored.
-pub const QUANTITIES: [Quantity; 3] =
+pub(crate) const QUANTITIES: [Quantity; 3] =
     [Quantity::Temperature, Quantity::Vibration, Quantity::Energy];
 
 impl Quantity {
     /// Returns the name used in links and sentences.
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Quantity::Temperature => "temperature",
             Quantity::Vibration => "vibration",
@@ -49,7 +49,7 @@ impl Quantity {
     }
 
     /// Returns the unit symbol.
-    pub fn unit(self) -> &'static str {
+    pub(crate) fn unit(self) -> &'static str {
         match self {
             Quantity::Temperature => "°C",
             Quantity::Vibration => "mm/s",
@@ -58,7 +58,7 @@ impl Quantity {
     }
 
     /// Returns the threshold above which the machine slows down.
-    pub fn limit(self) -> i32 {
+    pub(crate) fn limit(self) -> i32 {
         match self {
             Quantity::Temperature => 80,
             Quantity::Vibration => 7,
@@ -84,22 +84,22 @@ pub enum Action {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Request {
     /// The client that sent it.
-    pub client: NodeId,
+    pub(crate) client: NodeId,
     /// The client's sequence number, starting at 1.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
     /// The operation.
-    pub ask: Action,
+    pub(crate) ask: Action,
 }
 
 /// The machine's observable state, which is the reply to every request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct View {
     /// The operating state.
-    pub status: Status,
+    pub(crate) status: Status,
     /// The last readings, in the order of [`QUANTITIES`].
-    pub readings: [i32; 3],
+    pub(crate) readings: [i32; 3],
     /// Number of alerts applied.
-    pub alerts: u32,
+    pub(crate) alerts: u32,
 }
 
 impl Default for View {
@@ -110,13 +110,13 @@ impl Default for View {
 
 impl View {
     /// Returns the last reading of `quantity`.
-    pub fn reading(&self, quantity: Quantity) -> i32 {
+    pub(crate) fn reading(&self, quantity: Quantity) -> i32 {
         self.readings[quantity as usize]
     }
 
     /// Describes the first part of this view that differs from `other`, trying the status, then the
     /// readings, then the number of alerts.
-    pub fn describe_difference(&self, other: &View) -> String {
+    pub(crate) fn describe_difference(&self, other: &View) -> String {
         let differs = |quantity: &Quantity| self.reading(*quantity) != other.reading(*quantity);
         match QUANTITIES.into_iter().find(differs) {
             _ if self.status != other.status => self.status.to_string(),
@@ -126,7 +126,7 @@ impl View {
     }
 
     /// Returns the state after applying `action`.
-    pub fn after(mut self, action: Action) -> View {
+    pub(crate) fn after(mut self, action: Action) -> View {
         match action {
             Action::Reading(quantity, value) => self.readings[quantity as usize] = value,
             Action::Alert => {
@@ -148,18 +148,18 @@ impl View {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Session {
     /// The request's sequence number.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
     /// The cached reply.
-    pub answer: View,
+    pub(crate) answer: View,
 }
 
 /// A change of the machine's status, to be published to the event stream.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Transition {
     /// Index of the log entry that caused the change.
-    pub index: u32,
+    pub(crate) index: u32,
     /// The new status.
-    pub status: Status,
+    pub(crate) status: Status,
 }
 
 /// Whether a request is new or a duplicate.
@@ -175,24 +175,24 @@ pub enum Occurrence {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Machine {
     /// The observable state.
-    pub view: View,
+    pub(crate) view: View,
     /// The session table.
-    pub sessions: SortedMap<NodeId, Session>,
+    pub(crate) sessions: SortedMap<NodeId, Session>,
     /// Every transition, oldest first. The event stream numbers them from 1.
-    pub transitions: Vec<Transition>,
+    pub(crate) transitions: Vec<Transition>,
     /// The set of voting nodes after the last applied membership change. It is kept here so that
     /// snapshots include it. `None` before the first membership change.
-    pub voters: HashIfSet<Option<Voters>>,
+    pub(crate) voters: HashIfSet<Option<Voters>>,
 }
 
 impl Machine {
     /// Whether the client's request with this sequence number has been applied.
-    pub fn has_applied(&self, client: NodeId, sequence: u32) -> bool {
+    pub(crate) fn has_applied(&self, client: NodeId, sequence: u32) -> bool {
         self.sessions.get(&client).is_some_and(|session| session.sequence >= sequence)
     }
 
     /// Applies `request`, which is at log index `index`, without checking for duplicates.
-    pub fn apply(&mut self, index: u32, request: Request) {
+    pub(crate) fn apply(&mut self, index: u32, request: Request) {
         let before = self.view.status;
         self.view = self.view.after(request.ask);
         if self.view.status != before {

@@ -33,7 +33,7 @@ impl Raft {
 
     /// Returns this server's configuration: the latest one in its log, committed or not, or else
     /// the one in its snapshot.
-    pub fn voters(&self, s: &Server) -> Voters {
+    pub(crate) fn voters(&self, s: &Server) -> Voters {
         let last = s.log.voters().map(|(_, voters)| voters);
         last.or(s.snapshot.machine.voters.0).unwrap_or(self.initial_voters())
     }

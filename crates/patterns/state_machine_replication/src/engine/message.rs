@@ -15,9 +15,9 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Snapshot {
     /// The last included entry.
-    pub last: Position,
+    pub(crate) last: Position,
     /// The state, including the session table.
-    pub machine: Machine,
+    pub(crate) machine: Machine,
 }
 
 /// An event in the event stream.

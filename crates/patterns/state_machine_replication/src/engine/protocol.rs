@@ -4,40 +4,7 @@
 //!
 //! `cast.rs` lists the nodes of a run.
 //!
-//! A node can be driven without a cluster: it takes one input at a time and returns its effects.
-//!
-//! ```
-//! # testing::facade!(state_machine_replication);
-//! use patternscope::lesson::{Lesson, Link};
-//! use patternscope::patterns::state_machine_replication::Raft;
-//! use patternscope::patterns::state_machine_replication::log::{Log, Position};
-//! use patternscope::patterns::state_machine_replication::message::Message;
-//! use patternscope::patterns::state_machine_replication::state::{Node, Server};
-//! use patternscope::sim::random::Tag;
-//! use patternscope::sim::{Effect, Input, Context, LocalTime, NodeId, Protocol, Random};
-//!
-//! // Three nodes whose disks take no time.
-//! let link = Link::parse("state-machine-replication?nodes=3&force=off");
-//! let raft = Raft::new(&Raft::params().resolve(&link.params).0);
-//! let (a, b) = (NodeId(0), NodeId(1));
-//!
-//! // Node A starts with what its disk holds: term 2, and a log whose entries are of terms 1 and 2.
-//! let mut server = Server::new();
-//! (server.disk.term, server.disk.log) = (2, Log::of_terms(&[1, 2]));
-//! let mut node = raft.boot(a, Some(&Node::Server(Box::new(server))));
-//!
-//! // Node B leads term 3 and assumes an entry of term 1 at index 2, which A does not have.
-//! let mut random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
-//! let mut io = Context::new(a, LocalTime(0), &mut random);
-//! let prev = Position::new(1, 2);
-//! let message = Message::Append { term: 3, prev, entries: vec![], commit: 0, round: 1 };
-//! raft.step(&mut node, Input::Message { from: b, message }, &mut io);
-//!
-//! let hint = Position::new(1, 1);
-//! let message = Message::Rejected { term: 3, at: 2, hint, round: 1 };
-//! assert!(io.finish().0.contains(&Effect::Send { to: b, message }));
-//! assert_eq!(node.server().map(|server| server.term), Some(3));
-//! ```
+//! `tests/examples.rs` drives a node without a cluster, one input at a time.
 
 use super::algorithm::{Line, switched_off};
 use super::message::{Command, Message, Note, Timer};

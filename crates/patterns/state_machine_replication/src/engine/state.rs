@@ -24,37 +24,37 @@ pub enum Health {
 /// A server's persistent state. The term, the vote and the log's last position are on a separate
 /// small disk, so that a lost log is not mistaken for an empty one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Disk {
+pub(crate) struct Disk {
     /// The persisted currentTerm.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The persisted votedFor.
-    pub vote: Option<NodeId>,
+    pub(crate) vote: Option<NodeId>,
     /// The log.
-    pub log: Log,
+    pub(crate) log: Log,
     /// The snapshot at the base of the log.
-    pub snapshot: Rc<Snapshot>,
+    pub(crate) snapshot: Rc<Snapshot>,
     /// Whether the snapshot and the log are readable.
-    pub health: Health,
+    pub(crate) health: Health,
     /// The last position of a lost log, kept until the new log is at least as up-to-date.
-    pub lost: Option<Position>,
+    pub(crate) lost: Option<Position>,
     /// Number of times that the node has found its log unreadable. Its reports to the event stream
     /// carry this count as their sequence number.
-    pub reports: u32,
+    pub(crate) reports: u32,
 }
 
 /// A disk write in progress.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Write {
+pub(crate) struct Write {
     /// The term to persist.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The vote to persist.
-    pub vote: Option<NodeId>,
+    pub(crate) vote: Option<NodeId>,
     /// The snapshot to persist.
-    pub snapshot: Rc<Snapshot>,
+    pub(crate) snapshot: Rc<Snapshot>,
     /// The first log index to overwrite.
-    pub from: u32,
+    pub(crate) from: u32,
     /// The entries that replace the log from `from` on.
-    pub entries: Vec<super::log::Entry>,
+    pub(crate) entries: Vec<super::log::Entry>,
 }
 
 /// A candidate's responses by voter, including its own vote.
@@ -62,7 +62,7 @@ pub type Votes = SortedMap<NodeId, Answer>;
 
 /// A server's current role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Role {
+pub(crate) enum Role {
     /// A follower, with its leader if known.
     Follower(Option<NodeId>),
     /// Running a PreVote round for the next term.
@@ -77,7 +77,7 @@ pub enum Role {
 
 /// The flow control state for a follower (`StateType` in etcd's raft).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ProgressState {
+pub(crate) enum ProgressState {
     /// One message at a time, until the leader finds where the logs diverge. The value says whether
     /// a probe is in flight.
     Probe(ProbeSent),
@@ -89,7 +89,7 @@ pub enum ProgressState {
 
 /// Whether a probe is in flight.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum ProbeSent {
+pub(crate) enum ProbeSent {
     /// A probe is in flight.
     Yes,
     /// No probe is in flight.
@@ -98,18 +98,18 @@ pub enum ProbeSent {
 
 /// A leader's view of one follower (`Progress` in etcd's raft).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Peer {
+pub(crate) struct Peer {
     /// nextIndex: the index of the next entry to send.
-    pub next: u32,
+    pub(crate) next: u32,
     /// matchIndex: the highest index known to be on the follower's disk, or `None` before its first
     /// acknowledgment.
-    pub matched: Option<u32>,
+    pub(crate) matched: Option<u32>,
     /// The flow control state.
-    pub pace: ProgressState,
+    pub(crate) pace: ProgressState,
     /// The last heartbeat round that the follower has responded to.
-    pub round: u32,
+    pub(crate) round: u32,
     /// Whether the follower has responded since the last CheckQuorum.
-    pub heard: Answer,
+    pub(crate) heard: Answer,
 }
 
 impl Peer {
@@ -122,92 +122,92 @@ impl Peer {
 
 /// A pending ReadIndex read.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct PendingRead {
+pub(crate) struct PendingRead {
     /// The client that sent the read.
-    pub client: NodeId,
+    pub(crate) client: NodeId,
     /// The client's sequence number.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
     /// The read index: commitIndex when the read arrived. `None` until the leader has committed an
     /// entry of its term.
-    pub index: Option<u32>,
+    pub(crate) index: Option<u32>,
     /// The heartbeat round that a majority must acknowledge.
-    pub round: u32,
+    pub(crate) round: u32,
 }
 
 /// A leader's volatile state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct LeaderState {
+pub(crate) struct LeaderState {
     /// The replication targets: the other voters and any learner.
-    pub peers: SortedMap<NodeId, Peer>,
+    pub(crate) peers: SortedMap<NodeId, Peer>,
     /// The number of the latest heartbeat round.
-    pub round: u32,
+    pub(crate) round: u32,
     /// Pending reads.
-    pub reads: Vec<PendingRead>,
+    pub(crate) reads: Vec<PendingRead>,
     /// Each client's last request in the log, whether this leader appended or inherited it.
-    pub taken: SortedMap<NodeId, Request>,
+    pub(crate) taken: SortedMap<NodeId, Request>,
     /// The number of the next machine status change that the event stream expects, counted from 1.
     /// `None` until the stream has responded to this leader.
-    pub published: Option<u32>,
+    pub(crate) published: Option<u32>,
     /// Pending membership changes.
-    pub changes: HashIfSet<Changes>,
+    pub(crate) changes: HashIfSet<Changes>,
     /// The lease, which stays empty unless reads use leases.
-    pub lease: HashIfSet<Lease>,
+    pub(crate) lease: HashIfSet<Lease>,
 }
 
 /// A Raft server: a node with a copy of the log and the state machine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// The paper's currentTerm.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The paper's votedFor.
-    pub vote: Option<NodeId>,
+    pub(crate) vote: Option<NodeId>,
     /// The in-memory log.
-    pub log: Log,
+    pub(crate) log: Log,
     /// The snapshot at the base of the log.
-    pub snapshot: Rc<Snapshot>,
+    pub(crate) snapshot: Rc<Snapshot>,
     /// The state that survives a crash.
-    pub disk: Disk,
+    pub(crate) disk: Disk,
     /// The write in progress.
-    pub writing: Option<Write>,
+    pub(crate) writing: Option<Write>,
     /// The first log index that has changed since the last write started, or `u32::MAX` if only the
     /// term, vote or snapshot has changed. `None` if nothing has.
-    pub unsaved: Option<u32>,
+    pub(crate) unsaved: Option<u32>,
     /// The last log index that is durable.
-    pub saved: u32,
+    pub(crate) saved: u32,
     /// Outgoing messages that are held back until the write in progress completes.
-    pub waiting: Vec<(NodeId, Message)>,
+    pub(crate) waiting: Vec<(NodeId, Message)>,
     /// Outgoing messages that are held back until the next write completes.
-    pub later: Vec<(NodeId, Message)>,
+    pub(crate) later: Vec<(NodeId, Message)>,
     /// The current role.
-    pub role: Role,
+    pub(crate) role: Role,
     /// The paper's commitIndex: the highest index known to be committed.
-    pub commit: u32,
+    pub(crate) commit: u32,
     /// The paper's lastApplied: the highest index applied to the state machine.
-    pub applied: u32,
+    pub(crate) applied: u32,
     /// The state machine.
-    pub machine: Machine,
+    pub(crate) machine: Machine,
     /// Monotonic time at which the election timer was last reset.
-    pub waits_since: LocalTime,
+    pub(crate) waits_since: LocalTime,
     /// Monotonic time of the last message from the leader of the current term.
-    pub heard: Option<LocalTime>,
+    pub(crate) heard: Option<LocalTime>,
     /// Monotonic time of the last restart. Set only with lease reads: a lease relies on followers
     /// remembering when they last heard from the leader, and a restart erases that.
-    pub restarted: HashIfSet<Option<LocalTime>>,
+    pub(crate) restarted: HashIfSet<Option<LocalTime>>,
     /// The followers that this node, as leader, has found to have lost their log, once for each
     /// loss. Volatile. It must outlive a follower's `Peer`, because a late rejection can arrive
     /// after the follower has been removed and added again.
-    pub lost_by: Vec<NodeId>,
+    pub(crate) lost_by: Vec<NodeId>,
 }
 
 /// A client's pending request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct PendingRequest {
     /// The sequence number.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
     /// The operation.
-    pub ask: Action,
+    pub(crate) ask: Action,
     /// Number of retries so far.
-    pub tries: u8,
+    pub(crate) tries: u8,
 }
 
 /// A client: a sensor or the operators.
@@ -215,26 +215,26 @@ pub struct PendingRequest {
 pub struct Client {
     /// The sequence number of the last request. It survives a crash. The model assumes that the
     /// client reserves numbers on disk in advance, so no disk write is simulated for it.
-    pub sequence: u32,
+    pub(crate) sequence: u32,
     /// The pending request.
-    pub open: Option<PendingRequest>,
+    pub(crate) open: Option<PendingRequest>,
     /// Operations waiting to be sent.
-    pub queue: Vec<Action>,
+    pub(crate) queue: Vec<Action>,
     /// The node that the client believes is the leader.
-    pub leader: NodeId,
+    pub(crate) leader: NodeId,
     /// The last reply.
-    pub told: Option<View>,
+    pub(crate) told: Option<View>,
 }
 
 /// A consumer of the event stream. All of its state is durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Subscriber {
     /// Whether it is subscribed.
-    pub wants: Subscription,
+    pub(crate) wants: Subscription,
     /// The number of the next event to consume.
-    pub next: u32,
+    pub(crate) next: u32,
     /// The last event consumed.
-    pub last: Option<Item>,
+    pub(crate) last: Option<Item>,
 }
 
 /// A subscriber's desired subscription state.
@@ -250,12 +250,12 @@ pub enum Subscription {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Operators {
     /// Their state as a client.
-    pub client: Client,
+    pub(crate) client: Client,
     /// Their state as a subscriber.
-    pub subscriber: Subscriber,
+    pub(crate) subscriber: Subscriber,
     /// Whether the event stream has yet to acknowledge their subscription or its end. Durable, so
     /// that they repeat the request after a crash, which clears the retry timer.
-    pub awaits_noted: bool,
+    pub(crate) awaits_noted: bool,
 }
 
 /// The event stream, a node that notifies subscribers when the factory machine's status changes or
@@ -263,13 +263,13 @@ pub struct Operators {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Stream {
     /// Every event, oldest first. Event numbers start at 1.
-    pub items: Vec<Item>,
+    pub(crate) items: Vec<Item>,
     /// Number of events that are changes of the factory machine's status.
-    pub transitions: u32,
+    pub(crate) transitions: u32,
     /// The number of each node's last report of an unreadable log.
-    pub reports: SortedMap<NodeId, u32>,
+    pub(crate) reports: SortedMap<NodeId, u32>,
     /// The subscribers, each with the number of the next event that it needs.
-    pub subscribers: SortedMap<NodeId, u32>,
+    pub(crate) subscribers: SortedMap<NodeId, u32>,
 }
 
 /// Any participant in a run.
@@ -289,7 +289,7 @@ pub enum Node {
 
 impl Node {
     /// Returns the server state, if this node is a server.
-    pub fn server(&self) -> Option<&Server> {
+    pub(crate) fn server(&self) -> Option<&Server> {
         match self {
             Node::Server(server) => Some(server),
             _ => None,
@@ -297,7 +297,7 @@ impl Node {
     }
 
     /// Returns the client state, if this node sends requests.
-    pub fn client(&self) -> Option<&Client> {
+    pub(crate) fn client(&self) -> Option<&Client> {
         match self {
             Node::Sensor(client) => Some(client),
             Node::Desk(operators) => Some(&operators.client),
@@ -306,7 +306,7 @@ impl Node {
     }
 
     /// Returns the subscriber state, if this node consumes events.
-    pub fn subscriber(&self) -> Option<&Subscriber> {
+    pub(crate) fn subscriber(&self) -> Option<&Subscriber> {
         match self {
             Node::Database(subscriber) => Some(subscriber),
             Node::Desk(operators) => Some(&operators.subscriber),
@@ -317,7 +317,7 @@ impl Node {
 
 impl Server {
     /// Creates a server with an empty log.
-    pub fn new() -> Server {
+    pub(crate) fn new() -> Server {
         Server {
             term: 0,
             vote: None,
@@ -341,7 +341,7 @@ impl Server {
     }
 
     /// Returns the leader state, if this server is a leader.
-    pub fn lead(&self) -> Option<&LeaderState> {
+    pub(crate) fn lead(&self) -> Option<&LeaderState> {
         match &self.role {
             Role::Leader(lead) => Some(lead),
             _ => None,
@@ -349,7 +349,7 @@ impl Server {
     }
 
     /// Returns the leader of the current term, if this server knows it.
-    pub fn leader(&self, me: NodeId) -> Option<NodeId> {
+    pub(crate) fn leader(&self, me: NodeId) -> Option<NodeId> {
         match &self.role {
             Role::Follower(leader) => *leader,
             Role::Leader(_) => Some(me),
@@ -360,7 +360,7 @@ impl Server {
     /// Returns the position that a candidate's log is compared against. Normally that is the end of
     /// this server's log. If the server has lost a log, it is the end of the lost log, until the
     /// new log has caught up.
-    pub fn last_for_voting(&self) -> Position {
+    pub(crate) fn last_for_voting(&self) -> Position {
         self.log.last().max(self.disk.lost.unwrap_or_default())
     }
 }

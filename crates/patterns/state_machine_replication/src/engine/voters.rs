@@ -25,38 +25,38 @@ pub enum Change {
 
 impl Voters {
     /// Returns the set of the first `count` nodes.
-    pub const fn first(count: u16) -> Voters {
+    pub(crate) const fn first(count: u16) -> Voters {
         Voters(((1_u32 << count) - 1) as u16)
     }
 
     /// Whether `id` is a voter.
-    pub fn has(self, id: NodeId) -> bool {
+    pub(crate) fn has(self, id: NodeId) -> bool {
         self.0.checked_shr(u32::from(id.0)).is_some_and(|rest| rest & 1 == 1)
     }
 
     /// Returns the voters in id order.
-    pub fn iter(self) -> impl Iterator<Item = NodeId> {
+    pub(crate) fn iter(self) -> impl Iterator<Item = NodeId> {
         (0..16).map(NodeId).filter(move |id| self.has(*id))
     }
 
     /// Returns the number of voters.
-    pub fn count(self) -> usize {
+    pub(crate) fn count(self) -> usize {
         self.0.count_ones() as usize
     }
 
     /// Returns the size of a majority.
-    pub fn majority(self) -> usize {
+    pub(crate) fn majority(self) -> usize {
         majority(self.count())
     }
 
     /// Returns the union with `others`.
-    pub fn with(self, others: Voters) -> Voters {
+    pub(crate) fn with(self, others: Voters) -> Voters {
         Voters(self.0 | others.0)
     }
 
     /// Returns the set after `change`. The last voter is never removed, because nothing could be
     /// decided without one.
-    pub fn after(self, change: Change) -> Voters {
+    pub(crate) fn after(self, change: Change) -> Voters {
         match change {
             Change::Add(id) => Voters(self.0 | 1 << id.0),
             Change::Remove(id) if self.0 == 1 << id.0 => self,
@@ -70,7 +70,7 @@ impl Voters {
 /// Digests need it: they cover these fields only when set, so that the digests in stored links stay
 /// valid. A new field does not need it, because digests cover only what `fingerprint.rs` lists.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct HashIfSet<T>(pub T);
+pub(crate) struct HashIfSet<T>(pub(crate) T);
 
 impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
@@ -86,34 +86,34 @@ impl<T: Default + PartialEq + Hash> Hash for HashIfSet<T> {
 
 /// Membership changes that a leader has accepted but not yet appended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Changes {
+pub(crate) struct Changes {
     /// The changes, in request order.
-    pub queue: Vec<Change>,
+    pub(crate) queue: Vec<Change>,
     /// The catch-up progress of the new node, if the first queued change adds one.
-    pub learner: Option<Learner>,
+    pub(crate) learner: Option<Learner>,
 }
 
 /// A node that catches up before it becomes a voter. Catching up takes one or more rounds. Each
 /// round replicates the entries that the leader had when the round began (Ongaro 2014, 4.2.1).
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Learner {
+pub(crate) struct Learner {
     /// The learner's id.
-    pub node: NodeId,
+    pub(crate) node: NodeId,
     /// The number of the current round, starting at 1.
-    pub round: u8,
+    pub(crate) round: u8,
     /// The log index that the learner must reach to complete the current round.
-    pub until: u32,
+    pub(crate) until: u32,
     /// Start of the round, on the leader's monotonic clock.
-    pub began: LocalTime,
+    pub(crate) began: LocalTime,
     /// The learner's matchIndex at the last progress check.
-    pub matched: Option<u32>,
+    pub(crate) matched: Option<u32>,
     /// The time at which `matched` last advanced.
-    pub since: LocalTime,
+    pub(crate) since: LocalTime,
 }
 
 /// A node's membership status, as an observer sees it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum MembershipStatus {
+pub(crate) enum MembershipStatus {
     /// A voter.
     Votes,
     /// A learner that is catching up in order to become a voter.

@@ -40,7 +40,7 @@ impl From<Status> for Condition {
 }
 
 impl Condition {
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Condition::Running => names::status(Status::Running),
             Condition::Slowed => names::status(Status::Slowed),
@@ -49,7 +49,7 @@ impl Condition {
         }
     }
 
-    pub fn color(self) -> Color {
+    pub(crate) fn color(self) -> Color {
         match self {
             Condition::Running => Color::Answer,
             Condition::Slowed => Color::Warn,
@@ -78,17 +78,17 @@ pub(super) struct FactoryState {
     /// The time of the alert that began the current overheating period, if there is one.
     overheating_since: Option<Time>,
     /// The duration of the last overheating period that has ended.
-    pub overheated: Option<Span>,
+    pub(crate) overheated: Option<Span>,
     /// The reading that contradicts the last alert, until a reset or the next temperature.
-    pub contradiction: Option<ColdReading>,
+    pub(crate) contradiction: Option<ColdReading>,
     /// The angle of the large gear, in degrees.
-    pub angle: f64,
+    pub(crate) angle: f64,
     /// The last request of each client, indexed by node id.
-    pub last_request: Vec<Option<Action>>,
+    pub(crate) last_request: Vec<Option<Action>>,
     /// Number of times that each client has sent its last request, indexed by node id. Following a
     /// redirect does not count.
-    pub tries: Vec<u32>,
-    pub update: Option<OperatorUpdate>,
+    pub(crate) tries: Vec<u32>,
+    pub(crate) update: Option<OperatorUpdate>,
 }
 
 /// Returns the first time strictly between `after` and `before` at which an alert is due.
@@ -98,7 +98,7 @@ fn alert_due(orders: &[Order], after: Option<Time>, before: Time) -> Option<Time
 }
 
 impl FactoryState {
-    pub fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> FactoryState {
+    pub(crate) fn of(raft: &Raft, shot: &Shot<'_, Raft>) -> FactoryState {
         let (node_count, operator) = (shot.world.slots().len(), raft.operators());
         let (view, last_request, tries) =
             (View::default(), vec![None; node_count], vec![0; node_count]);
@@ -180,7 +180,7 @@ impl FactoryState {
         factory
     }
 
-    pub fn condition(&self) -> Condition {
+    pub(crate) fn condition(&self) -> Condition {
         let is_hot = self.overheating_since.is_some() && self.contradiction.is_none();
         match self.view.status {
             Status::Running | Status::Slowed if is_hot => Condition::Overheating,

@@ -23,23 +23,23 @@ const TRUNCATION_SHOWN: Span = Span::ms(60);
 
 /// A leader's count of the copies of one entry.
 pub(super) struct ReplicaCount {
-    pub leader: NodeId,
-    pub index: u32,
+    pub(crate) leader: NodeId,
+    pub(crate) index: u32,
     /// The voters that the leader knows to have the entry on disk.
-    pub stored: Vec<NodeId>,
-    pub is_committed: bool,
+    pub(crate) stored: Vec<NodeId>,
+    pub(crate) is_committed: bool,
     /// Whether the entry is still uncommitted, or was committed by the current event.
-    pub is_current: bool,
+    pub(crate) is_current: bool,
 }
 
 /// One status line below the log table: a short `figure` such as "3 of 5", and an explanation.
 pub(super) struct StatusLine {
-    pub key: String,
-    pub figure: String,
+    pub(crate) key: String,
+    pub(crate) figure: String,
     /// Alternative wordings of the explanation, longest first. The first that fits is shown.
-    pub wordings: Vec<String>,
-    pub color: Color,
-    pub sign: Sign,
+    pub(crate) wordings: Vec<String>,
+    pub(crate) color: Color,
+    pub(crate) sign: Sign,
 }
 
 fn line<const N: usize>(

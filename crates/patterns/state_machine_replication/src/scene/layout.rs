@@ -16,13 +16,13 @@ const BENDS: [f64; 9] = [0.0, 50.0, -50.0, 100.0, -100.0, 160.0, -160.0, 230.0, 
 
 /// The dimensions of the log table.
 pub(super) struct Grid {
-    pub frame: Rect,
+    pub(crate) frame: Rect,
     /// The area that holds the log entries, each of which is drawn as a tile.
-    pub cells: Rect,
+    pub(crate) cells: Rect,
     /// The height of a row.
-    pub row_height: f64,
+    pub(crate) row_height: f64,
     /// The number of entries that fit in a row with their labels.
-    pub columns: u32,
+    pub(crate) columns: u32,
 }
 
 /// An end of a track: the center of a participant, and the distance from that center at which the
@@ -30,29 +30,29 @@ pub(super) struct Grid {
 type Port = (Point, f64);
 
 pub(super) struct Layout {
-    pub room: Room,
+    pub(crate) room: Room,
     /// The radius of a node.
-    pub radius: f64,
+    pub(crate) radius: f64,
     /// Whether there is room for a second line of text under a node's role, such as "leader".
-    pub has_second_line: bool,
-    pub nodes: Vec<Point>,
+    pub(crate) has_second_line: bool,
+    pub(crate) nodes: Vec<Point>,
     /// Whether Node A, which then has no crown, has its label above it.
     has_label_above: bool,
     /// The box around the centers of the nodes.
-    pub ring: Rect,
-    pub machine: Point,
-    pub machine_scale: f64,
+    pub(crate) ring: Rect,
+    pub(crate) machine: Point,
+    pub(crate) machine_scale: f64,
     /// The label under the machine.
-    pub machine_label: Rect,
-    pub sensors: Vec<Rect>,
-    pub grid: Grid,
+    pub(crate) machine_label: Rect,
+    pub(crate) sensors: Vec<Rect>,
+    pub(crate) grid: Grid,
     /// The centers of the three participants that observe the cluster: the event stream, the
     /// database and the operator.
-    pub observers: [Point; 3],
+    pub(crate) observers: [Point; 3],
 }
 
 impl Layout {
-    pub fn new(raft: &Raft, room: Room) -> Option<Layout> {
+    pub(crate) fn new(raft: &Raft, room: Room) -> Option<Layout> {
         let (radius, ring) = match (room, raft.nodes) {
             (Room::Wide, ..=2) => (30.0, Rect::new(268.0, 100.0, 280.0, 230.0)),
             (Room::Wide, ..=5) => (30.0, Rect::new(268.0, 56.0, 328.0, 312.0)),
@@ -95,24 +95,24 @@ impl Layout {
         })
     }
 
-    pub fn is_narrow(&self) -> bool {
+    pub(crate) fn is_narrow(&self) -> bool {
         self.room == Room::Narrow
     }
 
     /// Returns the minimum track length on which the eye can follow a message.
-    pub fn min_track_length(&self) -> f64 {
+    pub(crate) fn min_track_length(&self) -> f64 {
         if self.is_narrow() { 66.0 } else { 96.0 }
     }
 
     /// Returns the place of the label with a node's role.
-    pub fn label(&self, id: NodeId) -> Rect {
+    pub(crate) fn label(&self, id: NodeId) -> Rect {
         let side = if self.has_label_above && id.0 == 0 { -1.0 } else { 1.0 };
         let center = self.nodes[id.index()].offset(0.0, side * (self.radius + 16.0));
         Rect::around(center, LABEL_WIDTH, 16.0)
     }
 
     /// Returns the path of a message. Both directions share one path.
-    pub fn track(&self, from: NodeId, to: NodeId) -> Track {
+    pub(crate) fn track(&self, from: NodeId, to: NodeId) -> Track {
         if from > to {
             return self.track(to, from).reversed();
         }

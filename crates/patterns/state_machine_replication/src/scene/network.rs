@@ -20,7 +20,7 @@ pub(super) struct PartitionLine {
 impl PartitionLine {
     /// Returns the partition line, if the nodes are split into two groups that a single line across
     /// the ring can separate.
-    pub fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
+    pub(crate) fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_far = |id: NodeId| id.0 > 0 && ctx.shot.is_cut(NodeId(0), id);
         let is_split = raft
@@ -59,7 +59,7 @@ impl PartitionLine {
     }
 
     /// Returns the fraction of a track's length at which it meets the partition line.
-    pub fn crossing(&self, track: &Track) -> Option<f64> {
+    pub(crate) fn crossing(&self, track: &Track) -> Option<f64> {
         let side = self.is_left(track.at(0.0));
         let mut shares = (1..=48).map(|step| f64::from(step) / 48.0);
         shares.find(|share| self.is_left(track.at(*share)) != side)

@@ -20,39 +20,39 @@ use sim::NodeId;
 /// The cues that select a remark. Some also change the rest of the scene.
 pub(crate) mod cue {
     /// Introduces the setup without replication, in which two nodes control one machine.
-    pub const TWO_NODES: &str = "two-nodes";
+    pub(crate) const TWO_NODES: &str = "two-nodes";
     /// States how many crashes clusters of odd and even size survive.
-    pub const ODD_SIZE: &str = "odd-size";
+    pub(crate) const ODD_SIZE: &str = "odd-size";
     /// States that the network will fail in this chapter.
-    pub const FRESH_START: &str = "fresh-start";
+    pub(crate) const FRESH_START: &str = "fresh-start";
     /// States that equal logs lead to equal states.
-    pub const SAME_LOG: &str = "same-log";
+    pub(crate) const SAME_LOG: &str = "same-log";
     /// Charts the election timers, and explains a term and “Vote?”.
-    pub const VOTING: &str = "voting";
+    pub(crate) const VOTING: &str = "voting";
     /// Counts the votes for the leader, and explains a no-op.
-    pub const NO_OP: &str = "no-op";
+    pub(crate) const NO_OP: &str = "no-op";
     /// Counts the copies that committed an entry, and explains the dots of routine messages.
-    pub const ROUTINE: &str = "routine";
+    pub(crate) const ROUTINE: &str = "routine";
     /// States that no node acts on an uncommitted entry, and that “5 mm/s” is a vibration reading.
-    pub const APPENDING: &str = "appending";
+    pub(crate) const APPENDING: &str = "appending";
     /// States that a check mark on a log entry is a copy that the leader counts, and that “5 mm/s”
     /// is a vibration reading.
-    pub const CONFIRMED: &str = "confirmed";
+    pub(crate) const CONFIRMED: &str = "confirmed";
     /// Marks the node that has restarted.
-    pub const RESTARTED: &str = "restarted";
+    pub(crate) const RESTARTED: &str = "restarted";
     /// Charts the last heartbeats of a crashed leader, and the election timers after them.
-    pub const SILENCE: &str = "silence";
+    pub(crate) const SILENCE: &str = "silence";
     /// States that the leader's log is up to date, and that voters reject an older log.
-    pub const UP_TO_DATE: &str = "up-to-date";
+    pub(crate) const UP_TO_DATE: &str = "up-to-date";
     /// Marks the leader that steps down, and hides routine traffic.
-    pub const STEPS_DOWN: &str = "steps-down";
+    pub(crate) const STEPS_DOWN: &str = "steps-down";
     /// Shows the entries that were just removed, the messages that replace them, and the
     /// consistency check that those messages passed.
-    pub const OVERWRITTEN: &str = "overwritten";
+    pub(crate) const OVERWRITTEN: &str = "overwritten";
     /// States how often the sensor had to send its alert, and for how long the machine overheated.
-    pub const TRIES: &str = "tries";
+    pub(crate) const TRIES: &str = "tries";
     /// Counts the tries of a request, which all have the same ID.
-    pub const SAME_ID: &str = "same-id";
+    pub(crate) const SAME_ID: &str = "same-id";
 }
 
 const VIBRATION: &str = "5 mm/s: a vibration reading";

@@ -22,18 +22,18 @@ const DENSE_COLUMN_WIDTH: f64 = 22.0;
 /// The range of log indexes that the table shows. If the longest log does not fit, the range ends
 /// with that log's last entry.
 pub(super) struct Window {
-    pub first: u32,
-    pub columns: u32,
+    pub(crate) first: u32,
+    pub(crate) columns: u32,
     /// The width of a column.
-    pub cell: f64,
+    pub(crate) cell: f64,
     /// Whether tiles show only their term, as in the Raft paper. That makes room for more columns,
     /// so that a conflict far from the end of the logs stays in view.
-    pub is_dense: bool,
+    pub(crate) is_dense: bool,
     left: f64,
 }
 
 impl Window {
-    pub fn of(ctx: &SceneContext<'_>) -> Window {
+    pub(crate) fn of(ctx: &SceneContext<'_>) -> Window {
         let grid = &ctx.layout.grid;
         let logs: Vec<&Log> = ctx.servers().map(|(id, server)| ctx.log_of(id, server)).collect();
         let longest = logs.iter().map(|log| log.last().index).max().unwrap_or(0);
@@ -52,12 +52,12 @@ impl Window {
         Window { first, columns, cell, is_dense, left: grid.cells.x }
     }
 
-    pub fn indexes(&self) -> Range<u32> {
+    pub(crate) fn indexes(&self) -> Range<u32> {
         self.first..self.first + self.columns
     }
 
     /// Returns the right edge of the column of this index.
-    pub fn right_edge(&self, index: u32) -> f64 {
+    pub(crate) fn right_edge(&self, index: u32) -> f64 {
         self.left + (f64::from(index + 1) - f64::from(self.first)) * self.cell
     }
 }

@@ -2,8 +2,8 @@
 //! snapshot or a lease, and can be laid out for every cluster size.
 
 use crate::Raft;
+use crate::checks::lease_runs::{SLOW_LEADER, SLOW_LEADER_ALLOWED};
 use crate::checks::paper;
-use crate::engine::lease;
 use crate::story::chapters::STORY;
 use lesson::Direction;
 use lesson::draw::{self, Color, Item, Room, Scene};
@@ -220,7 +220,7 @@ fn dots_lie_under_the_labels_of_a_crowded_election() {
 
 #[test]
 fn a_stale_read_is_marked_at_the_operator() {
-    for (query, is_stale) in [(lease::SLOW_LEADER, true), (lease::SLOW_LEADER_ALLOWED, false)] {
+    for (query, is_stale) in [(SLOW_LEADER, true), (SLOW_LEADER_ALLOWED, false)] {
         let trace = run::<Raft>(query);
         let scene = scene_at(&trace, events(&trace, "read-answered").next_back().expect("a read"));
         assert_eq!(item_text(&scene, "operator").contains("stale read"), is_stale, "{query}");

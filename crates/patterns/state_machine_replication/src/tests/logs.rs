@@ -6,7 +6,8 @@
 //! `log_test.go` or `progress_test.go`. The rows are rewritten for this crate's functions.
 
 use crate::engine::log::{Log, Position};
-use crate::engine::rules::{AppendCheck, append_entries, conflict_hint, next_index};
+use crate::engine::rules::log_matching::conflict_hint;
+use crate::engine::rules::{AppendCheck, append_entries, next_index};
 
 fn at(term: u32, index: u32) -> Position {
     Position::new(term, index)

@@ -5,6 +5,7 @@ mod algorithm;
 mod captions;
 mod checker;
 mod claims;
+mod examples;
 mod free_play;
 mod handlers;
 mod harness;

@@ -7,9 +7,10 @@
 //! crate's functions.
 
 use crate::engine::log::{Log, Position};
+use crate::engine::rules::voting::up_to_date;
 use crate::engine::rules::{
     Answer, Candidacy, LeaderContact, Refusal, Round, Tally, Voter, acknowledged, commit_index,
-    keeps_quorum, majority, tally, up_to_date, vote,
+    keeps_quorum, majority, tally, vote,
 };
 use sim::NodeId;
 

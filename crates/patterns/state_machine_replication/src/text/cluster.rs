@@ -5,14 +5,14 @@ use crate::engine::voters::Voters;
 /// The group of nodes that a count refers to, as in "3 of 5 nodes". The text says "voters" instead
 /// of "nodes" if some servers in the run do not vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Cluster {
+pub(crate) struct Cluster {
     pub(crate) size: usize,
     pub(crate) noun: &'static str,
 }
 
 impl Cluster {
     /// Describes `voters` in a run with `nodes` servers.
-    pub fn new(voters: Voters, nodes: u16) -> Cluster {
+    pub(crate) fn new(voters: Voters, nodes: u16) -> Cluster {
         let size = voters.count();
         Cluster { size, noun: if size == usize::from(nodes) { "node" } else { "voter" } }
     }

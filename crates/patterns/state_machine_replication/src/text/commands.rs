@@ -3,32 +3,32 @@
 use crate::engine::machine::{Action, Quantity};
 use crate::engine::message::Command;
 
-pub const WHAT: &str = "what";
-pub const VALUE: &str = "value";
-pub const SEND_READING: &str = "Send a reading";
-pub const SEND_ALERT: &str = "Send a high temperature alert";
-pub const READ: &str = "Read the machine's state";
-pub const RESET: &str = "Reset the machine";
-pub const SUBSCRIBE: &str = "Subscribe to the event stream";
-pub const UNSUBSCRIBE: &str = "Unsubscribe";
-pub const DAMAGE: &str = "Damage the log's disk";
-pub const REPAIR: &str = "Put in a new disk";
-pub const ADD: &str = "Add a voter";
-pub const REMOVE: &str = "Remove a voter";
-pub const TO_ADD: &str = "node to add";
-pub const TO_REMOVE: &str = "node to remove";
-pub const UNKNOWN_QUANTITY: &str = "a sensor reads temperature, vibration or energy";
+pub(crate) const WHAT: &str = "what";
+pub(crate) const VALUE: &str = "value";
+pub(crate) const SEND_READING: &str = "Send a reading";
+pub(crate) const SEND_ALERT: &str = "Send a high temperature alert";
+pub(crate) const READ: &str = "Read the machine's state";
+pub(crate) const RESET: &str = "Reset the machine";
+pub(crate) const SUBSCRIBE: &str = "Subscribe to the event stream";
+pub(crate) const UNSUBSCRIBE: &str = "Unsubscribe";
+pub(crate) const DAMAGE: &str = "Damage the log's disk";
+pub(crate) const REPAIR: &str = "Put in a new disk";
+pub(crate) const ADD: &str = "Add a voter";
+pub(crate) const REMOVE: &str = "Remove a voter";
+pub(crate) const TO_ADD: &str = "node to add";
+pub(crate) const TO_REMOVE: &str = "node to remove";
+pub(crate) const UNKNOWN_QUANTITY: &str = "a sensor reads temperature, vibration or energy";
 
-pub fn no_command(verb: &str) -> String {
+pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub fn no_addressee(code: &str) -> String {
+pub(crate) fn no_addressee(code: &str) -> String {
     format!("“{code}” is not a Raft node")
 }
 
 /// Describes a command to `who` as a sentence without its full stop.
-pub fn command_caption(who: &str, command: &Command) -> String {
+pub(crate) fn command_caption(who: &str, command: &Command) -> String {
     match command {
         Command::Ask(Action::Reading(quantity, value)) => {
             let (word, unit) = (quantity.word(), quantity.unit());
@@ -48,6 +48,6 @@ pub fn command_caption(who: &str, command: &Command) -> String {
 }
 
 /// Describes a repair command to a node that has not lost its log.
-pub fn needs_no_repair(who: &str) -> String {
+pub(crate) fn needs_no_repair(who: &str) -> String {
     format!("{who} is not waiting for repair, so it keeps its disk")
 }

@@ -16,7 +16,7 @@ use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Forgotten<'c> {
+pub(crate) enum Forgotten<'c> {
     /// A leader's queued membership changes.
     Changes(&'c [Change]),
     /// The sequence number of a client's pending request, and the number of requests queued behind
@@ -43,22 +43,22 @@ impl fmt::Display for Forgotten<'_> {
     }
 }
 
-pub fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
+pub(crate) fn crashes_and_forgets(who: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{who} crashes. It forgets {forgotten}.")
 }
 
 /// Like `crashes_and_forgets`, for a crash in the middle of a step whose caption is `step`. The
 /// crash itself is not mentioned here, because the recorder appends a sentence about it.
-pub fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
+pub(crate) fn forgets_in_step(step: &str, forgotten: &Forgotten<'_>) -> String {
     format!("{step} It forgets {forgotten}, because it does not finish this step.")
 }
 
-pub fn unheard_request(number: u32) -> String {
+pub(crate) fn unheard_request(number: u32) -> String {
     format!("No node listens to it, so request #{number} is not sent.")
 }
 
 /// Returns a short label for `note` in the diagram, or `None` if the note gets no label.
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Leads { term } => Some(format!("leads term {term}")),
         Note::StepsDown { .. } => Some("steps down".to_string()),
@@ -498,7 +498,7 @@ impl Note {
 }
 
 /// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
+pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Stands { round: Round::Pre, .. } => &["checks"],
         Note::Reconfigures { course: ChangeStatus::PassedOn(_), .. } => &["asks"],

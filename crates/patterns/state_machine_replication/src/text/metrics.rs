@@ -2,7 +2,7 @@
 //! predict the metrics' values.
 
 /// The labels of a run's metrics, by their names in exports.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("commit_ms", "From log to commit, ms"),
     ("answer_ms", "From request to answer, ms"),
     ("election_ms", "Without a leader, each time, ms"),
@@ -17,9 +17,9 @@ pub const METRICS: &[(&str, &str)] = &[
     ("events", "Events published"),
 ];
 
-pub const COMMIT_TIME: &str = "a majority's round trip and a forced write";
-pub const SPLIT_SHARE: &str = "\
+pub(crate) const COMMIT_TIME: &str = "a majority's round trip and a forced write";
+pub(crate) const SPLIT_SHARE: &str = "\
 Ongaro 2014, chapter 9: c of s nodes stand within l of each other, where l is the forced write and \
 the delay as a part of the range";
-pub const ELECTION_TIME: &str = "\
+pub(crate) const ELECTION_TIME: &str = "\
 the first timeout, a round trip and two forced writes; again if nobody wins";

@@ -12,23 +12,23 @@ mod cluster;
 mod commands;
 mod events;
 mod metrics;
-pub mod names;
+pub(crate) mod names;
 mod obstacles;
 pub(crate) mod pseudocode;
 pub(crate) mod rules_off;
 mod settings;
 
-pub use cluster::Cluster;
-pub use commands::{
+pub(crate) use cluster::Cluster;
+pub(crate) use commands::{
     ADD, DAMAGE, READ, REMOVE, REPAIR, RESET, SEND_ALERT, SEND_READING, SUBSCRIBE, TO_ADD,
     TO_REMOVE, UNKNOWN_QUANTITY, UNSUBSCRIBE, VALUE, WHAT, command_caption, needs_no_repair,
     no_addressee, no_command,
 };
-pub use events::{
+pub(crate) use events::{
     Forgotten, crashes_and_forgets, flag, forgets_in_step, sending_verbs, unheard_request,
 };
-pub use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
-pub use names::{alerts, entries, letter, letters, node};
+pub(crate) use metrics::{COMMIT_TIME, ELECTION_TIME, METRICS, SPLIT_SHARE};
+pub(crate) use names::{alerts, entries, letter, letters, node};
 pub(crate) use obstacles::blocks_election;
-pub use obstacles::{because, obstacle, timeouts};
-pub use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD, rule_off_effect};
+pub(crate) use obstacles::{because, obstacle, timeouts};
+pub(crate) use settings::{MISTAKE, READS, REPLICATION, SETTINGS, WORKLOAD, rule_off_effect};

@@ -13,7 +13,7 @@ use lesson::kit::words::{listed, pluralize};
 use sim::NodeId;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
-pub fn request(action: Action) -> String {
+pub(crate) fn request(action: Action) -> String {
     match action {
         Action::Reading(quantity, value) => {
             format!("{} {}", reading_value(value), quantity.unit())
@@ -31,7 +31,7 @@ fn reading_value(value: i32) -> String {
 }
 
 /// Returns the short name of a log entry.
-pub fn entry(entry: &Entry) -> String {
+pub(crate) fn entry(entry: &Entry) -> String {
     match entry.what {
         Payload::Noop => "no-op".to_string(),
         Payload::Apply(it) => request(it.ask),
@@ -40,7 +40,7 @@ pub fn entry(entry: &Entry) -> String {
 }
 
 /// Returns the alternative names of a log entry, longest first: "71 °C", "71°C" and "71".
-pub fn entry_wordings(log_entry: &Entry) -> Vec<String> {
+pub(crate) fn entry_wordings(log_entry: &Entry) -> Vec<String> {
     let mut wordings = vec![entry(log_entry)];
     if let Payload::Apply(request) = log_entry.what
         && let Action::Reading(quantity, value) = request.ask
@@ -53,7 +53,7 @@ pub fn entry_wordings(log_entry: &Entry) -> Vec<String> {
 
 /// Returns the name of a state of the factory machine. If you change a name, also check the colored
 /// words in `story/chapters.rs`, which include two of these names.
-pub const fn status(status: Status) -> &'static str {
+pub(crate) const fn status(status: Status) -> &'static str {
     match status {
         Status::Running => "running",
         Status::Slowed => "slowed",
@@ -62,7 +62,7 @@ pub const fn status(status: Status) -> &'static str {
 }
 
 /// Returns the short name of an event of the stream.
-pub fn event(item: Item) -> String {
+pub(crate) fn event(item: Item) -> String {
     match item {
         Item::Transition(transition) => transition.status.to_string(),
         Item::Unreadable(id) => format!("{} lost log", letter(id)),
@@ -70,7 +70,7 @@ pub fn event(item: Item) -> String {
 }
 
 /// Returns the name of a message without its content.
-pub fn kind(message: &Message) -> &'static str {
+pub(crate) fn kind(message: &Message) -> &'static str {
     match message {
         Message::Vote { round: Round::Pre, .. } => "PreVote",
         Message::Vote { round: Round::Real, .. } => "RequestVote",
@@ -101,7 +101,7 @@ pub fn kind(message: &Message) -> &'static str {
 }
 
 /// Returns the title of a message: its kind, and its main content in parentheses.
-pub fn title(message: &Message) -> String {
+pub(crate) fn title(message: &Message) -> String {
     let content = match message {
         Message::Append { prev, entries, .. } if !entries.is_empty() => match entries.as_slice() {
             [only] => format!("entry {}: {}", prev.index + 1, entry(only)),
@@ -136,17 +136,17 @@ pub fn title(message: &Message) -> String {
 }
 
 /// Returns a server's letter. Servers have the lowest node ids, so id 0 is A.
-pub fn letter(id: NodeId) -> char {
+pub(crate) fn letter(id: NodeId) -> char {
     cast::letter(id.0)
 }
 
 /// Returns a server's name: "Node A".
-pub fn node(id: NodeId) -> String {
+pub(crate) fn node(id: NodeId) -> String {
     cast::named("Node", id)
 }
 
 /// Returns the voters' letters: "A B D".
-pub fn letters(voters: Voters) -> String {
+pub(crate) fn letters(voters: Voters) -> String {
     voters.iter().map(|id| letter(id).to_string()).collect::<Vec<_>>().join(" ")
 }
 
@@ -160,7 +160,7 @@ pub(crate) fn nodes(voters: Voters) -> String {
 }
 
 /// Formats a count: "1 entry", "4 entries".
-pub fn entries(count: usize) -> String {
+pub(crate) fn entries(count: usize) -> String {
     match count {
         1 => "1 entry".to_string(),
         _ => format!("{count} entries"),
@@ -168,6 +168,6 @@ pub fn entries(count: usize) -> String {
 }
 
 /// Formats a count: "1 alert", "2 alerts".
-pub fn alerts(count: u32) -> String {
+pub(crate) fn alerts(count: u32) -> String {
     pluralize(count, "alert")
 }

@@ -6,11 +6,11 @@ use crate::checks::leaderless::Obstacle;
 use sim::NodeId;
 
 /// Returns a clause such as ", because no node reaches a majority", or nothing without a reason.
-pub fn because(raft: &Raft, why: Option<Obstacle>) -> String {
+pub(crate) fn because(raft: &Raft, why: Option<Obstacle>) -> String {
     why.map_or(String::new(), |why| format!(", because {}", obstacle(raft, why)))
 }
 
-pub fn obstacle(raft: &Raft, why: Obstacle) -> String {
+pub(crate) fn obstacle(raft: &Raft, why: Obstacle) -> String {
     match why {
         Obstacle::TooFew { working: 0, .. } => "no node that votes is working".to_string(),
         Obstacle::TooFew { working, needed } => {
@@ -42,7 +42,7 @@ pub fn obstacle(raft: &Raft, why: Obstacle) -> String {
 }
 
 /// Formats the range of election timeouts: "150 ms to 300 ms", "exactly 2 s".
-pub fn timeouts(raft: &Raft) -> String {
+pub(crate) fn timeouts(raft: &Raft) -> String {
     match raft.timeout_range() {
         (shortest, longest) if shortest == longest => format!("exactly {shortest}"),
         (shortest, longest) => format!("{shortest} to {longest}"),

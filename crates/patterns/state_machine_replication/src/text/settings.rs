@@ -4,7 +4,7 @@
 use lesson::Phrase;
 use lesson::phrase::{description_by_id, phrase};
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("nodes", "Nodes", "How many nodes keep a copy of the log and of the machine's state"),
     phrase(
         "sensors",
@@ -72,24 +72,24 @@ pub const SETTINGS: &[Phrase] = &[
     ),
 ];
 
-pub const REPLICATION: &[(&str, &str)] = &[
+pub(crate) const REPLICATION: &[(&str, &str)] = &[
     ("raft", "every node applies what is committed, in the same order"),
     ("none", "every node acts at once on what its own sensor reports"),
 ];
 
-pub const READS: &[(&str, &str)] = &[
+pub(crate) const READS: &[(&str, &str)] = &[
     ("index", "The leader asks a majority whether it still leads, and then answers"),
     ("lease", "The leader trusts its last heartbeat for a while, which needs CheckQuorum"),
 ];
 
-pub const WORKLOAD: &[(&str, &str)] = &[
+pub(crate) const WORKLOAD: &[(&str, &str)] = &[
     ("story", "the story"),
     ("election", "the first leader crashes for good, and the next election is measured"),
     ("idle", "nothing"),
     ("steady", "every sensor sends its next reading as soon as the last one is answered"),
 ];
 
-pub const MISTAKE: &[(&str, &str)] = &[
+pub(crate) const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
     ("forget-vote", rule_off_effect("vote-on-disk")),
     ("old-terms", rule_off_effect("own-term")),
@@ -126,6 +126,6 @@ const RULE_OFF_EFFECTS: &[(&str, &str)] = &[
 ];
 
 /// Describes the nodes' behavior when the rule on `line` is off.
-pub const fn rule_off_effect(line: &str) -> &'static str {
+pub(crate) const fn rule_off_effect(line: &str) -> &'static str {
     description_by_id(line, RULE_OFF_EFFECTS)
 }

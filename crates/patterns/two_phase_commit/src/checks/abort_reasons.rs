@@ -24,18 +24,18 @@ use sim::NodeId;
 
 /// An abort without a valid reason.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct UnjustifiedAbort {
+pub(crate) struct UnjustifiedAbort {
     /// The node that aborted.
-    pub who: NodeId,
+    pub(crate) who: NodeId,
     /// The aborted transaction.
-    pub tx: Tx,
+    pub(crate) tx: Tx,
     /// The flaw in the stated reason.
-    pub lack: ReasonFlaw,
+    pub(crate) lack: ReasonFlaw,
 }
 
 /// The flaw in the stated reason for an abort.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum ReasonFlaw {
+pub(crate) enum ReasonFlaw {
     /// The abort cites a no vote from the given node, which did not vote no.
     NoRefusal(NodeId),
     /// The reason is a vote timeout, but all votes had arrived.

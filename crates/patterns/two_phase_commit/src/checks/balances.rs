@@ -45,7 +45,7 @@ pub(crate) fn bank_states<'w>(
 /// Returns the total amount of money: the sum of all balances, plus outstanding changes. A change
 /// is outstanding if its transaction has committed at another participant, but not yet at this one.
 /// In a saga, the money in transit is added instead.
-pub fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
+pub(crate) fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> i64 {
     let banks = bank_states(lesson, world);
     let mut sum: i64 = banks.iter().map(|(_, bank)| bank.balance).sum();
     if lesson.variant == Variant::Saga {

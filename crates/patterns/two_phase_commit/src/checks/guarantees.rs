@@ -22,34 +22,34 @@ use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::{NodeId, Property, Scope, Status, World};
 
-pub use super::balances::total_money;
+pub(crate) use super::balances::total_money;
 
 /// All nodes reach the same decision.
-pub const AGREEMENT: &str = "agreement";
+pub(crate) const AGREEMENT: &str = "agreement";
 /// A transaction commits only if every participant voted yes.
-pub const UNANIMITY: &str = "unanimity";
+pub(crate) const UNANIMITY: &str = "unanimity";
 /// No abort happens without a valid reason (non-triviality).
-pub const GROUNDED: &str = "grounded";
+pub(crate) const GROUNDED: &str = "grounded";
 /// A decision is final.
-pub const STABILITY: &str = "stability";
+pub(crate) const STABILITY: &str = "stability";
 /// No participant is blocked forever: each one that has been up since its vote reaches a decision.
-pub const TERMINATION: &str = "termination";
+pub(crate) const TERMINATION: &str = "termination";
 /// The total amount of money is conserved.
-pub const MONEY: &str = "money";
+pub(crate) const MONEY: &str = "money";
 /// No balance becomes negative.
-pub const OVERDRAFT: &str = "overdraft";
+pub(crate) const OVERDRAFT: &str = "overdraft";
 /// A participant's PREPARED record is durable before it votes yes.
-pub const LOGGED: &str = "logged";
+pub(crate) const LOGGED: &str = "logged";
 /// An account is locked exactly while its transaction is prepared and undecided.
-pub const LOCKED: &str = "locked";
+pub(crate) const LOCKED: &str = "locked";
 /// At least one transfer commits.
-pub const PROGRESS: &str = "progress";
+pub(crate) const PROGRESS: &str = "progress";
 /// Saga: in the end, either all steps are done or none remains in effect.
-pub const ATOMIC: &str = "atomic";
+pub(crate) const ATOMIC: &str = "atomic";
 /// No transaction sees another one half done.
-pub const ISOLATED: &str = "isolated";
+pub(crate) const ISOLATED: &str = "isolated";
 /// Saga: no transfer stays half done.
-pub const RESOLVED: &str = "resolved";
+pub(crate) const RESOLVED: &str = "resolved";
 
 type CheckResult = Result<(), String>;
 

@@ -12,7 +12,7 @@ use sim::{NodeId, Renaming, Span, Time};
 
 /// The time that a node has spent in a state, summed over all intervals.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct TimeInState {
+pub(crate) struct TimeInState {
     since: Option<Time>,
     accumulated: Span,
 }
@@ -29,64 +29,64 @@ impl TimeInState {
     }
 
     /// Returns the total time up to `now`.
-    pub fn until(&self, now: Time) -> Span {
+    pub(crate) fn until(&self, now: Time) -> Span {
         Span(self.accumulated.0 + self.since.map_or(0, |since| now.since(since).0))
     }
 }
 
 /// The global history of one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct TxHistory {
+pub(crate) struct TxHistory {
     /// The kind of transaction.
-    pub task: Task,
+    pub(crate) task: Task,
     /// The participants and their balance changes.
-    pub changes: Changes,
+    pub(crate) changes: Changes,
     /// The start time.
-    pub began: Time,
+    pub(crate) began: Time,
     /// Each participant's first vote.
-    pub votes: SortedMap<NodeId, Vote>,
+    pub(crate) votes: SortedMap<NodeId, Vote>,
     /// Each node's first decision, including the coordinator's.
-    pub decisions: SortedMap<NodeId, Decision>,
+    pub(crate) decisions: SortedMap<NodeId, Decision>,
     /// The time and outcome of the coordinator's decision.
-    pub verdict: Option<(Time, Decision)>,
+    pub(crate) verdict: Option<(Time, Decision)>,
     /// The last time that a participant applied the decision, moved money or released a credit.
-    pub applied: Option<Time>,
+    pub(crate) applied: Option<Time>,
     /// The time at which the coordinator had every participant's acknowledgment.
-    pub ended: Option<Time>,
+    pub(crate) ended: Option<Time>,
     /// The nodes that have crashed and restarted since the transaction began. Includes the
     /// coordinator only if it crashed before announcing a decision.
-    pub failed: SortedSet<NodeId>,
+    pub(crate) failed: SortedSet<NodeId>,
     /// Three-phase: the participants that have precommitted.
-    pub precommitted: SortedSet<NodeId>,
+    pub(crate) precommitted: SortedSet<NodeId>,
     /// The nodes that took over from the coordinator: participants in three-phase commit, or backup
     /// coordinators.
-    pub took_over: SortedSet<NodeId>,
+    pub(crate) took_over: SortedSet<NodeId>,
     /// The time that each participant spent in doubt.
-    pub doubt: SortedMap<NodeId, TimeInState>,
+    pub(crate) doubt: SortedMap<NodeId, TimeInState>,
     /// The time that each participant spent waiting for a lock.
-    pub queued: SortedMap<NodeId, TimeInState>,
+    pub(crate) queued: SortedMap<NodeId, TimeInState>,
 }
 
 /// A vote or decision that a node reversed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Reversal {
+pub(crate) struct Reversal {
     /// The node.
-    pub who: NodeId,
+    pub(crate) who: NodeId,
     /// The transaction.
-    pub tx: Tx,
+    pub(crate) tx: Tx,
     /// The first decision and the conflicting one, or `None` if the node changed its vote.
-    pub decisions: Option<(Decision, Decision)>,
+    pub(crate) decisions: Option<(Decision, Decision)>,
 }
 
 /// Saga: an isolation violation, in which an account was used between a step and its compensation.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct DirtyRead {
+pub(crate) struct DirtyRead {
     /// The node that holds the account.
-    pub at: NodeId,
+    pub(crate) at: NodeId,
     /// The transaction whose step was compensated.
-    pub tx: Tx,
+    pub(crate) tx: Tx,
     /// The transaction that used the account in between.
-    pub by: Tx,
+    pub(crate) by: Tx,
 }
 
 /// The history of all transactions.
@@ -242,7 +242,7 @@ impl History {
     }
 
     /// Returns the history of every transaction.
-    pub fn transactions(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
+    pub(crate) fn transactions(&self) -> impl Iterator<Item = (Tx, &TxHistory)> {
         self.transactions.iter().map(|(tx, tx_history)| (*tx, tx_history))
     }
 
@@ -253,32 +253,32 @@ impl History {
     }
 
     /// Returns the history of `tx`.
-    pub fn transaction(&self, tx: Tx) -> Option<&TxHistory> {
+    pub(crate) fn transaction(&self, tx: Tx) -> Option<&TxHistory> {
         self.transactions.get(&tx)
     }
 
     /// The first vote or decision that was changed, if there is one.
-    pub fn reversal(&self) -> Option<&Reversal> {
+    pub(crate) fn reversal(&self) -> Option<&Reversal> {
         self.reversals.first()
     }
 
     /// The first abort without a valid reason, if there is one.
-    pub fn unjustified_abort(&self) -> Option<&UnjustifiedAbort> {
+    pub(crate) fn unjustified_abort(&self) -> Option<&UnjustifiedAbort> {
         self.unjustified_abort.as_ref()
     }
 
     /// The lowest balance that any node reported.
-    pub fn lowest_balance(&self) -> Option<i64> {
+    pub(crate) fn lowest_balance(&self) -> Option<i64> {
         self.lowest_balance
     }
 
     /// Saga: the first account that was used between a step and its compensation.
-    pub fn dirty_read(&self) -> Option<&DirtyRead> {
+    pub(crate) fn dirty_read(&self) -> Option<&DirtyRead> {
         self.dirty_read.as_ref()
     }
 
     /// The totals that audits found, in order.
-    pub fn audits(&self) -> &[i64] {
+    pub(crate) fn audits(&self) -> &[i64] {
         &self.audits
     }
 }
@@ -304,13 +304,13 @@ impl TxHistory {
 
     /// Whether any node has decided to commit. With `protocol=none`, a transaction counts as
     /// committed if it ended without a refused debit.
-    pub fn is_committed(&self) -> bool {
+    pub(crate) fn is_committed(&self) -> bool {
         let commits = self.decisions.values().any(|decision| *decision == Decision::Commit);
         commits || (self.ended.is_some() && self.verdict.is_none())
     }
 
     /// Whether some node has decided to abort and none to commit.
-    pub fn is_aborted(&self) -> bool {
+    pub(crate) fn is_aborted(&self) -> bool {
         let decided = self.verdict.is_some() || !self.decisions.is_empty();
         decided && !self.is_committed()
     }

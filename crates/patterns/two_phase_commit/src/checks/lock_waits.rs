@@ -9,9 +9,9 @@ use sim::NodeId;
 /// An undecided transaction that is queued for an account's lock.
 #[derive(Copy, Clone, PartialEq, Eq)]
 pub(crate) struct LockWait {
-    pub tx: Tx,
-    pub bank: NodeId,
-    pub holder: Tx,
+    pub(crate) tx: Tx,
+    pub(crate) bank: NodeId,
+    pub(crate) holder: Tx,
 }
 
 pub(crate) fn lock_waits(banks: &Banks<'_>, history: &History) -> Vec<LockWait> {

@@ -1,10 +1,10 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
-pub mod abort_reasons;
+pub(crate) mod abort_reasons;
 pub(crate) mod balances;
 pub(crate) mod decisions;
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod lock_time;
 pub(crate) mod lock_waits;
 pub(crate) mod measures;

@@ -3,38 +3,39 @@
 use crate::text::names::{account, node};
 
 /// Reasons why a guarantee is not promised under the current settings.
-pub mod unless {
-    pub const NO_VOTES: &str = "without a protocol, no node votes or decides";
-    pub const NOTHING_TIES: &str = "without a protocol, nothing ties the debit to the credit";
-    pub const SILENCE_IS_TRUSTED: &str =
+pub(crate) mod unless {
+    pub(crate) const NO_VOTES: &str = "without a protocol, no node votes or decides";
+    pub(crate) const NOTHING_TIES: &str =
+        "without a protocol, nothing ties the debit to the credit";
+    pub(crate) const SILENCE_IS_TRUSTED: &str =
         "three-phase commit takes silence for a crash, so nodes out of contact can decide apart";
-    pub const ALL_IN_DOUBT: &str =
+    pub(crate) const ALL_IN_DOUBT: &str =
         "when every node that can be asked is in doubt, all of them have to wait";
-    pub const COORDINATOR_IS_DOWN: &str =
+    pub(crate) const COORDINATOR_IS_DOWN: &str =
         "until the coordinator's decision reaches it, a node that has voted yes has to wait";
-    pub const MAJORITY_IS_DOWN: &str =
+    pub(crate) const MAJORITY_IS_DOWN: &str =
         "while no majority of the coordinators can be reached, a node in doubt has to wait";
-    pub const NOTHING_IS_LOCKED: &str =
+    pub(crate) const NOTHING_IS_LOCKED: &str =
         "a saga locks no account, so others see each step before the next one is done";
-    pub const STAYS_PAUSED: &str = "a node that stays paused cannot learn the decision";
-    pub const STAYS_HALF_DONE: &str =
+    pub(crate) const STAYS_PAUSED: &str = "a node that stays paused cannot learn the decision";
+    pub(crate) const STAYS_HALF_DONE: &str =
         "a saga does one step at a time, so a transfer can stay half done";
 }
 
 /// Reasons why a guarantee is still undetermined at the end of a run.
-pub mod open {
+pub(crate) mod open {
     use super::node;
     use crate::engine::record::money;
     use sim::{NodeId, Status};
 
-    pub const IN_A_MESSAGE: &str = "a message that changes a balance has not arrived yet";
+    pub(crate) const IN_A_MESSAGE: &str = "a message that changes a balance has not arrived yet";
 
-    pub fn half_done(tx: &str) -> String {
+    pub(crate) fn half_done(tx: &str) -> String {
         format!("{tx} is half done when the run ends")
     }
 
     /// Describes a participant in doubt that has not been running ever since its vote.
-    pub fn in_doubt(who: NodeId, status: Status, tx: &str) -> String {
+    pub(crate) fn in_doubt(who: NodeId, status: Status, tx: &str) -> String {
         let who = node(who);
         match status {
             Status::Up => format!("{who} has restarted and is still in doubt about {tx}"),
@@ -46,13 +47,13 @@ pub mod open {
     }
 
     /// Describes a transfer without a protocol whose debit is done and whose credit is not.
-    pub fn owed(amount: i64) -> String {
+    pub(crate) fn owed(amount: i64) -> String {
         format!("{} is in no account, and only the coordinator's memory has it", money(amount))
     }
 
     /// Describes money in transit. `amount` is negative if a debit has been compensated while its
     /// credit is still in effect. The accounts then hold more than at the start.
-    pub fn in_transit(tx: &str, amount: i64) -> String {
+    pub(crate) fn in_transit(tx: &str, amount: i64) -> String {
         if amount < 0 {
             format!("{} of {tx} is in two accounts until one step is undone", money(-amount))
         } else {
@@ -65,22 +66,22 @@ pub mod open {
 }
 
 /// Descriptions of guarantee violations.
-pub mod broken {
+pub(crate) mod broken {
     use super::{account, node};
     use crate::checks::abort_reasons::{ReasonFlaw, UnjustifiedAbort};
     use crate::checks::history::Reversal;
     use crate::engine::record::money;
     use sim::NodeId;
 
-    pub fn agreement(tx: &str, one: NodeId, other: NodeId) -> String {
+    pub(crate) fn agreement(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} commits {tx}, but {} aborts it", node(one), node(other))
     }
 
-    pub fn unanimity(tx: &str, who: NodeId, missing: NodeId) -> String {
+    pub(crate) fn unanimity(tx: &str, who: NodeId, missing: NodeId) -> String {
         format!("{} commits {tx}, but {} has not voted yes", node(who), node(missing))
     }
 
-    pub fn unjustified_abort(
+    pub(crate) fn unjustified_abort(
         UnjustifiedAbort { who, lack: flaw, .. }: &UnjustifiedAbort,
         tx: &str,
     ) -> String {
@@ -110,7 +111,7 @@ pub mod broken {
         format!("{} aborts {tx} {why}", node(*who))
     }
 
-    pub fn stability(Reversal { who, decisions, .. }: &Reversal, tx: &str) -> String {
+    pub(crate) fn stability(Reversal { who, decisions, .. }: &Reversal, tx: &str) -> String {
         let who = node(*who);
         match decisions {
             None => format!("{who} voted on {tx} first one way and then the other"),
@@ -118,7 +119,7 @@ pub mod broken {
         }
     }
 
-    pub fn wrong_total(sum: i64, initial: i64) -> String {
+    pub(crate) fn wrong_total(sum: i64, initial: i64) -> String {
         if sum < initial {
             format!("{} of {} is missing", money(initial - sum), money(initial))
         } else {
@@ -126,54 +127,54 @@ pub mod broken {
         }
     }
 
-    pub fn overdraft(who: NodeId, balance: i64) -> String {
+    pub(crate) fn overdraft(who: NodeId, balance: i64) -> String {
         format!("account {} at {} holds {}", account(who), node(who), money(balance))
     }
 
-    pub fn logged(tx: &str, who: NodeId) -> String {
+    pub(crate) fn logged(tx: &str, who: NodeId) -> String {
         format!("{} has voted yes on {tx}, but PREPARED is not on its disk", node(who))
     }
 
-    pub fn locked_for(who: NodeId, tx: &str) -> String {
+    pub(crate) fn locked_for(who: NodeId, tx: &str) -> String {
         format!("{tx} has locked the account of {}, but is not prepared there", node(who))
     }
 
-    pub fn not_locked(who: NodeId, tx: &str) -> String {
+    pub(crate) fn not_locked(who: NodeId, tx: &str) -> String {
         format!("{tx} is prepared and undecided at {}, but the account is not locked", node(who))
     }
 
-    pub fn prepared_many(who: NodeId, count: usize) -> String {
+    pub(crate) fn prepared_many(who: NodeId, count: usize) -> String {
         format!("{} has prepared {count} transfers at once", node(who))
     }
 
-    pub fn termination(who: NodeId, tx: &str) -> String {
+    pub(crate) fn termination(who: NodeId, tx: &str) -> String {
         format!("{} is still in doubt about {tx}", node(who))
     }
 
-    pub fn atomic(tx: &str, one: NodeId, other: NodeId) -> String {
+    pub(crate) fn atomic(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{tx} is over, and {} has done its step, but {} has not", node(one), node(other))
     }
 
-    pub fn half_done(tx: &str, one: NodeId, other: NodeId) -> String {
+    pub(crate) fn half_done(tx: &str, one: NodeId, other: NodeId) -> String {
         format!("{} has done its step of {tx}, but {} has not", node(one), node(other))
     }
 
-    pub fn unstarted(tx: &str) -> String {
+    pub(crate) fn unstarted(tx: &str) -> String {
         format!("{tx} is stuck before its first step")
     }
 
-    pub fn pending(tx: &str, who: NodeId, amount: i64) -> String {
+    pub(crate) fn pending(tx: &str, who: NodeId, amount: i64) -> String {
         format!("{} from {tx} is still pending at {}", money(amount), node(who))
     }
 
-    pub fn audit(sum: i64, initial: i64) -> String {
+    pub(crate) fn audit(sum: i64, initial: i64) -> String {
         format!("an audit has found {}, but the bank began with {}", money(sum), money(initial))
     }
 
-    pub fn isolated(at: NodeId, tx: &str, by: &str) -> String {
+    pub(crate) fn isolated(at: NodeId, tx: &str, by: &str) -> String {
         let account = account(at);
         format!("{by} has used account {account} between a step of {tx} and its compensation")
     }
 
-    pub const PROGRESS: &str = "no transfer has been committed";
+    pub(crate) const PROGRESS: &str = "no transfer has been committed";
 }

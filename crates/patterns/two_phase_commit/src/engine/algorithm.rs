@@ -14,7 +14,7 @@ use sim::{Context, Lines};
 
 lines! {
     /// The named lines of the listing, in the order that exports and links use.
-    pub enum Line {
+    pub(crate) enum Line {
         OnTransfer = "on-transfer",
         SendPrepare = "send-prepare",
         AllVotes = "all-votes",

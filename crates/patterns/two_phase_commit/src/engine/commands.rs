@@ -49,7 +49,7 @@ pub(crate) fn parse(verb: &str, args: &[Arg]) -> Result<Command, String> {
 impl TwoPhaseCommit {
     /// Returns the kind of transaction that `command` starts, and the balance change at each
     /// participant.
-    pub fn changes(&self, command: &Command) -> (Task, Changes) {
+    pub(crate) fn changes(&self, command: &Command) -> (Task, Changes) {
         let mut changes = Changes::new();
         match command {
             Command::Transfer { from, to, amount } => {

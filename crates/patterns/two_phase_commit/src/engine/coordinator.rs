@@ -20,42 +20,42 @@ use sim::{Context, Input, NodeId};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Coordinator {
     /// Whether the coordinator has restarted after a crash.
-    pub boot: Boot,
+    pub(crate) boot: Boot,
     /// The write-ahead log.
-    pub log: Log,
+    pub(crate) log: Log,
     /// The last transaction id issued. It survives a crash, so no id is reused. This models a
     /// coordinator that reserves blocks of ids on disk. The metrics do not count those disk writes.
-    pub numbered: u32,
+    pub(crate) numbered: u32,
     /// The last transaction id issued before the current boot. A transaction with an id up to this
     /// one began before the last crash.
-    pub before: u32,
+    pub(crate) before: u32,
     /// The open transactions. They are kept in memory, so a crash loses them.
-    pub deals: SortedMap<Tx, Transaction>,
+    pub(crate) deals: SortedMap<Tx, Transaction>,
 }
 
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Transaction {
+pub(crate) struct Transaction {
     /// The kind of transaction.
-    pub task: Task,
+    pub(crate) task: Task,
     /// The participants and their balance changes.
-    pub changes: Changes,
+    pub(crate) changes: Changes,
     /// The current phase.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The participants that voted yes, with their balances. In a saga or with `protocol=none`, the
     /// participants that have applied their change.
-    pub yes: SortedMap<NodeId, i64>,
+    pub(crate) yes: SortedMap<NodeId, i64>,
     /// The participants that voted no, or that rejected their step of a saga.
-    pub no: SortedSet<NodeId>,
+    pub(crate) no: SortedSet<NodeId>,
     /// The nodes that have replied in the current phase.
-    pub answered: SortedSet<NodeId>,
+    pub(crate) answered: SortedSet<NodeId>,
     /// The reason for the decision.
-    pub why: Why,
+    pub(crate) why: Why,
 }
 
 /// The phase of a transaction at its coordinator.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// Waiting for votes.
     Voting,
     /// Three-phase: sending PRECOMMIT to every participant.
@@ -84,7 +84,7 @@ pub enum Phase {
 
 impl Coordinator {
     /// Returns the durable decision on `tx`. A decision that is not yet on disk does not count.
-    pub fn decision(&self, tx: Tx) -> Option<Decision> {
+    pub(crate) fn decision(&self, tx: Tx) -> Option<Decision> {
         let own_records = self.log.durable().filter(|record| record.tx() == tx);
         own_records.filter_map(Record::decision).next()
     }
@@ -104,7 +104,7 @@ impl Transaction {
     }
 
     /// Whether every participant has voted yes.
-    pub fn all_yes(&self) -> bool {
+    pub(crate) fn all_yes(&self) -> bool {
         self.changes.keys().all(|who| self.yes.contains_key(who))
     }
 

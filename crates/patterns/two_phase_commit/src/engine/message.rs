@@ -63,7 +63,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the message that announces `decision`.
-    pub fn of(decision: Decision, tx: Tx) -> Message {
+    pub(crate) fn of(decision: Decision, tx: Tx) -> Message {
         match decision {
             Decision::Commit => Message::Commit { tx },
             Decision::Abort => Message::Abort { tx },
@@ -205,7 +205,7 @@ pub enum Note {
 
 impl Note {
     /// Returns the transaction that this note is about.
-    pub fn tx(&self) -> Option<Tx> {
+    pub(crate) fn tx(&self) -> Option<Tx> {
         match self {
             Note::Begun { tx, .. }
             | Note::Queued { tx, .. }

@@ -25,18 +25,18 @@
 //! 4. `algorithm.rs`: the rules that can be switched off.
 //! 5. `no_protocol.rs`, `saga/` and `replicas/`: the other ways to run a transfer.
 
-pub mod algorithm;
+pub(crate) mod algorithm;
 pub(crate) mod commands;
-pub mod coordinator;
+pub(crate) mod coordinator;
 pub(crate) mod corrections;
 mod fingerprint;
 pub mod message;
 mod no_protocol;
-pub mod nodes;
-pub mod participant;
-pub mod protocol;
-pub mod record;
+pub(crate) mod nodes;
+pub(crate) mod participant;
+pub(crate) mod protocol;
+pub(crate) mod record;
 mod recovery;
-pub mod replicas;
+pub(crate) mod replicas;
 mod saga;
-pub mod termination;
+pub(crate) mod termination;

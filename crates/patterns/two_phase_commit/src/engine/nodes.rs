@@ -12,11 +12,11 @@ use crate::TwoPhaseCommit;
 use sim::NodeId;
 
 /// The id of the coordinator. The participants have the next ids, followed by the backups.
-pub const COORDINATOR: NodeId = NodeId(0);
+pub(crate) const COORDINATOR: NodeId = NodeId(0);
 
 /// Whether a node is on its first boot or has restarted.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Boot {
+pub(crate) enum Boot {
     /// The first boot.
     #[default]
     First,
@@ -37,7 +37,7 @@ pub enum Node {
 
 impl Node {
     /// Returns the node's write-ahead log.
-    pub fn wal(&self) -> &Log {
+    pub(crate) fn wal(&self) -> &Log {
         match self {
             Node::Desk(coordinator) => &coordinator.log,
             Node::Bank(bank) => &bank.log,
@@ -46,7 +46,7 @@ impl Node {
     }
 
     /// Returns the participant's state, if this node is a participant.
-    pub fn bank(&self) -> Option<&Bank> {
+    pub(crate) fn bank(&self) -> Option<&Bank> {
         match self {
             Node::Bank(bank) => Some(bank),
             Node::Desk(_) | Node::Backup(_) => None,
@@ -54,7 +54,7 @@ impl Node {
     }
 
     /// Returns the coordinator's state, if this node is the coordinator.
-    pub fn coordinator(&self) -> Option<&Coordinator> {
+    pub(crate) fn coordinator(&self) -> Option<&Coordinator> {
         match self {
             Node::Desk(coordinator) => Some(coordinator),
             Node::Bank(_) | Node::Backup(_) => None,
@@ -64,7 +64,7 @@ impl Node {
 
 impl TwoPhaseCommit {
     /// The participants.
-    pub fn banks(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn banks(&self) -> impl Iterator<Item = NodeId> + use<> {
         (1..=self.participants).map(NodeId)
     }
 }

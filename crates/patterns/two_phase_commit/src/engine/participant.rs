@@ -24,52 +24,52 @@ use sim::{Context, Input, NodeId};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Bank {
     /// Whether the participant has restarted after a crash.
-    pub boot: Boot,
+    pub(crate) boot: Boot,
     /// The write-ahead log.
-    pub log: Log,
+    pub(crate) log: Log,
     /// The account's balance, derived from the log.
-    pub balance: i64,
+    pub(crate) balance: i64,
     /// The transaction that holds the account's lock.
-    pub lock: Option<Tx>,
+    pub(crate) lock: Option<Tx>,
     /// The transactions that are prepared and undecided.
-    pub held: SortedMap<Tx, PreparedTx>,
+    pub(crate) held: SortedMap<Tx, PreparedTx>,
     /// The outcome of each finished transaction, derived from the log.
-    pub done: SortedMap<Tx, Decision>,
+    pub(crate) done: SortedMap<Tx, Decision>,
     /// The transactions waiting for the lock, which is granted in order of id.
-    pub queue: SortedMap<Tx, PrepareRequest>,
+    pub(crate) queue: SortedMap<Tx, PrepareRequest>,
     /// Unanswered decision requests, as (transaction, peer that asked). A request waits here until
     /// the decision's record is on disk, so that no peer learns a decision that a crash could
     /// erase.
-    pub asked: SortedSet<(Tx, NodeId)>,
+    pub(crate) asked: SortedSet<(Tx, NodeId)>,
 }
 
 /// A participant's state for a prepared, undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct PreparedTx {
+pub(crate) struct PreparedTx {
     /// The balance change to apply on commit.
-    pub change: i64,
+    pub(crate) change: i64,
     /// All participants of the transaction.
-    pub peers: Vec<NodeId>,
+    pub(crate) peers: Vec<NodeId>,
     /// The current stage.
-    pub stage: Stage,
+    pub(crate) stage: Stage,
     /// Whether the participant has restarted since it voted.
-    pub since: Since,
+    pub(crate) since: Since,
     /// Whether the coordinator has already been asked for the decision. If so, the next request
     /// also goes to the peers or the backups. Set only with cooperative termination or a replicated
     /// coordinator.
-    pub asked: bool,
+    pub(crate) asked: bool,
     /// The peers that have replied that they are in doubt too.
-    pub uncertain: SortedSet<NodeId>,
+    pub(crate) uncertain: SortedSet<NodeId>,
     /// Three-phase: the participant that took over from the coordinator. It is either a peer that
     /// has contacted this node in that role, or this node itself.
-    pub backup: Option<NodeId>,
+    pub(crate) backup: Option<NodeId>,
     /// Three-phase: the replies collected since this node took over.
-    pub tally: Option<Tally>,
+    pub(crate) tally: Option<Tally>,
 }
 
 /// A participant's progress in an undecided transaction.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The participant waits for its PREPARED record to reach the disk, and has not voted yet.
     Preparing,
     /// The participant has voted yes.
@@ -80,7 +80,7 @@ pub enum Stage {
 
 /// Whether a participant has been up since it voted.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Since {
+pub(crate) enum Since {
     /// Up since its vote.
     Vote,
     /// Restarted since its vote.
@@ -89,50 +89,50 @@ pub enum Since {
 
 /// A prepare request that is waiting for the lock. It is only in memory, so a crash loses it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct PrepareRequest {
+pub(crate) struct PrepareRequest {
     /// The balance change to apply on commit.
-    pub change: i64,
+    pub(crate) change: i64,
     /// All participants of the transaction.
-    pub peers: Vec<NodeId>,
+    pub(crate) peers: Vec<NodeId>,
 }
 
 impl Bank {
     /// Returns the transactions that are prepared and undecided according to the log, in order.
-    pub fn undecided(&self) -> SortedSet<Tx> {
+    pub(crate) fn undecided(&self) -> SortedSet<Tx> {
         self.log.undecided.clone()
     }
 
     /// Whether the log has a durable record of `decision` for `tx`.
-    pub fn decided_durably(&self, tx: Tx, decision: Decision) -> bool {
+    pub(crate) fn decided_durably(&self, tx: Tx, decision: Decision) -> bool {
         let mut own_records = self.log.newest_durable().filter(|record| record.tx() == tx);
         own_records.any(|record| record.decision() == Some(decision))
     }
 
     /// Whether the log has a durable PREPARED record for `tx`.
-    pub fn prepared_durably(&self, tx: Tx) -> bool {
+    pub(crate) fn prepared_durably(&self, tx: Tx) -> bool {
         let mut own_records = self.log.newest_durable().filter(|record| record.tx() == tx);
         own_records.any(|record| matches!(record, Record::Prepared { .. }))
     }
 
     /// Whether the log has a durable PRECOMMIT record for `tx`.
-    pub fn precommitted_durably(&self, tx: Tx) -> bool {
+    pub(crate) fn precommitted_durably(&self, tx: Tx) -> bool {
         self.log.durable().any(|record| *record == Record::Precommit { tx })
     }
 
     /// Returns the part of the balance that no transaction has reserved.
-    pub fn available(&self) -> i64 {
+    pub(crate) fn available(&self) -> i64 {
         self.balance - self.reserved()
     }
 
     /// Returns the total that prepared transactions will debit if they commit.
-    pub fn reserved(&self) -> i64 {
+    pub(crate) fn reserved(&self) -> i64 {
         self.held.values().map(|prepared_tx| (-prepared_tx.change).max(0)).sum()
     }
 }
 
 impl PreparedTx {
     /// Creates the state of a transaction whose PREPARED record is being forced.
-    pub fn new(change: i64, peers: Vec<NodeId>, since: Since) -> PreparedTx {
+    pub(crate) fn new(change: i64, peers: Vec<NodeId>, since: Since) -> PreparedTx {
         PreparedTx {
             change,
             peers,

@@ -22,8 +22,8 @@ use sim::sorted::{SortedMap, SortedSet};
 use sim::{Context, NodeId, Protocol};
 use std::fmt;
 
-pub use crate::text::{account, node, signed};
-pub use lesson::kit::words::dollars as money;
+pub(crate) use crate::text::{account, node, signed};
+pub(crate) use lesson::kit::words::dollars as money;
 
 /// A transaction id.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -67,7 +67,7 @@ impl fmt::Display for Decision {
 
 /// An entry of a log.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Record {
+pub(crate) enum Record {
     /// Coordinator: the transaction has begun. In a saga, `changes` lists its steps.
     Begin { tx: Tx, task: Task, changes: Changes },
     /// Participant: has promised to commit or abort as the coordinator decides.
@@ -101,7 +101,7 @@ pub enum Record {
 
 impl Record {
     /// Returns the transaction that this record belongs to.
-    pub fn tx(&self) -> Tx {
+    pub(crate) fn tx(&self) -> Tx {
         match self {
             Record::Begin { tx, .. }
             | Record::Prepared { tx, .. }
@@ -119,7 +119,7 @@ impl Record {
     }
 
     /// Returns the decision that this record represents, if any.
-    pub fn decision(&self) -> Option<Decision> {
+    pub(crate) fn decision(&self) -> Option<Decision> {
         match self {
             Record::Commit { .. } | Record::Moved { .. } => Some(Decision::Commit),
             Record::Abort { .. } | Record::Refused { .. } | Record::Compensated { .. } => {
@@ -166,7 +166,7 @@ impl fmt::Display for Record {
 
 /// The write mode of a record.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum WriteMode {
+pub(crate) enum WriteMode {
     /// The node waits until the record is durable (fsync).
     Forced,
     /// The node continues, and the record becomes durable with the next forced write.
@@ -175,18 +175,18 @@ pub enum WriteMode {
 
 /// A log record with its write mode.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Line {
+pub(crate) struct Line {
     /// The record.
-    pub record: Record,
+    pub(crate) record: Record,
     /// The write mode.
-    pub writing: WriteMode,
+    pub(crate) writing: WriteMode,
 }
 
 /// A log: a durable part, and a tail in memory.
 ///
 /// Records are numbered from 1 and keep their numbers when earlier records are removed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Log {
+pub(crate) struct Log {
     pub(crate) lines: Vec<(u32, Line)>,
     pub(crate) durable: u32,
     /// Records that `forget` has just removed. They are no longer part of the log. They stay here
@@ -222,20 +222,20 @@ impl Log {
     }
 
     /// Appends `record`; a crash may lose it until a later forced write.
-    pub fn write(&mut self, record: Record) {
+    pub(crate) fn write(&mut self, record: Record) {
         self.append(record, WriteMode::Lazy);
     }
 
     /// Appends `record` and starts an fsync, which also covers all earlier records. The record's
     /// number, which is unique, is the token that identifies the write when it completes.
-    pub fn force<P: Protocol>(&mut self, record: Record, io: &mut Context<'_, P>) {
+    pub(crate) fn force<P: Protocol>(&mut self, record: Record, io: &mut Context<'_, P>) {
         let number = self.append(record, WriteMode::Forced);
         io.force(u64::from(number));
     }
 
     /// Handles the completion of the write `token`: marks its record and all earlier ones as
     /// durable. Returns the newly durable records that were appended with `force`.
-    pub fn forced(&mut self, token: u64) -> Vec<Record> {
+    pub(crate) fn forced(&mut self, token: u64) -> Vec<Record> {
         let upto = u32::try_from(token).expect("a log of fewer than 2^32 records");
         let before = self.durable;
         self.durable = before.max(upto);
@@ -246,7 +246,7 @@ impl Log {
 
     /// Removes all records of each finished transaction. A transaction is finished if `ends`
     /// returns true for one of its durable records.
-    pub fn forget(&mut self, ends: impl Fn(&Record) -> bool) {
+    pub(crate) fn forget(&mut self, ends: impl Fn(&Record) -> bool) {
         let finished: SortedSet<Tx> =
             self.durable().filter(|record| ends(record)).map(Record::tx).collect();
         let (removed, kept) = std::mem::take(&mut self.lines)
@@ -258,14 +258,14 @@ impl Log {
     }
 
     /// Discards the records that `forget` removed. `made_durable_by` then no longer finds them.
-    pub fn drop_removed(&mut self) {
+    pub(crate) fn drop_removed(&mut self) {
         self.removed.clear();
     }
 
     /// Returns the records that the forced write `token` made durable, or `None` if that write has
     /// not completed. The result is the forced record and the lazily written records directly
     /// before it. It includes any that `forget` has just removed.
-    pub fn made_durable_by(&self, token: u64) -> Option<Vec<Record>> {
+    pub(crate) fn made_durable_by(&self, token: u64) -> Option<Vec<Record>> {
         let last = u32::try_from(token).ok().filter(|last| *last <= self.durable)?;
         let line = |wanted: u32| {
             let mut candidates = self.up_to(wanted).last().into_iter().chain(&self.removed);
@@ -282,7 +282,7 @@ impl Log {
     }
 
     /// Returns the balance change of `tx` at this node, if it was ever prepared.
-    pub fn prepared(&self, tx: Tx) -> Option<i64> {
+    pub(crate) fn prepared(&self, tx: Tx) -> Option<i64> {
         self.records().find_map(|record| match record {
             Record::Prepared { tx: prepared, change, .. } if *prepared == tx => Some(*change),
             _ => None,
@@ -290,7 +290,7 @@ impl Log {
     }
 
     /// Returns the part of the log that survives a crash.
-    pub fn after_crash(&self) -> Log {
+    pub(crate) fn after_crash(&self) -> Log {
         let mut log = Log { durable: self.durable, ..Log::default() };
         for (number, line) in self.up_to(self.durable) {
             log.push(*number, line.clone());
@@ -306,17 +306,19 @@ impl Log {
     }
 
     /// Every record with its number, and whether it is durable.
-    pub fn lines(&self) -> impl DoubleEndedIterator<Item = (u32, &Line, bool)> + ExactSizeIterator {
+    pub(crate) fn lines(
+        &self,
+    ) -> impl DoubleEndedIterator<Item = (u32, &Line, bool)> + ExactSizeIterator {
         self.lines.iter().map(|(number, line)| (*number, line, *number <= self.durable))
     }
 
     /// Every record.
-    pub fn records(&self) -> impl Iterator<Item = &Record> {
+    pub(crate) fn records(&self) -> impl Iterator<Item = &Record> {
         self.lines.iter().map(|(_, line)| &line.record)
     }
 
     /// The durable records.
-    pub fn durable(&self) -> impl Iterator<Item = &Record> {
+    pub(crate) fn durable(&self) -> impl Iterator<Item = &Record> {
         self.up_to(self.durable).iter().map(|(_, line)| &line.record)
     }
 

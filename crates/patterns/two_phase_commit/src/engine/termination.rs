@@ -37,10 +37,10 @@ use sim::{Context, NodeId, Span};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Tally {
     /// The stage of each peer that replied.
-    pub heard: SortedMap<NodeId, Stage>,
+    pub(crate) heard: SortedMap<NodeId, Stage>,
     /// The peers that were sent PRECOMMIT and have not replied READY yet. `None` while this
     /// participant is still collecting the stages of its peers.
-    pub readying: Option<SortedSet<NodeId>>,
+    pub(crate) readying: Option<SortedSet<NodeId>>,
 }
 
 impl PreparedTx {
@@ -240,7 +240,7 @@ impl TwoPhaseCommit {
 
     /// Three-phase: how long a participant waits for a silent coordinator before it takes over.
     /// Longer than the vote timeout, or a slow vote would be mistaken for a crash.
-    pub fn takeover_timeout(&self) -> Span {
+    pub(crate) fn takeover_timeout(&self) -> Span {
         Span(self.vote_timeout.0.saturating_add(self.retry.0))
     }
 

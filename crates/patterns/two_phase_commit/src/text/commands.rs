@@ -5,20 +5,21 @@ use super::names::account;
 use crate::engine::message::Command;
 use crate::engine::record::money;
 
-pub const FROM: &str = "from";
-pub const TO: &str = "to";
-pub const AMOUNT: &str = "amount";
-pub const TRANSFER: &str = "Transfer";
-pub const SHARE: &str = "Share among all others";
-pub const AUDIT: &str = "Add up all balances";
-pub const COLLECT: &str = "Collect from all others";
-pub const NO_COLLECT: &str = "money cannot be collected from several accounts with protocol=none";
+pub(crate) const FROM: &str = "from";
+pub(crate) const TO: &str = "to";
+pub(crate) const AMOUNT: &str = "amount";
+pub(crate) const TRANSFER: &str = "Transfer";
+pub(crate) const SHARE: &str = "Share among all others";
+pub(crate) const AUDIT: &str = "Add up all balances";
+pub(crate) const COLLECT: &str = "Collect from all others";
+pub(crate) const NO_COLLECT: &str =
+    "money cannot be collected from several accounts with protocol=none";
 
-pub fn no_command(verb: &str) -> String {
+pub(crate) fn no_command(verb: &str) -> String {
     format!("“{verb}” is not understood")
 }
 
-pub fn describe_command(command: &Command) -> String {
+pub(crate) fn describe_command(command: &Command) -> String {
     match command {
         Command::Transfer { from, to, amount } => format!(
             "A customer transfers {} from {} to {}",

@@ -13,7 +13,7 @@ use std::fmt;
 // Flags on the diagram.
 
 /// Returns a note's flag on the diagram, such as "COMMIT" or "no".
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Verdict { decision, .. } => Some(decision.to_string()),
         Note::Voted { vote: Vote::No, .. } => Some("no".to_string()),
@@ -126,7 +126,7 @@ impl fmt::Display for Why {
 
 /// Returns the reason for a decision, as a clause that follows “because”. In three-phase commit,
 /// some reasons rest on PRECOMMIT.
-pub fn reason(why: Why, decision: Decision, names: Names<'_>) -> String {
+pub(crate) fn reason(why: Why, decision: Decision, names: Names<'_>) -> String {
     let Names::Words(lesson, _) = names else { return why.to_string() };
     match (why, decision) {
         (Why::Recovered, _) if lesson.variant == Variant::ThreePhase => {
@@ -141,7 +141,7 @@ pub fn reason(why: Why, decision: Decision, names: Names<'_>) -> String {
 }
 
 /// Returns the reason, to follow “because”, why `who` aborted in the coordinator's place.
-pub fn took_over(who: NodeId, lesson: &TwoPhaseCommit) -> String {
+pub(crate) fn took_over(who: NodeId, lesson: &TwoPhaseCommit) -> String {
     if lesson.variant == Variant::ThreePhase && lesson.is_enabled(Line::OnePrecommitted) {
         format!("{} took over and found no PRECOMMIT", node(who))
     } else {
@@ -150,7 +150,7 @@ pub fn took_over(who: NodeId, lesson: &TwoPhaseCommit) -> String {
 }
 
 /// A participant's decision with its reason: “commits the transfer, as Node 1 says”.
-pub fn decision_clause(
+pub(crate) fn decision_clause(
     tx: impl fmt::Display,
     decision: Decision,
     why: Why,

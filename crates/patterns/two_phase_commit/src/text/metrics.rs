@@ -1,7 +1,7 @@
 //! The labels of the metrics, and descriptions of the formulas that predict them.
 
 /// The metrics of a run, as pairs of the name in exports and the label on the page.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("committed", "Transfers committed"),
     ("aborted", "Transfers aborted"),
     ("messages", "Messages per transaction"),
@@ -19,6 +19,8 @@ pub const METRICS: &[(&str, &str)] = &[
     ("in_no_account", "Money in no account at the end, $"),
 ];
 
-pub const COUNT_FORMULA: &str = "counted in the protocol: rounds × participants";
-pub const PARALLEL_FORMULA: &str = "the slowest of all round trips, and the forced writes in a row";
-pub const SEQUENTIAL_FORMULA: &str = "a round trip and a forced write for each step, all in a row";
+pub(crate) const COUNT_FORMULA: &str = "counted in the protocol: rounds × participants";
+pub(crate) const PARALLEL_FORMULA: &str =
+    "the slowest of all round trips, and the forced writes in a row";
+pub(crate) const SEQUENTIAL_FORMULA: &str =
+    "a round trip and a forced write for each step, all in a row";

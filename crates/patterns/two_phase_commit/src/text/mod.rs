@@ -24,6 +24,6 @@ pub(super) use commands::{
 pub(super) use events::{flag, reason, took_over};
 pub(super) use metrics::{COUNT_FORMULA, METRICS, PARALLEL_FORMULA, SEQUENTIAL_FORMULA};
 pub(super) use names::{COORDINATOR, Names, TxName, tx_name};
-pub use names::{account, node, signed};
+pub(crate) use names::{account, node, signed};
 pub(super) use notes::{note, sending_verbs};
 pub(super) use settings::{MISTAKE, PROTOCOL, SETTINGS};

@@ -13,7 +13,7 @@ use std::fmt;
 
 /// The name of a transaction inside a sentence.
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum TxName {
+pub(crate) enum TxName {
     /// A code, such as "T1".
     Code(Tx),
     /// The run's only transfer.
@@ -40,7 +40,7 @@ impl fmt::Display for TxName {
 
 /// A way to name transactions.
 #[derive(Copy, Clone)]
-pub enum Names<'r> {
+pub(crate) enum Names<'r> {
     /// "T1", as in exported labels and the model checker's paths.
     Codes,
     /// Names for learners: "the transfer" if the run has only one, and "Transfer 1" if it has
@@ -59,13 +59,13 @@ impl Names<'_> {
     }
 
     /// Returns the name of `tx` inside a sentence.
-    pub fn of(self, tx: Tx) -> String {
+    pub(crate) fn of(self, tx: Tx) -> String {
         self.name(tx).to_string()
     }
 
     /// Chooses whether to call `tx` by its code ("T1"), without a number ("the transfer") or with
     /// one ("Transfer 1").
-    pub fn name(self, tx: Tx) -> TxName {
+    pub(crate) fn name(self, tx: Tx) -> TxName {
         let Names::Words(lesson, history) = self else { return TxName::Code(tx) };
         let task = self.task(tx);
         let has_several = history
@@ -83,7 +83,7 @@ impl Names<'_> {
 
     /// Returns a name such as "Transfer 1" or "Audit 1". It has a number even if `tx` is the run's
     /// only transfer or audit.
-    pub fn numbered(self, tx: Tx) -> String {
+    pub(crate) fn numbered(self, tx: Tx) -> String {
         let task = if self.task(tx) == Task::Audit { "Audit" } else { "Transfer" };
         format!("{task} {}", tx.0)
     }
@@ -91,7 +91,7 @@ impl Names<'_> {
     /// Returns `state` as a label for a bar or a chip of the diagram, such as "in doubt" or
     /// "Transfer 2: in doubt". The first transfer keeps its label when a second one begins, because
     /// a new label would split its bar in two.
-    pub fn state(self, tx: Tx, state: &str) -> String {
+    pub(crate) fn state(self, tx: Tx, state: &str) -> String {
         let is_alone = matches!(self, Names::Words(lesson, _) if lesson.concurrent == 1);
         if is_alone && tx == Tx(1) && self.task(tx) == Task::Transfer {
             state.to_string()
@@ -102,12 +102,12 @@ impl Names<'_> {
 
     /// Returns the name of a log record: "PREPARED" if `tx` is the run's only transfer, and
     /// otherwise a name such as "PREPARED for Transfer 2".
-    pub fn entry(self, kind: &str, tx: Tx) -> String {
+    pub(crate) fn entry(self, kind: &str, tx: Tx) -> String {
         entry(kind, self.name(tx))
     }
 
     /// Returns the name of a log record, as [`Names::entry`] does.
-    pub fn record(self, record: &Record) -> String {
+    pub(crate) fn record(self, record: &Record) -> String {
         let kind = match record {
             Record::Promised { ballot, .. } => format!("{} {ballot}", record.kind()),
             Record::Accepted { decision, .. } => format!("{} {decision}", record.kind()),
@@ -118,7 +118,7 @@ impl Names<'_> {
 
     /// Returns a message's label, such as "Transfer 2: PREPARE −$1,000". The prefix is omitted if
     /// the message belongs to the run's only transfer.
-    pub fn message(self, message: &Message) -> String {
+    pub(crate) fn message(self, message: &Message) -> String {
         let (tx, title, detail) = self.message_label(message);
         let label = match detail {
             Some(detail) => format!("{title} {detail}"),
@@ -133,7 +133,7 @@ impl Names<'_> {
 
     /// Returns a short label such as "PREPARE", for a message in the scene that has no room for its
     /// full label.
-    pub fn short_message(self, message: &Message) -> String {
+    pub(crate) fn short_message(self, message: &Message) -> String {
         match message {
             Message::Ask { .. } => "Commit?".to_string(),
             Message::Uncertain { .. } => "In doubt".to_string(),
@@ -184,7 +184,7 @@ impl Names<'_> {
 }
 
 /// Returns the name of `tx` inside a sentence.
-pub fn tx_name(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
+pub(crate) fn tx_name(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) -> String {
     Names::Words(lesson, world.history()).of(tx)
 }
 
@@ -195,10 +195,10 @@ pub(crate) fn entry(kind: &str, name: TxName) -> String {
 
 /// The coordinator's name as a label or at the start of a sentence. `node` returns the form for use
 /// inside a sentence.
-pub const COORDINATOR: &str = "Coordinator";
+pub(crate) const COORDINATOR: &str = "Coordinator";
 
 /// Returns a node's name: "the coordinator" or "Node 1".
-pub fn node(id: NodeId) -> String {
+pub(crate) fn node(id: NodeId) -> String {
     match id.0 {
         0 => "the coordinator".to_string(),
         at => format!("Node {at}"),
@@ -206,7 +206,7 @@ pub fn node(id: NodeId) -> String {
 }
 
 /// Returns a list of names, such as "Node 1 and Node 2".
-pub fn nodes(ids: &[NodeId]) -> String {
+pub(crate) fn nodes(ids: &[NodeId]) -> String {
     listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
 }
 
@@ -222,12 +222,12 @@ pub(super) fn recipients(lesson: &TwoPhaseCommit, ids: &[NodeId]) -> String {
 }
 
 /// The account that a participant keeps: Node 1 keeps A.
-pub fn account(id: NodeId) -> char {
+pub(crate) fn account(id: NodeId) -> char {
     letter(id.0.saturating_sub(1))
 }
 
 /// Formats an amount with its sign: `+$1,000` or `−$1,000`.
-pub fn signed(dollars: i64) -> String {
+pub(crate) fn signed(dollars: i64) -> String {
     let sign = if dollars < 0 { "" } else { "+" };
     format!("{sign}{}", money(dollars))
 }

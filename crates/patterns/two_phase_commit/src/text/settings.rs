@@ -2,7 +2,7 @@
 
 use lesson::{Phrase, phrase};
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("protocol", "Protocol", "How the nodes agree on a transfer, and what they write down"),
     phrase("participants", "Participants", "How many nodes there are, with one account each"),
     phrase(
@@ -26,7 +26,7 @@ pub const SETTINGS: &[Phrase] = &[
     ),
 ];
 
-pub const PROTOCOL: &[(&str, &str)] = &[
+pub(crate) const PROTOCOL: &[(&str, &str)] = &[
     ("none", "debit first, then credit, without votes and without a decision"),
     ("basic", "two-phase commit: every decision is forced to disk and acknowledged"),
     ("presumed-abort", "an abort is neither forced to disk nor acknowledged"),
@@ -35,7 +35,7 @@ pub const PROTOCOL: &[(&str, &str)] = &[
     ("saga", "no locks: each node commits its step at once, and compensations undo it"),
 ];
 
-pub const MISTAKE: &[(&str, &str)] = &[
+pub(crate) const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
     ("vote-early", "a node votes yes before PREPARED is on disk"),
     ("decide-alone", "a node in doubt gives up waiting and aborts"),

@@ -16,28 +16,28 @@ use sim::When::{Always, Sometimes};
 use sim::{NodeId, World};
 
 /// No entry of a version vector ever decreases, except when a server loses its disk.
-pub const GROWS: &str = "grows";
+pub(crate) const GROWS: &str = "grows";
 /// Each vector entry is incremented only by the server that owns it, so no other server can be
 /// ahead in that entry. A larger count is therefore always a newer one.
-pub const OWNER: &str = "owner";
+pub(crate) const OWNER: &str = "owner";
 /// No like is counted twice: no server shows more likes than users have given.
-pub const NO_MORE: &str = "no_more";
+pub(crate) const NO_MORE: &str = "no_more";
 /// Strong eventual consistency: servers with equal versions have equal likes.
-pub const SAME: &str = "same";
+pub(crate) const SAME: &str = "same";
 /// No like is lost: a server that has seen every update shows the right count.
-pub const COMPLETE: &str = "complete";
+pub(crate) const COMPLETE: &str = "complete";
 /// Merging is commutative, associative and idempotent.
-pub const LAWS: &str = "laws";
+pub(crate) const LAWS: &str = "laws";
 /// Causal delivery: no reply is shown before its parent comment.
-pub const CAUSAL: &str = "causal";
+pub(crate) const CAUSAL: &str = "causal";
 /// An event's vector clock is greater than the clocks of its causes.
-pub const ORDERED: &str = "ordered";
+pub(crate) const ORDERED: &str = "ordered";
 /// Reachability: at some point after the first like, all servers have equal likes.
-pub const MET: &str = "met";
+pub(crate) const MET: &str = "met";
 /// With gossip, connected servers converge.
-pub const CONVERGED: &str = "converged";
+pub(crate) const CONVERGED: &str = "converged";
 /// With gossip and a correct merge, every server ends with the right count.
-pub const EXACT: &str = "exact";
+pub(crate) const EXACT: &str = "exact";
 
 /// The guarantees, ranked by how directly a user would notice a violation.
 ///

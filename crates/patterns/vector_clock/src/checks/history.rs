@@ -118,7 +118,7 @@ impl History {
     }
 
     /// Returns the number of acknowledged likes, counting every click.
-    pub fn likes(&self) -> u64 {
+    pub(crate) fn likes(&self) -> u64 {
         self.likes
     }
 
@@ -128,24 +128,24 @@ impl History {
     }
 
     /// Returns the number of acknowledged likes and unlikes for each version vector entry (slot).
-    pub fn given(&self) -> &VectorClock<Slot> {
+    pub(crate) fn given(&self) -> &VectorClock<Slot> {
         &self.acknowledged
     }
 
     /// Returns the correct count for a counter: the likes minus the unlikes, but at least 0.
-    pub fn clicks(&self) -> i128 {
+    pub(crate) fn clicks(&self) -> i128 {
         i128::from(self.likes.saturating_sub(self.unlikes))
     }
 
     /// Returns the number of users who like the post, which is the correct size for a set. An
     /// unlike cancels only the likes that its server has already seen.
-    pub fn users(&self) -> i128 {
+    pub(crate) fn users(&self) -> i128 {
         self.live_likes.values().filter(|dots| !dots.is_empty()).count() as i128
     }
 
     /// Returns the first version vector that went backward: the server, and its old and new
     /// versions.
-    pub fn first_regression(&self) -> Option<&(NodeId, PostClock, PostClock)> {
+    pub(crate) fn first_regression(&self) -> Option<&(NodeId, PostClock, PostClock)> {
         self.first_regression.as_ref()
     }
 
@@ -161,27 +161,27 @@ impl History {
 
     /// Returns the first pair of servers whose version vectors became concurrent through a like or
     /// an unlike. Each server comes with its version vector at that time.
-    pub fn first_concurrent(&self) -> Option<&[(NodeId, PostClock); 2]> {
+    pub(crate) fn first_concurrent(&self) -> Option<&[(NodeId, PostClock); 2]> {
         self.first_concurrent.as_ref()
     }
 
     /// Returns the number of times that a reply was shown before its parent.
-    pub fn early(&self) -> u64 {
+    pub(crate) fn early(&self) -> u64 {
         self.early_replies
     }
 
     /// Returns the number of times that a comment was held back to wait for its dependencies.
-    pub fn held_back(&self) -> u64 {
+    pub(crate) fn held_back(&self) -> u64 {
         self.held_back
     }
 
     /// Returns the time at which the last like or unlike was acknowledged.
-    pub fn liked(&self) -> Option<Time> {
+    pub(crate) fn liked(&self) -> Option<Time> {
         self.liked_at
     }
 
     /// Returns the time of the last change to any server's version vector.
-    pub fn changed(&self) -> Option<Time> {
+    pub(crate) fn changed(&self) -> Option<Time> {
         self.changed_at
     }
 }

@@ -1,8 +1,8 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
 pub(crate) mod event_order;
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod laws;
 pub(crate) mod measures;
 pub(crate) mod model_checks;

@@ -16,15 +16,16 @@
 use super::algorithm::Line;
 use super::crdt::Dot;
 use super::feed::{Comment, Thread};
-use super::message::{Body, Early, Note, named};
+use super::message::{Body, Early, Note};
 use super::server::Server;
 use super::slot::Slot;
+use crate::text::named;
 use crate::{Topology, VectorClocks};
 use sim::sorted::SortedMap;
 use sim::{Context, NodeId, OrderedClock};
 
 /// The hold-back queue: comments that have been received but are not shown yet.
-pub type HoldBackQueue = SortedMap<Dot<Slot>, Comment>;
+pub(crate) type HoldBackQueue = SortedMap<Dot<Slot>, Comment>;
 
 impl VectorClocks {
     /// Posts a user's comment and sends it to the neighbors. It is a reply to the newest comment

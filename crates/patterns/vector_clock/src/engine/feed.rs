@@ -13,11 +13,11 @@ use std::cmp::Ordering;
 
 /// The likes of the post, with their version vector.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Post {
+pub(crate) struct Post {
     /// The version vector.
-    pub clock: PostClock,
+    pub(crate) clock: PostClock,
     /// The likes.
-    pub likes: Likes,
+    pub(crate) likes: Likes,
 }
 
 /// The result of comparing a received version with the local one.
@@ -47,12 +47,12 @@ impl VersionOrder {
 
 impl Post {
     /// Creates a post with no likes.
-    pub fn new(servers: u16, merge: Merge) -> Post {
+    pub(crate) fn new(servers: u16, merge: Merge) -> Post {
         Post { clock: PostClock::new(servers), likes: Likes::none(merge) }
     }
 
     /// Compares the version of `other` with this post's version, with the rules in `off` disabled.
-    pub fn compare(&self, other: &Post, off: Lines) -> VersionOrder {
+    pub(crate) fn compare(&self, other: &Post, off: Lines) -> VersionOrder {
         let relation = if off.meets(Line::ByEntry.into()) {
             Some(other.clock.sum().cmp(&self.clock.sum()))
         } else {
@@ -68,7 +68,7 @@ impl Post {
 
     /// Merges `other` if its version is newer or concurrent, and returns the result of the
     /// comparison.
-    pub fn merge(&mut self, other: &Post, off: Lines) -> VersionOrder {
+    pub(crate) fn merge(&mut self, other: &Post, off: Lines) -> VersionOrder {
         let order = self.compare(other, off);
         match order {
             VersionOrder::Same | VersionOrder::Older => {}
@@ -90,22 +90,22 @@ impl Post {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Comment {
     /// The comment's unique id: the origin server's vector entry, and a sequence number.
-    pub dot: Dot<Slot>,
+    pub(crate) dot: Dot<Slot>,
     /// The user who wrote the comment.
-    pub author: String,
+    pub(crate) author: String,
     /// The text of the comment.
-    pub text: String,
+    pub(crate) text: String,
     /// The parent comment, or `None` for a top-level comment.
-    pub answers: Option<Dot<Slot>>,
+    pub(crate) answers: Option<Dot<Slot>>,
     /// The causal dependencies: all comments that the origin server showed when this one was
     /// written.
-    pub after: OrderedClock<Slot>,
+    pub(crate) after: OrderedClock<Slot>,
 }
 
 impl Comment {
     /// Returns the wire size in bytes: 12 per dot, 16 for the author, 12 per entry of `after`, and
     /// the length of the text.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let answers = if self.answers.is_some() { 12 } else { 0 };
         12 + 16 + self.text.len() as u64 + answers + 12 * self.after.0.len() as u64
     }
@@ -113,38 +113,33 @@ impl Comment {
 
 /// The comments that a server shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Thread {
+pub(crate) struct Thread {
     pub(crate) shown: SortedMap<Dot<Slot>, Comment>,
 }
 
 impl Thread {
     /// Returns the comments in order of their dots.
-    pub fn comments(&self) -> impl Iterator<Item = &Comment> {
+    pub(crate) fn comments(&self) -> impl Iterator<Item = &Comment> {
         self.shown.values()
     }
 
     /// Returns the comment with the given dot.
-    pub fn get(&self, dot: &Dot<Slot>) -> Option<&Comment> {
+    pub(crate) fn get(&self, dot: &Dot<Slot>) -> Option<&Comment> {
         self.shown.get(dot)
     }
 
     /// Whether the comment with the given dot is shown.
-    pub fn shows(&self, dot: &Dot<Slot>) -> bool {
+    pub(crate) fn shows(&self, dot: &Dot<Slot>) -> bool {
         self.shown.contains_key(dot)
     }
 
     /// Returns the number of comments shown.
-    pub fn len(&self) -> usize {
+    pub(crate) fn len(&self) -> usize {
         self.shown.len()
     }
 
-    /// Whether no comment is shown.
-    pub fn is_empty(&self) -> bool {
-        self.shown.is_empty()
-    }
-
     /// Returns the highest comment number shown for each slot.
-    pub fn clock(&self) -> VectorClock<Slot> {
+    pub(crate) fn clock(&self) -> VectorClock<Slot> {
         // The keys are sorted, so the last dot of each slot is its highest.
         self.shown.keys().map(|dot| (dot.who, dot.count)).collect()
     }
@@ -152,7 +147,7 @@ impl Thread {
     /// Returns the comment that a new one replies to. The candidates are the shown comments on
     /// which no other shown comment depends. Among them, the one with the most dependencies wins,
     /// and the highest dot breaks a tie.
-    pub fn newest(&self) -> Option<&Comment> {
+    pub(crate) fn newest(&self) -> Option<&Comment> {
         let follows = |dot: &Dot<Slot>, other: &Comment| other.after.0.get(dot.who) >= dot.count;
         let is_leaf =
             |comment: &&Comment| !self.comments().any(|other| follows(&comment.dot, other));
@@ -164,12 +159,12 @@ impl Thread {
     }
 
     /// Whether all causal dependencies of `comment` are shown here.
-    pub fn is_ready_for(&self, comment: &Comment) -> bool {
+    pub(crate) fn is_ready_for(&self, comment: &Comment) -> bool {
         self.clock().covers(&comment.after.0)
     }
 
     /// Returns the first missing dependency of `comment` from each slot.
-    pub fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
+    pub(crate) fn lacks(&self, comment: &Comment) -> impl Iterator<Item = Dot<Slot>> {
         let shown = self.clock();
         comment.after.0.entries().filter_map(move |(who, count)| {
             let next = shown.get(who) + 1;
@@ -178,38 +173,38 @@ impl Thread {
     }
 
     /// Adds `comment` to the thread.
-    pub fn show(&mut self, comment: Comment) {
+    pub(crate) fn show(&mut self, comment: Comment) {
         self.shown.insert(comment.dot, comment);
     }
 
     /// Whether this thread contains every comment of `other`.
-    pub fn covers(&self, other: &Thread) -> bool {
+    pub(crate) fn covers(&self, other: &Thread) -> bool {
         other.shown.keys().all(|dot| self.shows(dot))
     }
 
     /// Returns the wire size in bytes.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         self.comments().map(Comment::bytes).sum()
     }
 }
 
 /// A server's complete copy of the post.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Feed {
+pub(crate) struct Feed {
     /// The post's version and likes.
-    pub post: Post,
+    pub(crate) post: Post,
     /// The comments shown under the post.
-    pub thread: Thread,
+    pub(crate) thread: Thread,
 }
 
 impl Feed {
     /// Creates a post with no likes and no comments.
-    pub fn new(servers: u16, merge: Merge) -> Feed {
+    pub(crate) fn new(servers: u16, merge: Merge) -> Feed {
         Feed { post: Post::new(servers, merge), thread: Thread::default() }
     }
 
     /// Whether this copy already includes everything in `other`, judging by the versions.
-    pub fn covers(&self, other: &Feed, off: Lines) -> bool {
+    pub(crate) fn covers(&self, other: &Feed, off: Lines) -> bool {
         let order = self.post.compare(&other.post, off);
         matches!(order, VersionOrder::Same | VersionOrder::Older)
             && self.thread.covers(&other.thread)

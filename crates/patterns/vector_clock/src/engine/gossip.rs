@@ -16,7 +16,7 @@ impl VectorClocks {
     }
 
     /// Returns the neighbors of `me` in the configured topology.
-    pub fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
+    pub(crate) fn neighbours(&self, me: NodeId) -> Vec<NodeId> {
         let is_neighbor = |other: &NodeId| {
             let distance = me.0.abs_diff(other.0);
             match self.topology {

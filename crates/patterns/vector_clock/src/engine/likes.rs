@@ -28,21 +28,21 @@ const SUM_MAX: i128 = 2 * 10_i128.pow(36);
 /// A last-writer-wins register: a count with the time and origin of its write. The derived ordering
 /// compares the fields from top to bottom, and the greater register wins.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub struct Register {
+pub(crate) struct Register {
     /// The timestamp, from the writing server's local clock.
-    pub written: LocalTime,
+    pub(crate) written: LocalTime,
     /// The writer. It breaks ties between equal timestamps.
-    pub by: Slot,
+    pub(crate) by: Slot,
     /// The writer's sequence number. It breaks ties between one server's writes with equal
     /// timestamps.
-    pub ordinal: u64,
+    pub(crate) ordinal: u64,
     /// The like count.
-    pub count: i128,
+    pub(crate) count: i128,
 }
 
 /// The likes of the post at one server.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Likes {
+pub(crate) enum Likes {
     /// For [`Merge::PerSlotMax`].
     PerSlot(PNCounter<Slot>),
     /// For [`Merge::SetOfUsers`].
@@ -56,16 +56,16 @@ pub enum Likes {
 /// The effect of a like or an unlike on the dots (unique ids of likes) in `Likes::Users`. It is
 /// empty for the other merge rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Change {
+pub(crate) struct Change {
     /// The dot that was added.
-    pub new: Option<Dot<Slot>>,
+    pub(crate) new: Option<Dot<Slot>>,
     /// The dots that were removed.
-    pub gone: SortedSet<Dot<Slot>>,
+    pub(crate) gone: SortedSet<Dot<Slot>>,
 }
 
 impl Likes {
     /// Returns the initial state, with no likes.
-    pub fn none(merge: Merge) -> Likes {
+    pub(crate) fn none(merge: Merge) -> Likes {
         match merge {
             Merge::PerSlotMax => Likes::PerSlot(PNCounter::new()),
             Merge::SetOfUsers => Likes::Users(OrSet::new()),
@@ -76,7 +76,7 @@ impl Likes {
 
     /// Returns the like count to display. Two servers can each remove the same like from a counter,
     /// so its value can be negative. That is displayed as 0.
-    pub fn count(&self) -> i128 {
+    pub(crate) fn count(&self) -> i128 {
         match self {
             Likes::PerSlot(counter) => counter.value().max(0),
             Likes::Users(users) => i128::try_from(users.len()).unwrap_or(i128::MAX),
@@ -86,7 +86,7 @@ impl Likes {
     }
 
     /// Formats the count, and for a set also its users: "1 like (user B)".
-    pub fn describe(&self) -> String {
+    pub(crate) fn describe(&self) -> String {
         let shown = likes(self.count());
         match self {
             Likes::Users(users) if !users.is_empty() => {
@@ -104,7 +104,7 @@ impl Likes {
     /// Records a like by `user` at the server that owns `slot`. `ordinal` is the sequence number of
     /// this change in the slot, and `now` is the server's local time. Both matter only for
     /// last-writer-wins.
-    pub fn like(&mut self, user: &str, slot: Slot, ordinal: u64, now: LocalTime) -> Change {
+    pub(crate) fn like(&mut self, user: &str, slot: Slot, ordinal: u64, now: LocalTime) -> Change {
         match self {
             Likes::PerSlot(counter) => counter.increment(slot),
             Likes::Users(users) => {
@@ -119,7 +119,7 @@ impl Likes {
 
     /// Records an unlike by `user`. A set of users returns `None` if it has no like by `user` to
     /// remove. The other representations do not track users, so they accept any user's.
-    pub fn unlike(
+    pub(crate) fn unlike(
         &mut self,
         user: &str,
         slot: Slot,
@@ -165,7 +165,7 @@ impl Likes {
     /// # Panics
     ///
     /// Panics if the two values use different merge rules.
-    pub fn merge(&mut self, other: &Likes) {
+    pub(crate) fn merge(&mut self, other: &Likes) {
         match (self, other) {
             (Likes::PerSlot(local), Likes::PerSlot(remote)) => local.merge(remote),
             (Likes::Users(local), Likes::Users(remote)) => local.merge(remote),
@@ -178,7 +178,7 @@ impl Likes {
     }
 
     /// Returns the wire size in bytes: 4 per slot, 8 per count, 8 per timestamp and 16 per user.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let entries = |number: usize| 12 * number as u64;
         match self {
             Likes::PerSlot(counter) => {

@@ -14,29 +14,27 @@ use crate::{Disk, Merge};
 use lesson::{MessageRole, Milestone};
 use sim::{NodeId, OpId, OrderedClock, VectorClock};
 
-pub use crate::text::{dotted, named, servers};
-
 /// A message between servers. Every message carries its sender's vector clock.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Message {
     /// The sender's vector clock after the send event.
-    pub stamp: OrderedClock,
+    pub(crate) stamp: OrderedClock,
     /// The payload.
-    pub body: Body,
+    pub(crate) body: Body,
 }
 
 /// Identifies one state of a server by its restart count and its change count.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Revision {
+pub(crate) struct Revision {
     /// Number of restarts.
-    pub boots: u16,
+    pub(crate) boots: u16,
     /// Number of state changes since the last boot.
-    pub changes: u32,
+    pub(crate) changes: u32,
 }
 
 /// The payload of a message.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Body {
+pub(crate) enum Body {
     /// The sender's full state as of `revision`.
     State { feed: Feed, revision: Revision },
     /// Acknowledgment of the state with this `revision`.
@@ -48,7 +46,7 @@ pub enum Body {
 impl Message {
     /// Returns the combined size of the message's vectors in bytes. Each entry takes 4 bytes for
     /// its slot or server id and 8 for its count. Zero entries are not sent.
-    pub fn clock_bytes(&self) -> u64 {
+    pub(crate) fn clock_bytes(&self) -> u64 {
         let stamp = 12 * self.stamp.0.len() as u64;
         stamp
             + match &self.body {
@@ -59,13 +57,13 @@ impl Message {
     }
 
     /// Whether the message is an acknowledgment.
-    pub fn is_answer(&self) -> bool {
+    pub(crate) fn is_answer(&self) -> bool {
         matches!(self.body, Body::Have { .. })
     }
 
     /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and post
     /// id), the vector clock and the payload.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let carried = match &self.body {
             Body::State { feed, .. } => {
                 6 + feed.post.clock.bytes() + feed.post.likes.bytes() + feed.thread.bytes()
@@ -166,51 +164,51 @@ impl Note {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct CountedClick {
     /// The id of the operation.
-    pub op: OpId,
+    pub(crate) op: OpId,
     /// The user who clicked.
-    pub user: String,
+    pub(crate) user: String,
     /// The version vector entry in which the click was counted.
-    pub slot: Slot,
+    pub(crate) slot: Slot,
     /// The version vector after the click.
-    pub clock: PostClock,
+    pub(crate) clock: PostClock,
     /// The like count after the click.
-    pub count: i128,
+    pub(crate) count: i128,
     /// The ids of the likes that the click added or removed. Empty unless `merge=set-of-users`.
-    pub change: Change,
+    pub(crate) change: Change,
     /// The server's vector clock.
-    pub events: VectorClock,
+    pub(crate) events: VectorClock,
 }
 
 /// The comparison of a received copy with the local one.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Comparison {
     /// The sender.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The received version's relation to the local one.
-    pub found: VersionOrder,
+    pub(crate) found: VersionOrder,
     /// The way in which the server combines a newer or concurrent copy with its own.
-    pub merges: MergeAction,
+    pub(crate) merges: MergeAction,
     /// The local version before the merge.
-    pub mine: PostClock,
+    pub(crate) mine: PostClock,
     /// The received version.
-    pub theirs: PostClock,
+    pub(crate) theirs: PostClock,
     /// The local version after the merge.
-    pub clock: PostClock,
+    pub(crate) clock: PostClock,
     /// The like count before the merge.
-    pub had: i128,
+    pub(crate) had: i128,
     /// The like count after the merge.
-    pub count: i128,
+    pub(crate) count: i128,
     /// Number of new comments in the received copy, which are now shown.
-    pub comments: u32,
+    pub(crate) comments: u32,
     /// The vector clock of the message.
-    pub stamp: VectorClock,
+    pub(crate) stamp: VectorClock,
     /// The receiver's vector clock after the receive event.
-    pub events: VectorClock,
+    pub(crate) events: VectorClock,
 }
 
 /// The way in which a server combines a received copy of the post with its own.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum MergeAction {
+pub(crate) enum MergeAction {
     /// It merges by this rule.
     By(Merge),
     /// It overwrites its own copy with the received one, because the `keep-larger` rule is off.

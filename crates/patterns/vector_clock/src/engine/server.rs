@@ -27,31 +27,31 @@ use sim::{Context, Input, NodeId, OpId, OrderedClock, VectorClock};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Server {
     /// The event clock. Like the server's identity, it survives every crash.
-    pub events: VectorClock,
+    pub(crate) events: VectorClock,
     /// Number of restarts. It survives every crash.
-    pub boots: u16,
+    pub(crate) boots: u16,
     /// The version vector entry (slot) in which the server counts. It survives every crash. After
     /// losing its disk, the server moves on to its next slot, such as from S1 to S1#2. A real
     /// server would pick a random name for the new slot instead.
-    pub slot: Slot,
+    pub(crate) slot: Slot,
     /// The post. Stored on disk.
-    pub feed: Feed,
+    pub(crate) feed: Feed,
     /// The users who liked the post at this server, for display only. Stored on disk.
-    pub liked_here: SortedSet<String>,
+    pub(crate) liked_here: SortedSet<String>,
     /// Number of changes to the post since the last boot. Volatile.
-    pub changes: u32,
+    pub(crate) changes: u32,
     /// The revision of this server's state that each neighbor is known to have. Volatile.
-    pub known: SortedMap<NodeId, Revision>,
+    pub(crate) known: SortedMap<NodeId, Revision>,
     /// The comments that are not shown yet, because comments that they depend on are missing.
     /// Volatile.
-    pub held: HoldBackQueue,
+    pub(crate) held: HoldBackQueue,
     /// Whether the gossip timer is armed.
-    pub round: Round,
+    pub(crate) round: Round,
 }
 
 /// Whether a gossip round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Round {
+pub(crate) enum Round {
     /// Gossip is off, or every neighbor is known to have the current state.
     Idle,
     /// At least one neighbor may lack the current state and will be sent it.
@@ -79,7 +79,7 @@ impl VectorClocks {
     }
 
     /// Returns the ids of all servers.
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.servers).map(NodeId)
     }
 
@@ -144,7 +144,7 @@ impl VectorClocks {
 
 impl Server {
     /// Returns the revision of the current state.
-    pub fn revision(&self) -> Revision {
+    pub(crate) fn revision(&self) -> Revision {
         Revision { boots: self.boots, changes: self.changes }
     }
 

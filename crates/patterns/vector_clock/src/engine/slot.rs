@@ -17,30 +17,30 @@ use std::fmt;
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
     /// The incarnation number: how many disks the owner had lost before it used this slot.
-    pub life: u16,
+    pub(crate) life: u16,
     /// The owner.
-    pub server: NodeId,
+    pub(crate) server: NodeId,
 }
 
 impl Slot {
     /// Returns the initial slot of `server`.
-    pub fn first(server: NodeId) -> Slot {
+    pub(crate) fn first(server: NodeId) -> Slot {
         Slot { life: 0, server }
     }
 }
 
 /// Returns a server's display name, such as "Server 1".
-pub fn server(id: NodeId) -> String {
+pub(crate) fn server(id: NodeId) -> String {
     format!("Server {}", id.0 + 1)
 }
 
 /// Returns the short name of a server and of its first slot, such as "S1".
-pub fn code(id: NodeId) -> String {
+pub(crate) fn code(id: NodeId) -> String {
     format!("S{}", id.0 + 1)
 }
 
 /// Formats a like count, such as "1 like".
-pub fn likes(count: i128) -> String {
+pub(crate) fn likes(count: i128) -> String {
     match count {
         1 => "1 like".to_string(),
         count => format!("{count} likes"),
@@ -70,34 +70,34 @@ pub struct PostClock {
 
 impl PostClock {
     /// Creates an all-zero vector for the given number of servers.
-    pub fn new(servers: u16) -> PostClock {
+    pub(crate) fn new(servers: u16) -> PostClock {
         PostClock { servers, counts: OrderedClock::default() }
     }
 
     /// Returns the count of every slot.
-    pub fn counts(&self) -> &VectorClock<Slot> {
+    pub(crate) fn counts(&self) -> &VectorClock<Slot> {
         &self.counts.0
     }
 
     /// Increments `slot` and returns its new count.
-    pub fn tick(&mut self, slot: Slot) -> u64 {
+    pub(crate) fn tick(&mut self, slot: Slot) -> u64 {
         self.counts.0.tick(slot)
     }
 
     /// Merges `other` by taking the maximum of each slot.
-    pub fn merge(&mut self, other: &PostClock) {
+    pub(crate) fn merge(&mut self, other: &PostClock) {
         self.counts.0.merge(&other.counts.0);
     }
 
     /// Compares the clocks causally. `Less` means that `other` is newer, and `None` means
     /// concurrent.
-    pub fn relation(&self, other: &PostClock) -> Option<Ordering> {
+    pub(crate) fn relation(&self, other: &PostClock) -> Option<Ordering> {
         self.counts.0.partial_cmp(&other.counts.0)
     }
 
     /// Returns the slots to display with their counts: each server's first slot, then the slots of
     /// later incarnations.
-    pub fn slots(&self) -> Vec<(Slot, u64)> {
+    pub(crate) fn slots(&self) -> Vec<(Slot, u64)> {
         let firsts = (0..self.servers).map(|id| Slot::first(NodeId(id)));
         let firsts = firsts.map(|slot| (slot, self.counts.0.get(slot)));
         firsts.chain(self.counts.0.entries().filter(|(slot, _)| slot.life > 0)).collect()
@@ -105,13 +105,13 @@ impl PostClock {
 
     /// Returns the sum of all counts. Comparing clocks by their sums is a mistake, which servers
     /// make only if the `by-entry` rule is off.
-    pub fn sum(&self) -> u64 {
+    pub(crate) fn sum(&self) -> u64 {
         self.counts.0.entries().map(|(_, count)| count).sum()
     }
 
     /// Returns the wire size in bytes. Each entry takes 12: 4 for the slot's name and 8 for its
     /// count. Entries with a count of 0 are not sent.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         12 * self.counts.0.len() as u64
     }
 }
@@ -119,7 +119,7 @@ impl PostClock {
 impl PostClock {
     /// Formats the clock compactly: `[1, 0]`, or `1·0·0·2` for four or more slots. The slot of a
     /// later incarnation is labeled: `1·0·0·S1#2:1`.
-    pub fn short(&self) -> String {
+    pub(crate) fn short(&self) -> String {
         match self.slots().len() {
             0..4 => self.to_string(),
             _ => self.format_entries(":", short_row),

@@ -45,14 +45,14 @@ impl Users {
 /// One state of a server's copy of the post.
 #[derive(Clone)]
 pub(super) struct Version {
-    pub clock: PostClock,
-    pub count: i128,
+    pub(crate) clock: PostClock,
+    pub(crate) count: i128,
     /// The users whose likes the clock records.
-    pub known: Users,
+    pub(crate) known: Users,
     /// The users whose likes the count includes, once or more often.
-    pub counted: Users,
+    pub(crate) counted: Users,
     /// The timestamp of the latest like in this version.
-    pub written: Option<LocalTime>,
+    pub(crate) written: Option<LocalTime>,
 }
 
 impl Version {
@@ -63,25 +63,25 @@ impl Version {
 }
 
 pub(super) struct Like {
-    pub event: u32,
-    pub user: &'static str,
-    pub server: NodeId,
-    pub written: LocalTime,
+    pub(crate) event: u32,
+    pub(crate) user: &'static str,
+    pub(crate) server: NodeId,
+    pub(crate) written: LocalTime,
     /// The server's copy after the like.
-    pub version: Version,
+    pub(crate) version: Version,
 }
 
 /// A copy that has arrived, and what its receiver made of it.
 pub(super) struct Arrival {
-    pub event: u32,
+    pub(crate) event: u32,
     /// The event that sent the copy.
-    pub sent: u32,
-    pub sender: NodeId,
-    pub receiver: NodeId,
-    pub order: VersionOrder,
-    pub mine: Version,
-    pub theirs: Version,
-    pub merged: Version,
+    pub(crate) sent: u32,
+    pub(crate) sender: NodeId,
+    pub(crate) receiver: NodeId,
+    pub(crate) order: VersionOrder,
+    pub(crate) mine: Version,
+    pub(crate) theirs: Version,
+    pub(crate) merged: Version,
 }
 
 impl Arrival {
@@ -97,11 +97,11 @@ impl Arrival {
 }
 
 pub(super) struct Facts<'r> {
-    pub run: &'r Run<'r>,
-    pub likes: Vec<Like>,
-    pub arrivals: Vec<Arrival>,
+    pub(crate) run: &'r Run<'r>,
+    pub(crate) likes: Vec<Like>,
+    pub(crate) arrivals: Vec<Arrival>,
     /// The users who have liked the post.
-    pub likers: Users,
+    pub(crate) likers: Users,
     /// Every change of a copy, as (event, server, new version).
     changes: Vec<(u32, NodeId, Version)>,
     empty: Version,

@@ -14,7 +14,7 @@ use std::fmt;
 /// Returns the diagram's short label for a note, such as `[0, 1] ∥ [1, 0]`. If the vectors have
 /// more than two entries, it just says "newer" or "concurrent". A received copy with nothing new
 /// gets no label.
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     let comparison @ Comparison { found, mine, theirs, .. } = match note {
         Note::Compared(comparison) => comparison,
         Note::HeldBack { .. } => return Some("waits".to_string()),
@@ -38,7 +38,7 @@ fn fits_flag(Comparison { mine, theirs, .. }: &Comparison) -> bool {
 
 /// Returns the symbols that the diagram's legend must explain for a note: those in the note's flag,
 /// and the vector in its server's badge.
-pub fn symbols(note: &Note) -> &'static [Symbol] {
+pub(crate) fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
             VersionOrder::Newer => &[Symbol::Vector, Symbol::Older],
@@ -50,7 +50,7 @@ pub fn symbols(note: &Note) -> &'static [Symbol] {
 }
 
 /// Returns the name of a message on the page.
-pub fn message_title(settings: &VectorClocks, message: &Message) -> String {
+pub(crate) fn message_title(settings: &VectorClocks, message: &Message) -> String {
     match &message.body {
         Body::State { feed, .. } => {
             let all = copy_summary(feed.post.likes.count(), feed.thread.len() as u32);

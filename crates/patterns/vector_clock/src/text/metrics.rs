@@ -1,7 +1,7 @@
 //! Labels of the metrics of a run.
 
 /// The metrics of a run, as pairs of the name in exports and the label on the page.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("converge_ms", "From the last like to equal versions, ms"),
     ("likes_given", "Likes acknowledged, every click"),
     ("likes_due", "Likes that should be shown"),

@@ -23,6 +23,6 @@ pub(super) use commands::{
 };
 pub(super) use events::{flag, message_title, symbols};
 pub(super) use metrics::METRICS;
-pub use names::{dotted, named, servers};
+pub(crate) use names::named;
 pub(super) use notes::{note_sentence, sending_verbs};
 pub(super) use settings::{CAUSAL, DISK, MERGE, MISTAKE, SETTINGS, TOPOLOGY};

@@ -24,7 +24,7 @@ pub(crate) fn with_comments(likes: String, comments: u32) -> String {
 }
 
 /// Lists servers by name, such as "Server 2 and Server 3".
-pub fn servers(ids: &[NodeId]) -> String {
+pub(crate) fn servers(ids: &[NodeId]) -> String {
     match ids {
         [] => "nobody".to_string(),
         _ => listed(&ids.iter().map(|id| server(*id)).collect::<Vec<String>>()),
@@ -32,12 +32,12 @@ pub fn servers(ids: &[NodeId]) -> String {
 }
 
 /// Describes a comment briefly, such as "user C's “Where to?”".
-pub fn named(comment: &Comment) -> String {
+pub(crate) fn named(comment: &Comment) -> String {
     format!("user {}'s “{}”", comment.author, comment.text)
 }
 
 /// Formats a comment's id (its dot). For example, "S2.1" is the first comment written at Server 2.
-pub fn dotted(dot: Dot<Slot>) -> String {
+pub(crate) fn dotted(dot: Dot<Slot>) -> String {
     format!("{}.{}", dot.who, dot.count)
 }
 

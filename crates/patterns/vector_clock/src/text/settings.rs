@@ -3,7 +3,7 @@
 
 use lesson::{Phrase, phrase};
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("servers", "Servers", "How many servers keep a copy of the post and its likes"),
     phrase(
         "users",
@@ -29,30 +29,30 @@ pub const SETTINGS: &[Phrase] = &[
     ),
 ];
 
-pub const MERGE: &[(&str, &str)] = &[
+pub(crate) const MERGE: &[(&str, &str)] = &[
     ("per-slot-max", "one count for each server, the larger one stays (PN-counter)"),
     ("set-of-users", "the users who like the post (OR-set)"),
     ("last-writer-wins", "one number, the one written later stays"),
     ("add", "one number, the one that arrives is added"),
 ];
 
-pub const TOPOLOGY: &[(&str, &str)] = &[
+pub(crate) const TOPOLOGY: &[(&str, &str)] = &[
     ("full", "Every server sends its copy to every other server"),
     ("ring", "Every server sends its copy to the two beside it, and the last one to the first"),
     ("line", "Every server sends its copy to the one or two beside it"),
 ];
 
-pub const CAUSAL: &[(&str, &str)] = &[
+pub(crate) const CAUSAL: &[(&str, &str)] = &[
     ("on", "a comment waits until those it was written after are shown"),
     ("off", "a comment is shown as soon as it arrives"),
 ];
 
-pub const DISK: &[(&str, &str)] = &[
+pub(crate) const DISK: &[(&str, &str)] = &[
     ("kept", "it is still there after a restart"),
     ("lost", "it comes back without likes and comments"),
 ];
 
-pub const MISTAKE: &[(&str, &str)] = &[
+pub(crate) const MISTAKE: &[(&str, &str)] = &[
     ("none", "every rule is kept"),
     ("compare-by-sum", "versions are compared by their sums"),
     ("overwrite", "a copy that arrives replaces the own one"),

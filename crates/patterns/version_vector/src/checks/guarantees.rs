@@ -19,25 +19,25 @@ use sim::When::{Always, Sometimes};
 use sim::{NodeId, World};
 
 /// No lost updates: a write is replaced only by a write whose author had read it.
-pub const KEEPS: &str = "keeps";
+pub(crate) const KEEPS: &str = "keeps";
 /// No false conflicts: an overwritten version never comes back as a sibling.
-pub const TRUE_CONFLICTS: &str = "true_conflicts";
+pub(crate) const TRUE_CONFLICTS: &str = "true_conflicts";
 /// No entry of a record's version vector ever decreases.
-pub const GROWS: &str = "grows";
+pub(crate) const GROWS: &str = "grows";
 /// Syncing is commutative, associative and idempotent.
-pub const LAWS: &str = "laws";
+pub(crate) const LAWS: &str = "laws";
 /// Conflict resolution depends only on the versions, so equal versions give equal stocks.
-pub const SAME: &str = "same";
+pub(crate) const SAME: &str = "same";
 /// If movements are merged, a warehouse that has seen every write shows the right stock.
-pub const COUNTED: &str = "counted";
+pub(crate) const COUNTED: &str = "counted";
 /// The stock never falls below zero. No setting guarantees this.
-pub const NOT_OVERSOLD: &str = "not_oversold";
+pub(crate) const NOT_OVERSOLD: &str = "not_oversold";
 /// Reachability: at some point after the first write, all warehouses hold the same record.
-pub const MET: &str = "met";
+pub(crate) const MET: &str = "met";
 /// With periodic syncs, connected warehouses converge.
-pub const CONVERGED: &str = "converged";
+pub(crate) const CONVERGED: &str = "converged";
 /// With periodic syncs and merged movements, every warehouse ends with the right stock.
-pub const STOCK: &str = "stock";
+pub(crate) const STOCK: &str = "stock";
 
 /// The guarantees, ranked by how directly a user would notice a violation.
 ///

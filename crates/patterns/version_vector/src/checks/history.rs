@@ -27,7 +27,7 @@ use crate::engine::version::Vector;
 use sim::{Dot, NodeId, OpId, SortedMap, SortedSet, Time};
 
 /// A set of writes.
-pub type Dots = SortedSet<Dot>;
+pub(crate) type Dots = SortedSet<Dot>;
 
 /// The acknowledged writes of a run, their causal pasts, and the anomalies found so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -155,11 +155,6 @@ impl History {
         self.record_state(who, held, anomalies);
     }
 
-    /// Returns the union of the pasts of `dots`, including the dots themselves.
-    pub fn union(&self, dots: &[Dot]) -> Dots {
-        self.past_of(dots).iter().collect()
-    }
-
     pub(crate) fn past_of(&self, dots: &[Dot]) -> DotRanges {
         self.lineage.past_of(dots)
     }
@@ -195,12 +190,12 @@ impl History {
     }
 
     /// Whether `old` is in the past of `new`. A version is in its own past.
-    pub fn is_past(&self, old: Dot, new: Dot) -> bool {
+    pub(crate) fn is_past(&self, old: Dot, new: Dot) -> bool {
         self.lineage.is_past(old, new)
     }
 
     /// Returns the writes that `who` has seen.
-    pub fn seen_by(&self, who: NodeId) -> Dots {
+    pub(crate) fn seen_by(&self, who: NodeId) -> Dots {
         self.lineage.seen.get(&who).into_iter().flat_map(DotRanges::iter).collect()
     }
 
@@ -240,23 +235,14 @@ impl History {
         self.losses.contains(dot)
     }
 
-    /// Returns the versions that `who` must hold. These are the versions that it has seen, except
-    /// those in the past of another seen version.
-    pub fn expected_versions(&self, who: NodeId) -> Vec<Dot> {
-        let seen = self.seen_by(who);
-        let is_superseded =
-            |old: Dot| seen.iter().any(|new| *new != old && self.is_past(old, *new));
-        seen.iter().copied().filter(|dot| !is_superseded(*dot)).collect()
-    }
-
     /// Returns every acknowledged write.
-    pub fn acknowledged(&self) -> impl DoubleEndedIterator<Item = Dot> {
+    pub(crate) fn acknowledged(&self) -> impl DoubleEndedIterator<Item = Dot> {
         self.lineage.pasts.keys().copied()
     }
 
     /// Returns every acknowledged movement (delivery, shipment or stock count correction) as its
     /// change in stock, keyed by its write.
-    pub fn movements(&self) -> &SortedMap<Dot, i64> {
+    pub(crate) fn movements(&self) -> &SortedMap<Dot, i64> {
         &self.deltas
     }
 
@@ -267,7 +253,7 @@ impl History {
 
     /// Returns the correct stock: the result of the latest stock count, or `opening` if there was
     /// none, plus every later movement.
-    pub fn true_stock(&self, opening: i64) -> i64 {
+    pub(crate) fn true_stock(&self, opening: i64) -> i64 {
         self.expected_stock(opening).stock
     }
 
@@ -305,53 +291,53 @@ impl History {
 
     /// Returns the first lost update, as a warehouse and a write. The warehouse had seen the write,
     /// but none of the warehouse's versions has that write in its past.
-    pub fn first_lost_update(&self) -> Option<(NodeId, Dot)> {
+    pub(crate) fn first_lost_update(&self) -> Option<(NodeId, Dot)> {
         self.first_lost_update
     }
 
     /// Returns the first false conflict, as (warehouse, old version, new version). The warehouse
     /// held both versions as siblings, although the new version's writer had read the old one.
-    pub fn false_conflict(&self) -> Option<(NodeId, Dot, Dot)> {
+    pub(crate) fn false_conflict(&self) -> Option<(NodeId, Dot, Dot)> {
         self.false_conflict
     }
 
     /// Returns the first vector that went backward: the warehouse, and its old and new vectors.
-    pub fn first_regression(&self) -> Option<&(NodeId, Vector, Vector)> {
+    pub(crate) fn first_regression(&self) -> Option<&(NodeId, Vector, Vector)> {
         self.first_regression.as_ref()
     }
 
     /// Returns the number of writes that some warehouse lost.
-    pub fn losses(&self) -> u32 {
+    pub(crate) fn losses(&self) -> u32 {
         self.losses.len() as u32
     }
 
     /// Returns the number of version pairs that were in a false conflict at some warehouse.
-    pub fn false_conflicts(&self) -> u32 {
+    pub(crate) fn false_conflicts(&self) -> u32 {
         self.false_conflict_pairs.len() as u32
     }
 
     /// Returns the number of times that a user picked one of several siblings.
-    pub fn picks(&self) -> u32 {
+    pub(crate) fn picks(&self) -> u32 {
         self.picks
     }
 
     /// Returns the number of times that a sync created siblings at a warehouse that had none.
-    pub fn conflicts(&self) -> u32 {
+    pub(crate) fn conflicts(&self) -> u32 {
         self.conflicts
     }
 
     /// Returns the largest number of versions that a record ever held.
-    pub fn max_versions(&self) -> u32 {
+    pub(crate) fn max_versions(&self) -> u32 {
         self.max_versions
     }
 
     /// Returns the time at which the last write was acknowledged.
-    pub fn last_write_at(&self) -> Option<Time> {
+    pub(crate) fn last_write_at(&self) -> Option<Time> {
         self.last_write_at
     }
 
     /// Returns the time of the last change to any warehouse's versions.
-    pub fn changed_at(&self) -> Option<Time> {
+    pub(crate) fn changed_at(&self) -> Option<Time> {
         self.last_change_at
     }
 }

@@ -8,27 +8,27 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Lineage {
     /// The past of each version. The sets are shared, so that copying a long history stays cheap.
-    pub pasts: SortedMap<Dot, Rc<DotRanges>>,
-    pub seen: SortedMap<NodeId, DotRanges>,
+    pub(crate) pasts: SortedMap<Dot, Rc<DotRanges>>,
+    pub(crate) seen: SortedMap<NodeId, DotRanges>,
 }
 
 /// The errors in one record.
 #[derive(Default)]
 pub(super) struct Anomalies {
-    pub lost: DotRanges,
+    pub(crate) lost: DotRanges,
     /// Pairs of siblings, of which the second descends from the first.
-    pub false_conflicts: Vec<(Dot, Dot)>,
+    pub(crate) false_conflicts: Vec<(Dot, Dot)>,
 }
 
 impl Lineage {
-    pub fn add_write(&mut self, dot: Dot, read: &[Dot]) {
+    pub(crate) fn add_write(&mut self, dot: Dot, read: &[Dot]) {
         let mut past = self.past_of(read);
         past.add(&DotRanges::of(dot));
         self.pasts.insert(dot, Rc::new(past));
     }
 
     /// Notes that `who` has seen `received`, and checks the versions that it now holds.
-    pub fn observe(&mut self, who: NodeId, received: &[Dot], held: &[Dot]) -> Anomalies {
+    pub(crate) fn observe(&mut self, who: NodeId, received: &[Dot], held: &[Dot]) -> Anomalies {
         let received = self.past_of(received);
         let covered = self.past_of(held);
         let seen = self.seen.entry(who).or_default();
@@ -41,17 +41,17 @@ impl Lineage {
         Anomalies { lost, false_conflicts: held.iter().filter_map(with_descendant).collect() }
     }
 
-    pub fn past_of(&self, dots: &[Dot]) -> DotRanges {
+    pub(crate) fn past_of(&self, dots: &[Dot]) -> DotRanges {
         let mut all = DotRanges::default();
         dots.iter().filter_map(|dot| self.pasts.get(dot)).for_each(|past| all.add(past));
         all
     }
 
-    pub fn is_past(&self, old: Dot, new: Dot) -> bool {
+    pub(crate) fn is_past(&self, old: Dot, new: Dot) -> bool {
         self.pasts.get(&new).is_some_and(|past| past.contains(old))
     }
 
-    pub fn has_seen_all(&self, who: NodeId) -> bool {
+    pub(crate) fn has_seen_all(&self, who: NodeId) -> bool {
         self.seen.get(&who).map_or(0, DotRanges::len) == self.pasts.len() as u64
     }
 }

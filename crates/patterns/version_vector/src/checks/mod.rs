@@ -1,8 +1,8 @@
 //! The checks of a run: its history, guarantees and metrics, and the model checks.
 
 pub(crate) mod dot_ranges;
-pub mod guarantees;
-pub mod history;
+pub(crate) mod guarantees;
+pub(crate) mod history;
 pub(crate) mod laws;
 pub(crate) mod lineage;
 pub(crate) mod measures;

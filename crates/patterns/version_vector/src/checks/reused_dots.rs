@@ -12,7 +12,7 @@ use sim::{Dot, NodeId, SortedMap};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct ReusedDots {
     /// The lineage of the ids.
-    pub lineage: Lineage,
+    pub(crate) lineage: Lineage,
     /// The dot of each id since the first reuse. Until then, the two are equal.
     dots: SortedMap<Dot, Dot>,
     /// The ids in each warehouse's record, and in each clerk's last read.
@@ -21,20 +21,20 @@ pub(super) struct ReusedDots {
 
 impl ReusedDots {
     /// Continues a `lineage` in which every dot is still unique.
-    pub fn new(lineage: Lineage) -> ReusedDots {
+    pub(crate) fn new(lineage: Lineage) -> ReusedDots {
         ReusedDots { lineage, dots: SortedMap::new(), held: SortedMap::new() }
     }
 
     /// Whether several writes have this dot.
-    pub fn is_reused(&self, dot: Dot) -> bool {
+    pub(crate) fn is_reused(&self, dot: Dot) -> bool {
         self.lineage.pasts.keys().filter(|id| self.dot(**id) == dot).count() > 1
     }
 
-    pub fn record_read(&mut self, clerk: NodeId, warehouse: NodeId, read: &[Dot]) {
+    pub(crate) fn record_read(&mut self, clerk: NodeId, warehouse: NodeId, read: &[Dot]) {
         self.held.insert(clerk, self.ids_at(warehouse, read));
     }
 
-    pub fn record_write(&mut self, write: &StoredWrite, read: &[Dot]) -> Anomalies {
+    pub(crate) fn record_write(&mut self, write: &StoredWrite, read: &[Dot]) -> Anomalies {
         let who = write.dot.who;
         let earlier = self.lineage.pasts.keys().filter(|id| id.who == who).count();
         let id = Dot { who, count: earlier as u64 + 1 };
@@ -45,7 +45,7 @@ impl ReusedDots {
         self.observe(who, &[id], &candidates, &write.held.dots)
     }
 
-    pub fn record_sync(&mut self, who: NodeId, sync: &Comparison) -> Anomalies {
+    pub(crate) fn record_sync(&mut self, who: NodeId, sync: &Comparison) -> Anomalies {
         let received = self.ids_at(sync.from, &sync.came);
         let own = self.ids_at(who, &sync.had);
         let is_beaten = |old: &Dot| received.iter().any(|new| self.beats_namesake(*new, *old));

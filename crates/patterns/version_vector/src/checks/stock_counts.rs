@@ -15,33 +15,33 @@ use sim::{Dot, OpId, SortedMap, SortedSet};
 /// A physical count of the items on the shelves.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct StockCount {
-    pub dot: Dot,
+    pub(crate) dot: Dot,
     /// Number of items found.
-    pub stock: i64,
+    pub(crate) stock: i64,
     /// The movements that the counted stock already reflects: all that happened before the stock
     /// count, and the correction that the stock count itself stored.
-    pub included: SortedMap<Dot, i64>,
+    pub(crate) included: SortedMap<Dot, i64>,
     /// The movements in `included` that the counting warehouse had not heard of.
-    pub missed: Vec<(Dot, i64)>,
+    pub(crate) missed: Vec<(Dot, i64)>,
     /// The write requests that clerks had sent before the stock count, but that no warehouse had
     /// stored yet.
-    pub in_flight: SortedSet<OpId>,
+    pub(crate) in_flight: SortedSet<OpId>,
 }
 
 /// The correct stock, and the stock count that it is based on.
 #[derive(Clone, Debug)]
 pub(crate) struct ExpectedStock {
-    pub stock: i64,
+    pub(crate) stock: i64,
     /// The latest stock count, if any: the id of its write and the number of items found.
-    pub count: Option<(Dot, i64)>,
+    pub(crate) count: Option<(Dot, i64)>,
     /// The earlier movements that the latest stock count missed.
-    pub missed: Vec<(Dot, i64)>,
+    pub(crate) missed: Vec<(Dot, i64)>,
 }
 
 impl ExpectedStock {
     /// Whether the stock in `shows` is wrong only because of the stock count. The movements that
     /// the count missed are applied twice, so the error must equal their sum.
-    pub fn is_explained(&self, shows: &ShownStock) -> bool {
+    pub(crate) fn is_explained(&self, shows: &ShownStock) -> bool {
         let twice = self.missed.iter().fold(0_i64, |sum, (_, delta)| sum.saturating_add(*delta));
         twice != 0 && shows.agreed() == Some(self.stock.saturating_add(twice))
     }

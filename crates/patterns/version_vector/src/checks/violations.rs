@@ -1,36 +1,41 @@
 //! The sentences that say how a guarantee was violated, or why it is not promised or not judged.
 
 /// Reasons why a guarantee is not promised, because of the settings or of what happened in the run.
-pub mod unless {
-    pub const PRUNED: &str = "a vector that drops entries no longer tells all that was heard of";
-    pub const NO_VECTORS: &str = "the records have timestamps instead of vectors";
-    pub const LATER_WINS: &str = "of two versions only the one with the later time is kept";
-    pub const BLIND: &str = "\
+pub(crate) mod unless {
+    pub(crate) const PRUNED: &str =
+        "a vector that drops entries no longer tells all that was heard of";
+    pub(crate) const NO_VECTORS: &str = "the records have timestamps instead of vectors";
+    pub(crate) const LATER_WINS: &str = "of two versions only the one with the later time is kept";
+    pub(crate) const BLIND: &str = "\
 writes do not say what was read, and a version vector includes all earlier writes of its warehouse";
-    pub const WAITING: &str = "\
+    pub(crate) const WAITING: &str = "\
 a write cannot replace versions that wait for a person, but its vector includes all earlier writes \
 of its warehouse";
-    pub const UNREAD: &str = "\
+    pub(crate) const UNREAD: &str = "\
 a write's vector includes all earlier writes of its warehouse, even those that its author had not \
 read";
-    pub const NOT_MERGED: &str =
+    pub(crate) const NOT_MERGED: &str =
         "no rule merges concurrent writes, and one may overwrite another at the same warehouse";
-    pub const OWN_READ: &str = "a shipment is checked only against the stock that its author knows";
-    pub const ONE_VERSION: &str =
+    pub(crate) const OWN_READ: &str =
+        "a shipment is checked only against the stock that its author knows";
+    pub(crate) const ONE_VERSION: &str =
         "the rule shows one version, and movements that are only in others do not count";
-    pub const UNDECIDED: &str = "versions in conflict wait for a person";
-    pub const LAST_ITEM: &str = "two warehouses may ship the same last item before they sync";
-    pub const NOT_SENT_AGAIN: &str = "without periodic syncs, a record is sent only on request";
-    pub const SIBLINGS_DISCARDED: &str =
+    pub(crate) const UNDECIDED: &str = "versions in conflict wait for a person";
+    pub(crate) const LAST_ITEM: &str =
+        "two warehouses may ship the same last item before they sync";
+    pub(crate) const NOT_SENT_AGAIN: &str =
+        "without periodic syncs, a record is sent only on request";
+    pub(crate) const SIBLINGS_DISCARDED: &str =
         "a person kept one version and gave up the movements of others";
-    pub const CONCURRENT_COUNT: &str = "\
+    pub(crate) const CONCURRENT_COUNT: &str = "\
 a count is stored as a difference, and its warehouse had not heard of an earlier count or movement";
-    pub const CUT_OFF: &str = "a warehouse is down or cut off, and its movements with it";
-    pub const NO_PAIR: &str = "the records differ, and no two running warehouses are connected";
+    pub(crate) const CUT_OFF: &str = "a warehouse is down or cut off, and its movements with it";
+    pub(crate) const NO_PAIR: &str =
+        "the records differ, and no two running warehouses are connected";
 }
 
 /// Descriptions of guarantee violations.
-pub mod broken {
+pub(crate) mod broken {
     use crate::checks::stock_counts::ExpectedStock;
     use crate::engine::message::ShownStock;
     use crate::engine::record::Record;
@@ -43,7 +48,7 @@ pub mod broken {
         format!("{}{}", dots(&record.dots()), vector_suffix(&record.context()))
     }
 
-    pub fn lost_update(who: NodeId, lost: Dot) -> String {
+    pub(crate) fn lost_update(who: NodeId, lost: Dot) -> String {
         let lost = dotted(lost);
         format!(
             "{} had {lost} and dropped it, but no author of what is left had read {lost}",
@@ -51,11 +56,11 @@ pub mod broken {
         )
     }
 
-    pub fn lost_namesake(who: NodeId, lost: Dot) -> String {
+    pub(crate) fn lost_namesake(who: NodeId, lost: Dot) -> String {
         format!("{} dropped one of the writes named {} unread", warehouse(who), dotted(lost))
     }
 
-    pub fn false_conflict(who: NodeId, old: Dot, new: Dot) -> String {
+    pub(crate) fn false_conflict(who: NodeId, old: Dot, new: Dot) -> String {
         let (old, new) = (dotted(old), dotted(new));
         format!(
             "{} holds {old} beside {new}, although the author of {new} had read {old}",
@@ -63,14 +68,14 @@ pub mod broken {
         )
     }
 
-    pub fn grows(who: NodeId, before: &Vector, after: &Vector) -> String {
+    pub(crate) fn grows(who: NodeId, before: &Vector, after: &Vector) -> String {
         format!("the vector of {} went back from {before} to {after}", warehouse(who))
     }
 
     /// A warehouse and the stock that it shows.
-    pub type WarehouseStock<'s> = (NodeId, &'s ShownStock);
+    pub(crate) type WarehouseStock<'s> = (NodeId, &'s ShownStock);
 
-    pub fn same(
+    pub(crate) fn same(
         held: &[Dot],
         (a, shown_a): WarehouseStock<'_>,
         (b, shown_b): WarehouseStock<'_>,
@@ -83,7 +88,7 @@ pub mod broken {
         )
     }
 
-    pub fn counted(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
+    pub(crate) fn counted(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
         format!(
             "{} has heard of every movement, but it shows {shows} instead of {}{}",
             warehouse(who),
@@ -93,11 +98,11 @@ pub mod broken {
     }
 
     /// Returns a sentence to append to the description of a wrong stock.
-    pub fn overwritten(lost: Dot) -> String {
+    pub(crate) fn overwritten(lost: Dot) -> String {
         format!(". Write {} was overwritten", dotted(lost))
     }
 
-    pub fn not_oversold(who: NodeId, stock: i64, expected: &ExpectedStock) -> String {
+    pub(crate) fn not_oversold(who: NodeId, stock: i64, expected: &ExpectedStock) -> String {
         let shows = format!("{} shows {}", warehouse(who), number(stock));
         match expected.stock {
             ..0 => format!("{shows}: more was shipped than there was"),
@@ -105,13 +110,16 @@ pub mod broken {
         }
     }
 
-    pub fn oversold_unnoticed(expected: &ExpectedStock) -> String {
+    pub(crate) fn oversold_unnoticed(expected: &ExpectedStock) -> String {
         format!("more was shipped than there was: {}", describe_correct_stock(expected))
     }
 
-    pub const MET: &str = "the warehouses have not held the same record yet";
+    pub(crate) const MET: &str = "the warehouses have not held the same record yet";
 
-    pub fn converged((a, record_a): (NodeId, &Record), (b, record_b): (NodeId, &Record)) -> String {
+    pub(crate) fn converged(
+        (a, record_a): (NodeId, &Record),
+        (b, record_b): (NodeId, &Record),
+    ) -> String {
         let (a, b) = (warehouse(a), warehouse(b));
         match (describe_record(record_a), describe_record(record_b)) {
             (record_a, record_b) if record_a == record_b => {
@@ -121,14 +129,14 @@ pub mod broken {
         }
     }
 
-    pub fn stock(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
+    pub(crate) fn stock(who: NodeId, shows: &ShownStock, expected: &ExpectedStock) -> String {
         let (right, why) = (describe_correct_stock(expected), counted_twice(expected, shows));
         format!("{} shows {shows}, but {right}{why}", warehouse(who))
     }
 
     /// Describes a violation of commutativity: syncing `a` with `b` gives `ab`, but syncing `b`
     /// with `a` gives `ba`.
-    pub fn not_commutative([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
+    pub(crate) fn not_commutative([a, b]: [&Record; 2], ab: &Record, ba: &Record) -> String {
         format!(
             "{} synced with {} would give {}, but the other way round it would give {}",
             describe_record(a),
@@ -138,7 +146,7 @@ pub mod broken {
         )
     }
 
-    pub fn not_idempotent([a, b]: [&Record; 2]) -> String {
+    pub(crate) fn not_idempotent([a, b]: [&Record; 2]) -> String {
         format!(
             "{} and {} would give something else if they were synced once more",
             describe_record(a),
@@ -146,7 +154,7 @@ pub mod broken {
         )
     }
 
-    pub fn not_associative([a, b, c]: [&Record; 3]) -> String {
+    pub(crate) fn not_associative([a, b, c]: [&Record; 3]) -> String {
         format!(
             "it would matter which of {}; {}; {} are synced first",
             describe_record(a),

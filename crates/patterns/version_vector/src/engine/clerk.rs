@@ -16,24 +16,24 @@ use sim::{Context, Dot, Input, NodeId, OpId};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Clerk {
     /// Number of requests sent. It survives crashes.
-    pub asked: u32,
+    pub(crate) asked: u32,
     /// The result of the last read. Volatile.
-    pub read: Option<Reading>,
+    pub(crate) read: Option<Reading>,
 }
 
 /// The result of a clerk's read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reading {
     /// The warehouse that was read.
-    pub at: NodeId,
+    pub(crate) at: NodeId,
     /// The id of the read request. A late reply to an older request is ignored.
-    pub op: OpId,
+    pub(crate) op: OpId,
     /// The ids (dots) of the versions that were read.
-    pub versions: Vec<Dot>,
+    pub(crate) versions: Vec<Dot>,
     /// The resolved value, or `None` if the versions conflict and need manual resolution.
-    pub value: Option<Value>,
+    pub(crate) value: Option<Value>,
     /// The causal context: the warehouse's version vector.
-    pub context: Vector,
+    pub(crate) context: Vector,
 }
 
 impl VersionVectors {

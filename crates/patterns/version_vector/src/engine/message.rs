@@ -15,9 +15,9 @@ use sim::{Dot, NodeId, OpId};
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Revision {
     /// Number of restarts.
-    pub boots: u16,
+    pub(crate) boots: u16,
     /// Number of changes to the record since the last boot.
-    pub changes: u32,
+    pub(crate) changes: u32,
 }
 
 /// A message between nodes.
@@ -44,7 +44,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the size of the message's vectors in bytes.
-    pub fn vector_bytes(&self) -> u64 {
+    pub(crate) fn vector_bytes(&self) -> u64 {
         match self {
             Message::Sync { record, .. } | Message::Back { record, .. } => record.vector_bytes(),
             Message::Stock { context, .. } => context.bytes(),
@@ -54,14 +54,14 @@ impl Message {
     }
 
     /// Whether the message is part of a sync between warehouses.
-    pub fn is_sync(&self) -> bool {
+    pub(crate) fn is_sync(&self) -> bool {
         matches!(self, Message::Sync { .. } | Message::Back { .. } | Message::Have { .. })
     }
 
     /// Returns the total size in bytes: a 24-byte header (sender, receiver, message kind and item
     /// id), 6 per revision or operation id, 12 for a `dot` field, 8 for a `delta` field, and the
     /// size of any records, values and vectors.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let carried = match self {
             Message::Sync { record, .. } => 6 + record.bytes(),
             Message::Back { record, .. } => 12 + record.bytes(),
@@ -123,7 +123,7 @@ pub enum Command {
 
 /// The stock that a record shows.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum ShownStock {
+pub(crate) enum ShownStock {
     /// A single stock.
     One(i64),
     /// The stock of each sibling, while the conflict awaits manual resolution.
@@ -154,16 +154,16 @@ impl ShownStock {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct RecordSummary {
     /// The dots of the record's versions.
-    pub dots: Vec<Dot>,
+    pub(crate) dots: Vec<Dot>,
     /// The record's version vector.
-    pub vector: Vector,
+    pub(crate) vector: Vector,
     /// The stock that the record shows.
-    pub shows: ShownStock,
+    pub(crate) shows: ShownStock,
 }
 
 /// The kind of a write.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum WriteKind {
+pub(crate) enum WriteKind {
     /// A delivery (positive) or a shipment (negative).
     Movement(i64),
     /// A physical count, stored as the movement that corrects the stock.
@@ -189,27 +189,27 @@ pub enum Read {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct StoredWrite {
     /// The id of the operation.
-    pub op: OpId,
+    pub(crate) op: OpId,
     /// The kind of write.
-    pub what: WriteKind,
+    pub(crate) what: WriteKind,
     /// The writer.
-    pub by: Writer,
+    pub(crate) by: Writer,
     /// The version's dot.
-    pub dot: Dot,
+    pub(crate) dot: Dot,
     /// The version's timestamp, vector or dot, depending on the scheme. It is `None` if the write
     /// was discarded immediately.
-    pub tag: Option<Tag>,
+    pub(crate) tag: Option<Tag>,
     /// The versions that the writer had read.
-    pub read: Read,
+    pub(crate) read: Read,
     /// The versions that the write replaced.
-    pub gone: Vec<Dot>,
+    pub(crate) gone: Vec<Dot>,
     /// The record after the write.
-    pub held: RecordSummary,
+    pub(crate) held: RecordSummary,
 }
 
 /// The basis on which two records are compared.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum CompareBy {
+pub(crate) enum CompareBy {
     /// The timestamps of their versions.
     Time,
     /// Their vectors.
@@ -222,27 +222,27 @@ pub enum CompareBy {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Comparison {
     /// The sender.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The received record's relation to the local one. `by` says how the two were compared.
-    pub found: CausalOrder,
+    pub(crate) found: CausalOrder,
     /// The basis of the comparison.
-    pub by: CompareBy,
+    pub(crate) by: CompareBy,
     /// The local vector or timestamp before the merge. It is `None` under last-writer-wins if
     /// nothing has been written.
-    pub mine: Option<Tag>,
+    pub(crate) mine: Option<Tag>,
     /// The received vector or timestamp.
-    pub theirs: Option<Tag>,
+    pub(crate) theirs: Option<Tag>,
     /// The received versions.
-    pub came: Vec<Dot>,
+    pub(crate) came: Vec<Dot>,
     /// The local versions before the merge.
-    pub had: Vec<Dot>,
+    pub(crate) had: Vec<Dot>,
     /// The record after the merge.
-    pub held: RecordSummary,
+    pub(crate) held: RecordSummary,
 }
 
 impl Comparison {
     /// Whether the merge changed the record's versions and left more than one.
-    pub fn is_conflict(&self) -> bool {
+    pub(crate) fn is_conflict(&self) -> bool {
         self.held.dots.len() > 1 && self.held.dots != self.had
     }
 

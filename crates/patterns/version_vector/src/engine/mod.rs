@@ -20,16 +20,16 @@
 //! 6. `algorithm.rs`: the rules that can be switched off.
 
 pub mod algorithm;
-pub mod clerk;
+pub(crate) mod clerk;
 pub(crate) mod commands;
-pub mod dvvset;
+pub(crate) mod dvvset;
 mod fingerprint;
-pub mod message;
-pub mod protocol;
-pub mod record;
-pub mod resolve;
+pub(crate) mod message;
+pub(crate) mod protocol;
+pub(crate) mod record;
+pub(crate) mod resolve;
 mod sync;
-pub mod vectors;
-pub mod version;
-pub mod warehouse;
+pub(crate) mod vectors;
+pub(crate) mod version;
+pub(crate) mod warehouse;
 pub(crate) mod writes;

@@ -24,9 +24,9 @@ use std::fmt;
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamped {
     /// The timestamp.
-    pub at: LocalTime,
+    pub(crate) at: LocalTime,
     /// The version. If timestamps are equal, the higher dot counts as later.
-    pub version: Version,
+    pub(crate) version: Version,
 }
 
 /// The contents of a record under each scheme.
@@ -44,16 +44,16 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Record {
     /// Number of warehouses.
-    pub warehouses: u16,
+    pub(crate) warehouses: u16,
     /// The versions.
-    pub kind: Kind,
+    pub(crate) kind: Kind,
     /// The local time of each warehouse's last write. Used only for pruning vector entries.
-    pub ages: SortedMap<NodeId, LocalTime>,
+    pub(crate) ages: SortedMap<NodeId, LocalTime>,
 }
 
 /// The metadata that orders a version, or a whole record, relative to others.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Tag {
+pub(crate) enum Tag {
     /// The timestamp of the write.
     Time(LocalTime),
     /// The version vector.
@@ -75,18 +75,18 @@ impl fmt::Display for Tag {
 
 /// A write to apply to a record.
 #[derive(Clone, Debug)]
-pub struct Write {
+pub(crate) struct Write {
     /// The new version.
-    pub version: Version,
+    pub(crate) version: Version,
     /// The causal context that the writer had read, or `None` for a blind write.
-    pub context: Option<VectorClock>,
+    pub(crate) context: Option<VectorClock>,
     /// The local time at the warehouse that accepts the write.
-    pub at: LocalTime,
+    pub(crate) at: LocalTime,
 }
 
 impl Record {
     /// Creates a record with no writes.
-    pub fn new(warehouses: u16, scheme: Scheme) -> Record {
+    pub(crate) fn new(warehouses: u16, scheme: Scheme) -> Record {
         let kind = match scheme {
             Scheme::LastWriterWins => Kind::Newest(None),
             Scheme::VersionVector => Kind::Vectors(Vec::new()),
@@ -96,7 +96,7 @@ impl Record {
     }
 
     /// Returns the versions, sorted by dot.
-    pub fn versions(&self) -> Vec<&Version> {
+    pub(crate) fn versions(&self) -> Vec<&Version> {
         let mut all: Vec<&Version> = match &self.kind {
             Kind::Newest(newest) => newest.iter().map(|stamped| &stamped.version).collect(),
             Kind::Vectors(siblings) => siblings.iter().map(|one| &one.version).collect(),
@@ -107,14 +107,14 @@ impl Record {
     }
 
     /// Returns the dots of the versions in ascending order.
-    pub fn dots(&self) -> Vec<Dot> {
+    pub(crate) fn dots(&self) -> Vec<Dot> {
         self.versions().into_iter().map(|version| version.dot).collect()
     }
 
     /// Returns the causal context: the record's version vector, which a reader passes with its next
     /// write. Last-writer-wins keeps no vector, so its context is an empty vector with `warehouses`
     /// set to 0.
-    pub fn context(&self) -> Vector {
+    pub(crate) fn context(&self) -> Vector {
         let counts = match &self.kind {
             Kind::Newest(_) => return Vector::default(),
             Kind::Vectors(siblings) => vectors::join(siblings),
@@ -126,7 +126,7 @@ impl Record {
     /// Returns the timestamp, vector or dot of the version `dot`. Only plain version vectors check
     /// that the record holds that version. Last-writer-wins returns the timestamp of whichever
     /// version it holds.
-    pub fn tag(&self, dot: Dot) -> Option<Tag> {
+    pub(crate) fn tag(&self, dot: Dot) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
             Kind::Vectors(siblings) => {
@@ -138,7 +138,7 @@ impl Record {
     }
 
     /// Returns the timestamp or vector of the record as a whole.
-    pub fn record_tag(&self) -> Option<Tag> {
+    pub(crate) fn record_tag(&self) -> Option<Tag> {
         match &self.kind {
             Kind::Newest(newest) => newest.as_ref().map(|stamped| Tag::Time(stamped.at)),
             Kind::Vectors(_) | Kind::Dotted(_) => Some(Tag::Vector(self.context())),
@@ -146,13 +146,13 @@ impl Record {
     }
 
     /// Wraps `counts` in a vector with this record's number of warehouses.
-    pub fn vector(&self, counts: &VectorClock) -> Vector {
+    pub(crate) fn vector(&self, counts: &VectorClock) -> Vector {
         Vector::new(self.warehouses, counts.clone())
     }
 
     /// Stores a write. Under last-writer-wins, the write is discarded unless it is later than the
     /// stored version (see `is_later`).
-    pub fn write(&mut self, write: Write) {
+    pub(crate) fn write(&mut self, write: Write) {
         let Write { version, context, at } = write;
         let Dot { who, count } = version.dot;
         let context = context.unwrap_or_default();
@@ -179,7 +179,7 @@ impl Record {
 
     /// Merges `other` into this record. `compare` orders two vectors, and is only used by the plain
     /// version vector scheme.
-    pub fn sync(&mut self, other: &Record, compare: Compare) {
+    pub(crate) fn sync(&mut self, other: &Record, compare: Compare) {
         for (who, age) in &other.ages {
             let local = self.ages.entry(*who).or_insert(*age);
             *local = (*local).max(*age);
@@ -223,14 +223,14 @@ impl Record {
     }
 
     /// Records, for pruning, that `who` wrote at its local time `at`.
-    pub fn note_write_time(&mut self, who: NodeId, at: LocalTime) {
+    pub(crate) fn note_write_time(&mut self, who: NodeId, at: LocalTime) {
         self.ages.insert(who, at);
     }
 
     /// Prunes vector entries by `rule`, and returns the warehouses whose entries were removed. An
     /// entry is kept if its warehouse wrote one of the remaining versions, because that version's
     /// dot refers to the entry.
-    pub fn prune(&mut self, rule: Pruning, now: LocalTime) -> Vec<NodeId> {
+    pub(crate) fn prune(&mut self, rule: Pruning, now: LocalTime) -> Vec<NodeId> {
         let ages = (&self.ages, now);
         let mut pruned = match &mut self.kind {
             Kind::Newest(_) => Vec::new(),
@@ -257,7 +257,7 @@ impl Record {
     /// Returns the size of the version metadata in bytes: 12 for a timestamp and its writer, 12 per
     /// vector entry, and 8 per time in `ages`. Dots are left out, because `Version::bytes` counts
     /// them as the ids of stock changes.
-    pub fn vector_bytes(&self) -> u64 {
+    pub(crate) fn vector_bytes(&self) -> u64 {
         let entries = |vector: &OrderedClock| 12 * vector.0.len() as u64;
         let tags = match &self.kind {
             Kind::Newest(None) => 0,
@@ -269,7 +269,7 @@ impl Record {
     }
 
     /// Returns the total size in bytes, including the vectors and the versions.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         let versions = self.versions().into_iter().map(Version::bytes);
         self.vector_bytes() + versions.sum::<u64>()
     }

@@ -25,7 +25,7 @@ use std::cmp::Reverse;
 impl VersionVectors {
     /// Resolves `versions` into the one value that warehouse `me` shows. Returns `None` if they
     /// need manual resolution.
-    pub fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
+    pub(crate) fn value(&self, me: NodeId, versions: &[&Version]) -> Option<Value> {
         if versions.len() > 1 && !self.is_enabled(Line::MovementsOnce) {
             return Some(sum_stocks(self.opening, versions));
         }
@@ -41,7 +41,7 @@ impl VersionVectors {
 
 /// Resolves `versions` by `rule`, or returns `None` if they need manual resolution. With no
 /// versions the result is the `opening` stock, and with one version it is that version's value.
-pub fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Value> {
+pub(crate) fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Value> {
     let chosen = match (rule, versions) {
         (_, []) => return Some(Value::opening(opening)),
         (_, [only]) => only,
@@ -54,7 +54,7 @@ pub fn resolve(rule: Resolve, opening: i64, versions: &[&Version]) -> Option<Val
 }
 
 /// Applies every movement of every version to the opening stock, each exactly once.
-pub fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
+pub(crate) fn merge_movements(opening: i64, versions: &[&Version]) -> Value {
     let mut all = versions.iter().map(|version| &version.value.movements);
     let mut movements = all.next().cloned().unwrap_or_default();
     for other in all {
@@ -76,12 +76,12 @@ fn not_in(known: &SortedMap<Dot, i64>, other: &SortedMap<Dot, i64>) -> Vec<(Dot,
 }
 
 /// Returns the newest version from the highest-priority warehouse: A over B over C.
-pub fn priority<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
+pub(crate) fn priority<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     versions.iter().copied().min_by_key(|version| (version.dot.who, Reverse(version.dot.count)))
 }
 
 /// Returns the version with the highest stock. Ties are broken by priority.
-pub fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
+pub(crate) fn keep_highest<'v>(versions: &[&'v Version]) -> Option<&'v Version> {
     let rank = |version: &&Version| {
         (Reverse(version.value.stock), version.dot.who, Reverse(version.dot.count))
     };

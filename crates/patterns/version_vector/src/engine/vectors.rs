@@ -32,7 +32,10 @@ pub enum CausalOrder {
 }
 
 /// Returns the causal relation of `one` to `other`. Missing entries count as 0.
-pub fn causal_order<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>) -> CausalOrder {
+pub(crate) fn causal_order<K: Ord + Copy>(
+    one: &VectorClock<K>,
+    other: &VectorClock<K>,
+) -> CausalOrder {
     match one.partial_cmp(other) {
         Some(Ordering::Equal) => CausalOrder::Same,
         Some(Ordering::Less) => CausalOrder::Before,
@@ -41,35 +44,25 @@ pub fn causal_order<K: Ord + Copy>(one: &VectorClock<K>, other: &VectorClock<K>)
     }
 }
 
-/// Builds a vector by incrementing the entry of each key in `increments`, in any order. For
-/// example, the keys `1, 1, 2` give `{1: 2, 2: 1}`.
-pub fn from_increments<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> VectorClock<K> {
-    let mut vector = VectorClock::new();
-    for who in increments {
-        vector.tick(who);
-    }
-    vector
-}
-
 /// A policy for removing old entries from a vector. It has the four thresholds of Riak's
 /// `vclock:prune`. Dynamo limits only the number of entries (DeCandia and others 2007).
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Pruning {
+pub(crate) struct Pruning {
     /// A vector with at most this many entries is not pruned.
-    pub small: usize,
+    pub(crate) small: usize,
     /// A vector with more than this many entries loses its oldest ones, unless `small` or `young`
     /// protects it.
-    pub big: usize,
+    pub(crate) big: usize,
     /// A vector whose oldest entry is younger than this is not pruned.
-    pub young: Span,
+    pub(crate) young: Span,
     /// An entry older than this is removed, unless the vector has at most `small` entries.
-    pub old: Span,
+    pub(crate) old: Span,
 }
 
 impl Pruning {
     /// Returns Dynamo's policy: keep the most recently updated entries, regardless of age. `most`
     /// is their maximum number.
-    pub const fn to(most: usize) -> Pruning {
+    pub(crate) const fn to(most: usize) -> Pruning {
         Pruning { small: most, big: most, young: Span(0), old: Span(u64::MAX) }
     }
 }
@@ -80,7 +73,7 @@ impl Pruning {
 /// `now`. An entry that is missing from `ages` counts as the oldest. Of two equally old entries,
 /// the one with the lower key is removed first, so that all replicas prune the same entries.
 /// Entries for which `keep` returns true are never removed.
-pub fn prune<K: Ord + Copy>(
+pub(crate) fn prune<K: Ord + Copy>(
     vector: &mut VectorClock<K>,
     (ages, now): (&SortedMap<K, LocalTime>, LocalTime),
     rule: Pruning,
@@ -105,13 +98,13 @@ pub fn prune<K: Ord + Copy>(
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Sibling {
     /// The version's causal history, including the version itself.
-    pub vector: OrderedClock,
+    pub(crate) vector: OrderedClock,
     /// The version.
-    pub version: Version,
+    pub(crate) version: Version,
 }
 
 /// A function that compares two vectors. The correct one is [`causal_order`].
-pub type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> CausalOrder;
+pub(crate) type Compare<K = NodeId> = fn(&VectorClock<K>, &VectorClock<K>) -> CausalOrder;
 
 /// The broken comparison that is used if the rule `by-entry` is off. It compares the sums of the
 /// entries, so it never finds two vectors concurrent.
@@ -125,7 +118,7 @@ pub(crate) fn by_sum(one: &VectorClock, other: &VectorClock) -> CausalOrder {
 }
 
 /// Returns the entrywise maximum of the siblings' vectors.
-pub fn join(siblings: &[Sibling]) -> VectorClock {
+pub(crate) fn join(siblings: &[Sibling]) -> VectorClock {
     let mut all = VectorClock::new();
     siblings.iter().for_each(|sibling| all.merge(&sibling.vector.0));
     all
@@ -135,7 +128,7 @@ pub fn join(siblings: &[Sibling]) -> VectorClock {
 ///
 /// `context` is the vector that the writer had read. The new vector is `context` with one entry set
 /// from `version.dot`. For example, `[1, 2, 0]` and warehouse A's third write give `[3, 2, 0]`.
-pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
+pub(crate) fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorClock) {
     let Dot { who, count } = version.dot;
     let mut vector = context.clone();
     vector.set(who, count);
@@ -146,7 +139,7 @@ pub fn write(siblings: &mut Vec<Sibling>, version: Version, context: &VectorCloc
 /// Returns the versions in `all` that have no descendant, in their original order. Of several
 /// versions with equal vectors, only the first is kept. This is the list that Dynamo returns when a
 /// read finds the versions in `all` (DeCandia and others 2007).
-pub fn newest<K: Ord + Copy, T: Clone>(
+pub(crate) fn newest<K: Ord + Copy, T: Clone>(
     all: &[T],
     vector: impl Fn(&T) -> &VectorClock<K>,
     compare: Compare<K>,
@@ -160,7 +153,7 @@ pub fn newest<K: Ord + Copy, T: Clone>(
 }
 
 /// Merges two sibling lists. Returns the versions that have no descendant, sorted by dot.
-pub fn sync(ours: &[Sibling], theirs: &[Sibling], compare: Compare) -> Vec<Sibling> {
+pub(crate) fn sync(ours: &[Sibling], theirs: &[Sibling], compare: Compare) -> Vec<Sibling> {
     let both: Vec<&Sibling> = ours.iter().chain(theirs).collect();
     let mut all = newest(&both, |one| &one.vector.0, compare);
     sort_by_key(&mut all, |one| one.version.dot);
@@ -175,7 +168,7 @@ fn insert_sorted(siblings: &mut Vec<Sibling>, sibling: Sibling) {
 
 /// Applies [`prune`] to every sibling's vector, always keeping its coordinator's entry. Returns the
 /// keys of the removed entries.
-pub fn prune_all(
+pub(crate) fn prune_all(
     siblings: &mut [Sibling],
     ages: (&SortedMap<NodeId, LocalTime>, LocalTime),
     rule: Pruning,

@@ -10,7 +10,7 @@
 //! lets a merge count each movement exactly once, even if two versions contain it.
 
 use lesson::kit::names;
-pub use lesson::kit::words::listed;
+pub(crate) use lesson::kit::words::listed;
 use lesson::kit::words::pluralize;
 use sim::vector::{row, short_row};
 use sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
@@ -20,14 +20,14 @@ use std::fmt;
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Value {
     /// Number of items in stock.
-    pub stock: i64,
+    pub(crate) stock: i64,
     /// Deliveries (positive) and shipments (negative), keyed by the write that recorded each.
-    pub movements: SortedMap<Dot, i64>,
+    pub(crate) movements: SortedMap<Dot, i64>,
 }
 
 /// The writer of a version.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Writer {
+pub(crate) enum Writer {
     /// The warehouse itself.
     Warehouse(NodeId),
     /// A clerk that writes through a warehouse. Clerks are numbered from 1.
@@ -38,35 +38,35 @@ pub enum Writer {
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
     /// The id of the write: the coordinating warehouse, and the write's sequence number there.
-    pub dot: Dot,
+    pub(crate) dot: Dot,
     /// The writer.
-    pub by: Writer,
+    pub(crate) by: Writer,
     /// The stock and its movements.
-    pub value: Value,
+    pub(crate) value: Value,
 }
 
 impl Value {
     /// Creates the initial value, with no movements.
-    pub fn opening(stock: i64) -> Value {
+    pub(crate) fn opening(stock: i64) -> Value {
         Value { stock, movements: SortedMap::new() }
     }
 
     /// Returns this value with the movement `delta` applied, as recorded by the write `dot`.
-    pub fn moved(mut self, dot: Dot, delta: i64) -> Value {
+    pub(crate) fn moved(mut self, dot: Dot, delta: i64) -> Value {
         self.stock = self.stock.saturating_add(delta);
         self.movements.insert(dot, delta);
         self
     }
 
     /// Returns the wire size in bytes: 8 for the stock and 20 per movement.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         8 + 20 * self.movements.len() as u64
     }
 }
 
 impl Version {
     /// Returns the wire size in bytes: 4 for the writer, plus the value.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         4 + self.value.bytes()
     }
 }
@@ -75,30 +75,30 @@ impl Version {
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Vector {
     /// Number of warehouses.
-    pub warehouses: u16,
+    pub(crate) warehouses: u16,
     /// The nonzero entries.
-    pub counts: OrderedClock,
+    pub(crate) counts: OrderedClock,
 }
 
 impl Vector {
     /// Creates a vector from `counts` for the given number of warehouses.
-    pub fn new(warehouses: u16, counts: VectorClock) -> Vector {
+    pub(crate) fn new(warehouses: u16, counts: VectorClock) -> Vector {
         Vector { warehouses, counts: OrderedClock(counts) }
     }
 
     /// Returns the entries in warehouse order.
-    pub fn entries(&self) -> Vec<u64> {
+    pub(crate) fn entries(&self) -> Vec<u64> {
         (0..self.warehouses).map(|id| self.counts.0.get(NodeId(id))).collect()
     }
 
     /// Formats the vector compactly: `[2, 0, 1]`, or `2·0·1·0` for four or more entries.
-    pub fn short(&self) -> String {
+    pub(crate) fn short(&self) -> String {
         short_row(&self.entries())
     }
 
     /// Returns the wire size in bytes. Each nonzero entry takes 4 for the warehouse id and 8 for
     /// the counter.
-    pub fn bytes(&self) -> u64 {
+    pub(crate) fn bytes(&self) -> u64 {
         12 * self.counts.0.len() as u64
     }
 }
@@ -111,22 +111,22 @@ impl fmt::Display for Vector {
 }
 
 /// Returns a warehouse's letter, such as "A".
-pub fn letter(id: NodeId) -> char {
+pub(crate) fn letter(id: NodeId) -> char {
     names::letter(id.0)
 }
 
 /// Returns a warehouse's display name, such as "Warehouse A".
-pub fn warehouse(id: NodeId) -> String {
+pub(crate) fn warehouse(id: NodeId) -> String {
     names::named("Warehouse", id)
 }
 
 /// Formats a dot. For example, "A.2" is the second write that Warehouse A coordinated.
-pub fn dotted(dot: Dot) -> String {
+pub(crate) fn dotted(dot: Dot) -> String {
     format!("{}.{}", letter(dot.who), dot.count)
 }
 
 /// Parses a dot in the format of [`dotted`].
-pub fn parse_dot(text: &str) -> Option<Dot> {
+pub(crate) fn parse_dot(text: &str) -> Option<Dot> {
     let (letter, count) = text.split_once('.')?;
     let [letter @ b'A'..=b'Z'] = letter.as_bytes() else { return None };
     let count = count.parse().ok().filter(|count| *count > 0)?;
@@ -134,24 +134,24 @@ pub fn parse_dot(text: &str) -> Option<Dot> {
 }
 
 /// Lists dots, such as "A.1, A.2 and B.1".
-pub fn dots(all: &[Dot]) -> String {
+pub(crate) fn dots(all: &[Dot]) -> String {
     let all: Vec<String> = all.iter().copied().map(dotted).collect();
     listed(&all)
 }
 
 /// Formats a number of versions, such as "1 version" or "2 versions".
-pub fn versions(count: usize) -> String {
+pub(crate) fn versions(count: usize) -> String {
     pluralize(count as u64, "version")
 }
 
 /// Formats a stock with a typographic minus sign, such as "130" or "−1".
-pub fn number(stock: i64) -> String {
+pub(crate) fn number(stock: i64) -> String {
     let sign = if stock < 0 { "−" } else { "" };
     format!("{sign}{}", stock.unsigned_abs())
 }
 
 /// Formats a movement with an explicit sign, such as "+20" or "−40".
-pub fn signed(delta: i64) -> String {
+pub(crate) fn signed(delta: i64) -> String {
     let sign = if delta < 0 { '−' } else { '+' };
     format!("{sign}{}", delta.unsigned_abs())
 }

@@ -28,29 +28,29 @@ pub enum Node {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Warehouse {
     /// The record. Stored on disk.
-    pub record: Record,
+    pub(crate) record: Record,
     /// Write counter: the number of writes that this warehouse has coordinated. Stored on disk.
-    pub counted: u64,
+    pub(crate) counted: u64,
     /// Number of writes requested here directly, without a clerk. Used to generate their operation
     /// ids. Stored on disk.
-    pub asked: u32,
+    pub(crate) asked: u32,
     /// Deduplication table: the dot of each clerk's write that this warehouse has stored, by
     /// request id. Stored on disk.
-    pub done: SortedMap<OpId, Dot>,
+    pub(crate) done: SortedMap<OpId, Dot>,
     /// Number of restarts. Stored on disk.
-    pub boots: u16,
+    pub(crate) boots: u16,
     /// Number of changes to the record since the last boot. Volatile.
-    pub changes: u32,
+    pub(crate) changes: u32,
     /// For each other warehouse, the latest revision of this warehouse's record that it is known to
     /// have. Volatile.
-    pub known: SortedMap<NodeId, Revision>,
+    pub(crate) known: SortedMap<NodeId, Revision>,
     /// Whether the sync timer is armed.
-    pub round: Round,
+    pub(crate) round: Round,
 }
 
 /// Whether a sync round is scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Round {
+pub(crate) enum Round {
     /// No round is scheduled: either periodic syncs are off, or all other warehouses are known to
     /// have the current record.
     Idle,
@@ -60,12 +60,12 @@ pub enum Round {
 
 impl VersionVectors {
     /// Returns the ids of all warehouses.
-    pub fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.warehouses).map(NodeId)
     }
 
     /// Returns the ids of all warehouses except `me`.
-    pub fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn others(&self, me: NodeId) -> impl Iterator<Item = NodeId> + use<> {
         self.ids().filter(move |id| *id != me)
     }
 
@@ -152,7 +152,7 @@ impl VersionVectors {
     }
 
     /// Returns the stock that the record of warehouse `me` shows.
-    pub fn shown_stock(&self, warehouse: &Warehouse, me: NodeId) -> ShownStock {
+    pub(crate) fn shown_stock(&self, warehouse: &Warehouse, me: NodeId) -> ShownStock {
         let versions = warehouse.record.versions();
         match self.value(me, &versions) {
             Some(value) => ShownStock::One(value.stock),
@@ -203,7 +203,7 @@ impl VersionVectors {
 
 impl Warehouse {
     /// Returns the revision that identifies the current state of the record in syncs and ACKs.
-    pub fn revision(&self) -> Revision {
+    pub(crate) fn revision(&self) -> Revision {
         Revision { boots: self.boots, changes: self.changes }
     }
 
@@ -217,7 +217,7 @@ impl Warehouse {
 
 impl Node {
     /// Returns the warehouse's state, or `None` for a clerk.
-    pub fn as_warehouse(&self) -> Option<&Warehouse> {
+    pub(crate) fn as_warehouse(&self) -> Option<&Warehouse> {
         match self {
             Node::Warehouse(warehouse) => Some(warehouse),
             Node::Clerk(_) => None,

@@ -21,18 +21,18 @@ pub(super) fn items_per_crate(opening: i64, amounts: impl Iterator<Item = i64>) 
 /// A pile of crates that fills its rows from the bottom left.
 pub(super) struct Pile {
     /// The bottom left corner.
-    pub corner: Point,
+    pub(crate) corner: Point,
     /// The distance from one crate to the next.
-    pub pitch: f64,
-    pub columns: u32,
+    pub(crate) pitch: f64,
+    pub(crate) columns: u32,
     /// Number of items per crate.
-    pub unit: i64,
+    pub(crate) unit: i64,
 }
 
 impl Pile {
     /// Draws a pile. `items` is the recorded stock, and `existing` is the real stock. The excess is
     /// drawn as dashed red outlines. A partly full crate is drawn shorter.
-    pub fn item(&self, items: i64, existing: i64) -> Item {
+    pub(crate) fn item(&self, items: i64, existing: i64) -> Item {
         let in_crates = |items: i64| (items as f64 / self.unit as f64).min(CAPACITY as f64);
         let (all, real) = (in_crates(items), in_crates(existing.clamp(0, items.max(0))));
         let mut pile = Item::new("crates", Rect::around(self.corner, 0.0, 0.0)).backdrop();

@@ -35,25 +35,25 @@ pub(super) enum Finding {
 }
 
 pub(super) struct Conflict {
-    pub siblings: Vec<Dot>,
+    pub(crate) siblings: Vec<Dot>,
     /// "conflict", or "false conflict" if the author of one sibling had read another.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// The reason why neither sibling replaces the other.
-    pub reason: TextSpans,
+    pub(crate) reason: TextSpans,
     /// The evidence that two siblings are concurrent. Each pair is a sibling's dot, and a vector
     /// entry in which that sibling has the higher count. The list is empty unless there are exactly
     /// two siblings and their vectors are concurrent.
-    pub larger: Vec<(Dot, NodeId)>,
+    pub(crate) larger: Vec<(Dot, NodeId)>,
     /// The resolution rule in words, or the reason why the conflict is false.
-    pub rule: String,
+    pub(crate) rule: String,
 }
 
 pub(super) struct VectorComparison {
     /// The new vector and the old one, each with its label.
-    pub rows: [(String, Vector); 2],
-    pub verdict: (Relation, Color),
+    pub(crate) rows: [(String, Vector); 2],
+    pub(crate) verdict: (Relation, Color),
     /// The rest of a sentence that starts with the name of the warehouse, such as "keeps its own".
-    pub reason: &'static str,
+    pub(crate) reason: &'static str,
 }
 
 /// The relation of the new vector to the old one.
@@ -65,7 +65,7 @@ pub(super) enum Relation {
 }
 
 impl Relation {
-    pub fn word(self) -> &'static str {
+    pub(crate) fn word(self) -> &'static str {
         match self {
             Relation::Newer => "newer",
             Relation::Older => "older",

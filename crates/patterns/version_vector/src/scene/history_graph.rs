@@ -16,23 +16,23 @@ use sim::{Dot, NodeId};
 
 /// A version with its place in the graph.
 pub(super) struct PlacedCard {
-    pub card: VersionCard,
+    pub(crate) card: VersionCard,
     /// Its 0-based row, with older versions in earlier rows. Versions without a successor are all
     /// in the last row.
-    pub row: u32,
+    pub(crate) row: u32,
     /// Its position within the row, from −1 at one end to 1 at the other.
-    pub side: f64,
+    pub(crate) side: f64,
     /// The indexes in `Graph::placed` of those of its parents that are shown.
-    pub parents: Vec<usize>,
+    pub(crate) parents: Vec<usize>,
 }
 
 pub(super) struct Graph {
-    pub placed: Vec<PlacedCard>,
-    pub rows: u32,
+    pub(crate) placed: Vec<PlacedCard>,
+    pub(crate) rows: u32,
     /// Number of versions in the fullest row.
-    pub lanes: usize,
+    pub(crate) lanes: usize,
     /// Number of branches that some record holds, including those that do not fit.
-    pub held_branches: usize,
+    pub(crate) held_branches: usize,
 }
 
 impl Graph {
@@ -41,7 +41,12 @@ impl Graph {
     ///
     /// Only the newest `CARDS_MAX` cards are considered. Until they fit, it drops the oldest
     /// version that no record holds, or else the oldest of all.
-    pub fn new(mut cards: Vec<VersionCard>, siblings: &[Dot], rows: u32, lanes: usize) -> Graph {
+    pub(crate) fn new(
+        mut cards: Vec<VersionCard>,
+        siblings: &[Dot],
+        rows: u32,
+        lanes: usize,
+    ) -> Graph {
         const CARDS_MAX: usize = 16;
         let (_, heights) = levels(&cards, siblings);
         let held_branches =
@@ -101,7 +106,7 @@ impl Graph {
     }
 
     /// Returns the versions in the last row.
-    pub fn tips(&self) -> impl Iterator<Item = &PlacedCard> {
+    pub(crate) fn tips(&self) -> impl Iterator<Item = &PlacedCard> {
         self.placed.iter().filter(|it| it.row + 1 == self.rows)
     }
 }

@@ -25,11 +25,11 @@ pub(super) enum Arrangement {
 }
 
 pub(super) struct Layout {
-    pub room: Room,
-    pub arrangement: Arrangement,
+    pub(crate) room: Room,
+    pub(crate) arrangement: Arrangement,
     /// The area in which the warehouses and clerks are drawn.
-    pub stage: Rect,
-    pub inset: Rect,
+    pub(crate) stage: Rect,
+    pub(crate) inset: Rect,
     /// The bounding box of each node, indexed by node id.
     frames: Vec<Rect>,
 }
@@ -37,7 +37,7 @@ pub(super) struct Layout {
 impl Layout {
     /// Creates the layout, or returns `None` if the warehouses would be too narrow to show their
     /// vectors.
-    pub fn new(lesson: &VersionVectors, room: Room) -> Option<Layout> {
+    pub(crate) fn new(lesson: &VersionVectors, room: Room) -> Option<Layout> {
         let (warehouses, nodes) = (lesson.warehouses, lesson.warehouses + lesson.clerks);
         let arrangement = if nodes <= 3 && lesson.clerks == 0 {
             Arrangement::Triangle
@@ -80,7 +80,7 @@ impl Layout {
     }
 
     /// Creates the layout with a large inset, or returns `None` if there is no room for one.
-    pub fn column(lesson: &VersionVectors, room: Room) -> Option<Layout> {
+    pub(crate) fn column(lesson: &VersionVectors, room: Room) -> Option<Layout> {
         if room == Room::Narrow || lesson.warehouses != 3 || lesson.clerks > 0 {
             return None;
         }
@@ -93,17 +93,17 @@ impl Layout {
         Some(Layout { room, arrangement: Arrangement::Column, stage, inset, frames: frames.into() })
     }
 
-    pub fn frame(&self, id: NodeId) -> Rect {
+    pub(crate) fn frame(&self, id: NodeId) -> Rect {
         self.frames[id.index()]
     }
 
     /// Returns whether the warehouses are drawn large enough to show their crates.
-    pub fn is_large(&self) -> bool {
+    pub(crate) fn is_large(&self) -> bool {
         self.frames[0].height > SMALL_HEIGHT
     }
 
     /// Returns the center of the road for a warehouse's truck, if the layout has room for one.
-    pub fn road(&self, id: NodeId) -> Option<Point> {
+    pub(crate) fn road(&self, id: NodeId) -> Option<Point> {
         let frame = self.frame(id);
         match (self.room, self.arrangement, id.0) {
             (Room::Narrow, ..)
@@ -115,7 +115,7 @@ impl Layout {
         }
     }
 
-    pub fn track(&self, from: NodeId, to: NodeId) -> Track {
+    pub(crate) fn track(&self, from: NodeId, to: NodeId) -> Track {
         if from > to {
             return self.track(to, from).reversed();
         }

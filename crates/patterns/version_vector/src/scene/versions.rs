@@ -21,23 +21,23 @@ type Notes<'s> = &'s [(u32, NodeId, Note)];
 pub(super) struct VersionCard {
     /// The index of the event that wrote it. It is 0 for the opening stock and `u32::MAX` for the
     /// merged stock of conflicting versions.
-    pub event: u32,
+    pub(crate) event: u32,
     /// The id (dot) of its write. The opening stock and a merged stock have none.
-    pub dot: Option<Dot>,
-    pub stock: Option<i64>,
-    pub tag: Option<Tag>,
+    pub(crate) dot: Option<Dot>,
+    pub(crate) stock: Option<i64>,
+    pub(crate) tag: Option<Tag>,
     /// The label of the edge that leads to it, such as "+20" or "merge".
-    pub change: String,
+    pub(crate) change: String,
     /// Whether its write is a shipment.
-    pub is_shipment: bool,
+    pub(crate) is_shipment: bool,
     /// The dots of the versions that its author had read. `None` refers to the nearest earlier card
     /// without a dot, which is the opening stock or a merged stock.
-    pub parents: Vec<Option<Dot>>,
+    pub(crate) parents: Vec<Option<Dot>>,
     /// Whether a record still holds it. In the graph of a conflict, only the siblings count as
     /// held.
-    pub is_held: bool,
+    pub(crate) is_held: bool,
     /// Whether this version was replaced by a writer who had not read it.
-    pub is_overwritten: bool,
+    pub(crate) is_overwritten: bool,
 }
 
 /// Returns a card for the opening stock, followed by the recent versions, oldest first. If

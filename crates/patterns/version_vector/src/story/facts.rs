@@ -30,18 +30,18 @@ fn requested_change(note: &Note) -> Option<i64> {
 
 /// A delivery or an order that a warehouse has handled.
 pub(super) struct Movement<'r> {
-    pub at: u32,
+    pub(crate) at: u32,
     /// The stock from which the warehouse started.
-    pub base: i64,
+    pub(crate) base: i64,
     /// The stock that it wrote, or `base` if it rejected the order.
-    pub stock: i64,
+    pub(crate) stock: i64,
     /// The write, or `None` if the order was rejected.
-    pub write: Option<&'r StoredWrite>,
+    pub(crate) write: Option<&'r StoredWrite>,
 }
 
 impl<'r> Movement<'r> {
     /// Finds the first request from event `from` on to change the stock at `id` by `delta`.
-    pub fn find(run: &Run<'r>, from: u32, id: NodeId, delta: i64) -> Option<Movement<'r>> {
+    pub(crate) fn find(run: &Run<'r>, from: u32, id: NodeId, delta: i64) -> Option<Movement<'r>> {
         let mut notes = run.notes(from).iter();
         let (at, _, note) =
             notes.find(|(_, node, note)| *node == id && requested_change(note) == Some(delta))?;
@@ -63,7 +63,7 @@ impl<'r> Movement<'r> {
     }
 
     /// Finds a movement at a warehouse that has not heard of any write yet.
-    pub fn first(run: &Run<'r>, id: NodeId, delta: i64) -> Option<Movement<'r>> {
+    pub(crate) fn first(run: &Run<'r>, id: NodeId, delta: i64) -> Option<Movement<'r>> {
         let movement = Movement::find(run, 0, id, delta)?;
         let seen = run.before(movement.at, |world| world.history().seen_by(id));
         seen.is_empty().then_some(movement)
@@ -73,9 +73,9 @@ impl<'r> Movement<'r> {
 /// A warehouse's comparison of a received record with its own.
 #[derive(Copy, Clone)]
 pub(super) struct Arrival<'r> {
-    pub at: u32,
-    pub node: NodeId,
-    pub comparison: &'r Comparison,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
+    pub(crate) comparison: &'r Comparison,
 }
 
 pub(super) fn arrivals<'r>(run: &Run<'r>) -> impl Iterator<Item = Arrival<'r>> + use<'r> {
@@ -139,10 +139,10 @@ pub(super) enum Resolution {
 }
 
 impl Resolution {
-    pub const MERGES: Resolution = Resolution::Chosen(Resolve::MergeMovements);
-    pub const WAITS: Resolution = Resolution::Chosen(Resolve::KeepSiblings);
+    pub(crate) const MERGES: Resolution = Resolution::Chosen(Resolve::MergeMovements);
+    pub(crate) const WAITS: Resolution = Resolution::Chosen(Resolve::KeepSiblings);
 
-    pub fn of(run: &Run) -> Resolution {
+    pub(crate) fn of(run: &Run) -> Resolution {
         if !run.settings.is_enabled(Line::MovementsOnce) {
             Resolution::AddsStocks
         } else if !run.settings.is_enabled(Line::SameForAll) {

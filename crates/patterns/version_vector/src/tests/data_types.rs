@@ -79,7 +79,7 @@ fn dvvsets_agree_with_explicit_causal_histories() {
             let held: BTreeSet<Dot<char>> = sets[at].values().copied().collect();
             let expected: BTreeSet<Dot<char>> = model[at].0.iter().map(|(dot, _)| *dot).collect();
             assert_eq!(held, expected);
-            assert_eq!(sets[at].len(), expected.len(), "no value twice");
+            assert_eq!(sets[at].values().count(), expected.len(), "no value twice");
             siblings.update(|count| count + u64::from(expected.len() > 1));
         }
         assert_sync_laws(&sets);

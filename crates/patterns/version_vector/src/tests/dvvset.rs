@@ -62,8 +62,8 @@ fn assert_represents(set: &Stock, model: &Model) {
     });
     assert_eq!(siblings.collect::<BTreeMap<_, _>>(), model.siblings, "{set:?}");
     let writers: BTreeSet<char> = model.history.iter().map(|dot| dot.0).collect();
-    assert!(set.ids().eq(writers), "{set:?}");
-    assert_eq!((set.len(), set.is_empty()), (model.siblings.len(), model.siblings.is_empty()));
+    assert!(set.entries().iter().map(|entry| entry.id).eq(writers), "{set:?}");
+    assert_eq!(set.values().count(), model.siblings.len());
 }
 
 #[test]
@@ -80,12 +80,7 @@ fn random_writes_and_syncs_agree_with_explicit_causal_histories() {
             let at = below(rng, 3) as usize;
             let (set, model) = &mut replicas[at];
             let order = model.ordering(seen_model);
-            assert_eq!(
-                (set.ordering(seen), set.less(seen)),
-                (order, order == Some(Ordering::Less))
-            );
-            let is_same = order == Some(Ordering::Equal) && model.siblings == seen_model.siblings;
-            assert_eq!(set.equal(seen), is_same, "{set:?} {seen:?}");
+            assert_eq!(set.ordering(seen), order);
             concurrent += u32::from(order.is_none());
             if below(rng, 2) == 0 {
                 *set = Stock::with_context(&seen.join(), value).update_at(set, REPLICAS[at]);
@@ -93,11 +88,11 @@ fn random_writes_and_syncs_agree_with_explicit_causal_histories() {
             } else {
                 let merged = set.sync(seen);
                 assert_eq!(seen.sync(set), merged);
-                assert_eq!(Stock::sync_all([seen, &merged, &*set]), merged);
+                assert_eq!(seen.sync(&merged).sync(set), merged);
                 (*set, *model) = (merged, model.merged(seen_model));
             }
             assert_represents(set, model);
-            most_siblings = most_siblings.max(set.len());
+            most_siblings = most_siblings.max(set.values().count());
             past.push(replicas[at].clone());
         }
     }
@@ -106,19 +101,18 @@ fn random_writes_and_syncs_agree_with_explicit_causal_histories() {
 
 #[test]
 fn a_first_write_gets_the_next_dot_of_its_context() {
-    let unsent = Stock::new(100);
-    assert_eq!((unsent.anonymous(), unsent.len(), unsent.ids().count()), (&[100][..], 1, 0));
-    assert_eq!(unsent, Stock::new_list(vec![100]));
-    let north = unsent.update('n');
+    let unsent = Stock::with_context(&Default::default(), 100);
+    assert_eq!(unsent, Stock::of([], vec![100]));
+    let north = unsent.update_at(&Stock::default(), 'n');
     assert_eq!(north, Stock::of([('n', 1, vec![100])], vec![]));
-    let at = |replica| Stock::with_context(&north.join(), 80).update(replica);
+    let at = |replica| Stock::with_context(&north.join(), 80).update_at(&Stock::default(), replica);
     assert_eq!(at('n'), Stock::of([('n', 2, vec![80])], vec![]));
     assert_eq!(at('w'), Stock::of([('n', 1, vec![]), ('w', 1, vec![80])], vec![]));
 }
 
 #[test]
 fn two_clerks_who_read_the_same_stock_leave_siblings_until_one_has_read_both() {
-    let opening = Stock::new(100).update('s');
+    let opening = Stock::of([('s', 1, vec![100])], vec![]);
     let book = |read: &Stock, stock, record: &Stock| {
         Stock::with_context(&read.join(), stock).update_at(record, 's')
     };
@@ -148,44 +142,14 @@ fn resolved(north: &[i64], west: &[i64], anonymous: &[i64]) -> Stock {
 }
 
 #[test]
-fn values_are_listed_and_mapped_in_place() {
+fn anonymous_values_are_listed_first() {
     assert!(conflict(&[12, 8]).values().eq(&[12, 8, 45, 30, 95]));
-    assert_eq!(conflict(&[12, 8]).len(), 5);
-    assert_eq!(conflict(&[12]).map(|stock| stock - 5), resolved(&[40], &[25, 90], &[7]));
 }
 
 #[test]
-fn equality_ignores_the_values_but_not_their_number() {
-    assert!(conflict(&[]).equal(&resolved(&[1], &[2, 3], &[4])));
-    assert!(!conflict(&[]).equal(&resolved(&[45], &[30], &[])));
-}
-
-#[test]
-fn the_last_writer_is_the_latest_write_of_a_replica_or_an_anonymous_value() {
-    // 95 never wins, because the same replica has written 30 since.
-    for (record, winner, kept) in [
-        (conflict(&[]), 45, resolved(&[45], &[], &[])),
-        (conflict(&[44]), 45, resolved(&[45], &[], &[])),
-        (conflict(&[7, 50]), 50, resolved(&[], &[], &[50])),
-        (conflict(&[45]), 45, resolved(&[], &[], &[45])),
-    ] {
-        assert_eq!((record.last(i64::le), record.lww(i64::le)), (Some(&winner), kept));
-    }
-    let lowest = conflict(&[]).lww(i64::ge);
-    assert_eq!(lowest, resolved(&[], &[30], &[]));
-    assert_eq!(conflict(&[]).sync(&lowest), lowest, "a sync does not revive the losers");
-    let by_last_digit = |a: &i64, b: &i64| a % 10 <= b % 10;
-    assert_eq!(conflict(&[19, 88]).last(by_last_digit), Some(&19));
-    let empty = resolved(&[], &[], &[]);
-    assert_eq!((empty.last(i64::le), empty.lww(i64::le)), (None, empty.clone()));
-}
-
-#[test]
-fn reconciling_leaves_one_anonymous_value_under_the_same_history() {
-    let total = |stocks: Vec<&i64>| stocks.into_iter().sum();
-    assert_eq!(conflict(&[]).reconcile(total), resolved(&[], &[], &[170]));
-    assert_eq!(conflict(&[6, 4]).reconcile(total), resolved(&[], &[], &[180]));
-    assert_eq!(conflict(&[6]).reconcile(|all| all.len() as i64), resolved(&[], &[], &[4]));
+fn a_sync_does_not_revive_discarded_values() {
+    let kept = resolved(&[], &[30], &[]);
+    assert_eq!(conflict(&[]).sync(&kept), kept);
 }
 
 #[test]
@@ -203,5 +167,5 @@ fn an_anonymous_value_is_replaced_only_by_a_larger_history() {
         assert_eq!([own.sync(&other), other.sync(&own)], [merged.clone(), merged]);
     }
     let write = |read: &Stock| Stock::with_context(&read.join(), 9).update_at(&own, 'n');
-    assert_eq!((write(&own).len(), write(&record(3, 2, &[])).len()), (3, 1));
+    assert_eq!((write(&own).values().count(), write(&record(3, 2, &[])).values().count()), (3, 1));
 }

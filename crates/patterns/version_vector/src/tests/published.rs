@@ -3,10 +3,19 @@
 //! examples.
 
 use super::{A, C, dot, events, link, run, stored_writes, versions};
-use crate::engine::vectors::{CausalOrder, Pruning, causal_order, from_increments, newest, prune};
+use crate::engine::vectors::{CausalOrder, Pruning, causal_order, newest, prune};
 use lesson::run::Trace;
 use sim::{LocalTime, NodeId, SortedMap, Span, VectorClock};
 use testing::{assert_no_violations, badges};
+
+/// Builds a vector by incrementing the entry of each key: `1, 1, 2` give `{1: 2, 2: 1}`.
+fn from_increments<K: Ord + Copy>(increments: impl IntoIterator<Item = K>) -> sim::VectorClock<K> {
+    let mut vector = sim::VectorClock::new();
+    for who in increments {
+        vector.tick(who);
+    }
+    vector
+}
 
 /// The comparisons from Voldemort's `VectorClockTest`. A clock is written as the list of nodes that
 /// incremented it, so `[1, 1, 2]` is `{1: 2, 2: 1}`.

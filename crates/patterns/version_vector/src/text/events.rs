@@ -16,7 +16,7 @@ use std::fmt;
 /// Returns the diagram flag for a note. A comparison of records gives a flag such as
 /// `own ∥ [2, 0, 0]`, or just a word such as "conflict" if the vector is too long. A received
 /// record with nothing new gets no flag.
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Compared(comparison) => comparison_flag(comparison),
         Note::Booked(write) => Some(match write.what {
@@ -38,7 +38,7 @@ fn fits_flag(comparison: &Comparison) -> bool {
 
 /// Returns the symbols that the legend must explain for `note`. They always include the vector
 /// notation, which the nodes' badges use. Call this only if the scheme has vectors.
-pub fn symbols(note: &Note) -> &'static [Symbol] {
+pub(crate) fn symbols(note: &Note) -> &'static [Symbol] {
     match note {
         Note::Compared(comparison) if fits_flag(comparison) => match comparison.found {
             CausalOrder::After => &[Symbol::Vector, Symbol::Older],
@@ -114,7 +114,7 @@ impl fmt::Display for Message {
 }
 
 /// Returns the name of a message, as in the pseudocode.
-pub fn message_name(message: &Message) -> &'static str {
+pub(crate) fn message_name(message: &Message) -> &'static str {
     match message {
         Message::Sync { .. } => "Sync",
         Message::Back { .. } => "SyncReply",
@@ -127,7 +127,7 @@ pub fn message_name(message: &Message) -> &'static str {
 }
 
 /// Returns the name of a message with its content: "Sync 130 at [2, 0, 0]".
-pub fn message_title(message: &Message) -> String {
+pub(crate) fn message_title(message: &Message) -> String {
     let siblings = |versions: &[&Version]| match versions.len() {
         0 => " with the opening stock".to_string(),
         1 => format!(" {}", number(versions[0].value.stock)),

@@ -1,7 +1,7 @@
 //! The labels of a run's metrics, and the explanations of the sizes that theory predicts.
 
 /// The metrics of a run, each as its name in exports and its label on the page.
-pub const METRICS: &[(&str, &str)] = &[
+pub(crate) const METRICS: &[(&str, &str)] = &[
     ("converge_ms", "From the last write to equal records, ms"),
     ("movements", "Movements confirmed"),
     ("stock_due", "Right stock, by movements and counts"),
@@ -18,5 +18,5 @@ pub const METRICS: &[(&str, &str)] = &[
     ("sync_bytes", "Bytes of syncs"),
 ];
 
-pub const TIMESTAMP_SIZE_SOURCE: &str = "one time and one writer";
-pub const VECTOR_SIZE_SOURCE: &str = "an entry of 12 bytes for each warehouse";
+pub(crate) const TIMESTAMP_SIZE_SOURCE: &str = "one time and one writer";
+pub(crate) const VECTOR_SIZE_SOURCE: &str = "an entry of 12 bytes for each warehouse";

@@ -20,11 +20,11 @@ pub(crate) mod rules_off;
 mod settings;
 
 pub(crate) use captions::caption;
-pub use commands::{
+pub(crate) use commands::{
     COUNT, COUNTED, FORGET, ITEMS, LOOK, MERGE, NO_CLERKS, NO_VERSION, PICK, READ, RECEIVE, SHIP,
     SYNC, VERSION, WAREHOUSE, no_command,
 };
-pub use events::{flag, message_name, message_title, symbols};
-pub use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
+pub(crate) use events::{flag, message_name, message_title, symbols};
+pub(crate) use metrics::{METRICS, TIMESTAMP_SIZE_SOURCE, VECTOR_SIZE_SOURCE};
 pub(crate) use notes::sending_verbs;
-pub use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};
+pub(crate) use settings::{CONTEXT, MISTAKE, RESOLVE, SCHEME, SETTINGS, WORKLOAD};

@@ -10,13 +10,13 @@ const SIZE: usize = 8;
 
 pub(crate) struct Crowd {
     /// The event at which the load is plain to see.
-    pub at: u32,
-    pub load: Load,
+    pub(crate) at: u32,
+    pub(crate) load: Load,
     /// What the cache had when the crowd's first Get arrived.
-    pub contents: Contents,
-    pub reads: Vec<Read>,
+    pub(crate) contents: Contents,
+    pub(crate) reads: Vec<Read>,
     /// The reads in the order in which their queries reached the database.
-    pub line: Vec<OpId>,
+    pub(crate) line: Vec<OpId>,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]

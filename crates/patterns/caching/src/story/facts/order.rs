@@ -10,15 +10,15 @@ use sim::{NodeId, Time};
 
 pub(crate) struct Order {
     /// Its description and time, which no fault or other request changes.
-    pub key: String,
-    pub server: NodeId,
-    pub due: Time,
+    pub(crate) key: String,
+    pub(crate) server: NodeId,
+    pub(crate) due: Time,
     /// The event at which it reaches its server. If that stays paused, the next one after `due`.
-    pub event: u32,
+    pub(crate) event: u32,
     /// Number of reads, which is 0 for a write.
-    pub size: usize,
-    pub visit: Option<Visit>,
-    pub write: Option<Write>,
+    pub(crate) size: usize,
+    pub(crate) visit: Option<Visit>,
+    pub(crate) write: Option<Write>,
 }
 
 impl Order {

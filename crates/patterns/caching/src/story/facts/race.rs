@@ -27,8 +27,8 @@ pub(crate) fn overtaking_sale(run: &Run, fill: &Fill) -> Option<Sale> {
 
 /// The Set has reached the cache after the sale.
 pub(crate) struct LateSet {
-    pub at: u32,
-    pub fate: Fate,
+    pub(crate) at: u32,
+    pub(crate) fate: Fate,
 }
 
 #[derive(Copy, Clone)]
@@ -66,10 +66,10 @@ impl LateSet {
 
 /// Ben has seen the price that follows from the late Set.
 pub(crate) struct BensRead {
-    pub at: u32,
-    pub sees: Sees,
+    pub(crate) at: u32,
+    pub(crate) sees: Sees,
     /// Whether every rule is on, and no message has been lost so far.
-    pub is_faultless: bool,
+    pub(crate) is_faultless: bool,
 }
 
 pub(crate) enum Sees {

@@ -13,30 +13,30 @@ pub(crate) type End<'r> = Shot<'r, Caching>;
 
 /// The reads of one command: a single shopper, a crowd or a series.
 pub(crate) struct Visit {
-    pub server: NodeId,
+    pub(crate) server: NodeId,
     /// The event of the command.
-    pub began: u32,
-    pub reads: Vec<Read>,
+    pub(crate) began: u32,
+    pub(crate) reads: Vec<Read>,
     /// Number of further reads that the server never started.
-    pub unstarted: u32,
+    pub(crate) unstarted: u32,
 }
 
 #[derive(Copy, Clone)]
 pub(crate) struct Read {
-    pub id: OpId,
-    pub began: u32,
+    pub(crate) id: OpId,
+    pub(crate) began: u32,
     /// The event that decides `result`, or the last one if the read is still open.
-    pub ended: u32,
-    pub result: Result<Page, ReadFailure>,
+    pub(crate) ended: u32,
+    pub(crate) result: Result<Page, ReadFailure>,
 }
 
 /// The price that a read has shown.
 #[derive(Copy, Clone)]
 pub(crate) struct Page {
-    pub price: Price,
-    pub source: Source,
-    pub wait: Span,
-    pub is_stale: bool,
+    pub(crate) price: Price,
+    pub(crate) source: Source,
+    pub(crate) wait: Span,
+    pub(crate) is_stale: bool,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -48,14 +48,14 @@ pub(crate) enum ReadFailure {
 
 #[derive(Copy, Clone)]
 pub(crate) struct Write {
-    pub id: OpId,
-    pub dollars: Dollars,
-    pub began: u32,
-    pub saved: Option<u32>,
-    pub confirmed: Option<u32>,
+    pub(crate) id: OpId,
+    pub(crate) dollars: Dollars,
+    pub(crate) began: u32,
+    pub(crate) saved: Option<u32>,
+    pub(crate) confirmed: Option<u32>,
     /// The event at which the cache got the Delete or the Update.
-    pub told: Option<u32>,
-    pub failure: Option<WriteFailure>,
+    pub(crate) told: Option<u32>,
+    pub(crate) failure: Option<WriteFailure>,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]

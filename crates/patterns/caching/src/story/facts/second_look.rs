@@ -8,12 +8,12 @@ use crate::engine::protocol::SERVER_A;
 use crate::story::Run;
 
 pub(crate) struct SecondLook {
-    pub at: u32,
-    pub finds: Finds,
+    pub(crate) at: u32,
+    pub(crate) finds: Finds,
     /// Whether only an expiry has kept Ana from the old price.
-    pub is_lucky: bool,
+    pub(crate) is_lucky: bool,
     /// `None` if she leaves no copy, or if a crash erases it.
-    pub lifetime: Option<Lifetime>,
+    pub(crate) lifetime: Option<Lifetime>,
 }
 
 #[derive(Copy, Clone)]

@@ -28,12 +28,12 @@ pub(crate) fn miss(run: &Run, read: &Read) -> Option<u32> {
 
 /// A read has its price from the database, and has sent it to the cache in a Set.
 pub(crate) struct Fill {
-    pub page: Page,
-    pub sent: u32,
+    pub(crate) page: Page,
+    pub(crate) sent: u32,
     /// The Set's number among its server's messages to the cache.
-    pub ordinal: u32,
-    pub arrived: Option<u32>,
-    pub is_stored: bool,
+    pub(crate) ordinal: u32,
+    pub(crate) arrived: Option<u32>,
+    pub(crate) is_stored: bool,
 }
 
 impl Fill {
@@ -70,12 +70,12 @@ impl Notice {
 
 /// The database has saved $30, and the cache has got the notice if there is one.
 pub(crate) struct Sale {
-    pub at: u32,
-    pub saved: u32,
-    pub notice: Option<Notice>,
+    pub(crate) at: u32,
+    pub(crate) saved: u32,
+    pub(crate) notice: Option<Notice>,
     /// What the cache had until then.
-    pub contents: Contents,
-    pub lease: Option<LeaseFate>,
+    pub(crate) contents: Contents,
+    pub(crate) lease: Option<LeaseFate>,
 }
 
 /// The effect of a sale on the lease that was valid until then.

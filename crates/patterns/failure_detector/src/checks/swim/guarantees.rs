@@ -18,29 +18,29 @@ use sim::time::TRUE_RATE_PPM;
 use sim::{NodeId, Span, Status, World};
 
 /// Only a member itself increments its incarnation number.
-pub const OWNER: &str = "owner";
+pub(crate) const OWNER: &str = "owner";
 /// No member declares itself dead.
-pub const SUICIDE: &str = "suicide";
+pub(crate) const SUICIDE: &str = "suicide";
 /// A membership list never replaces an update with an older one.
-pub const FORWARD: &str = "forward";
+pub(crate) const FORWARD: &str = "forward";
 /// A member refutes a suspicion as soon as it learns of it.
-pub const REFUTES: &str = "refutes";
+pub(crate) const REFUTES: &str = "refutes";
 /// A member never reuses an instance number. Each fresh start, such as a restart, gets a new one.
-pub const LIVES: &str = "lives";
+pub(crate) const LIVES: &str = "lives";
 /// No member is declared dead before its suspicion timeout has expired.
-pub const TIME: &str = "time";
+pub(crate) const TIME: &str = "time";
 /// Each member probes all of its peers within 2n − 1 periods.
-pub const WAIT: &str = "wait";
+pub(crate) const WAIT: &str = "wait";
 /// No member is suspected because the prober was paused.
-pub const HASTY: &str = "hasty";
+pub(crate) const HASTY: &str = "hasty";
 /// Completeness: every live member eventually learns of every crash.
-pub const LEARN: &str = "learn";
+pub(crate) const LEARN: &str = "learn";
 /// The update that declares a member dead reaches all members within ⌈log₂ n⌉ periods.
-pub const SOON: &str = "soon";
+pub(crate) const SOON: &str = "soon";
 /// After a partition heals, connected members list each other as alive again.
-pub const REUNITED: &str = "reunited";
+pub(crate) const REUNITED: &str = "reunited";
 /// Accuracy: no live member is declared dead.
-pub const LIVE: &str = "live";
+pub(crate) const LIVE: &str = "live";
 
 type CheckResult = Result<(), String>;
 type Cluster = World<FailureDetector>;
@@ -176,7 +176,7 @@ pub(crate) fn why_members_stay_apart(protocol: &FailureDetector) -> String {
 /// - the longest wait for the crashed member's turn in the round-robin order,
 /// - one period for that probe to fail, and
 /// - the maximum suspicion timeout.
-pub fn bound(config: &Config) -> Span {
+pub(crate) fn bound(config: &Config) -> Span {
     let n = u64::from(config.members);
     match config.probe {
         Order::Everybody => config.period.times(u64::from(MAX_SILENT_PERIODS) + 3),

@@ -11,74 +11,74 @@ use sim::{Fault, NodeId, Span, Time};
 /// The first violation of each guarantee. Some tuples start with two node ids. The first is the
 /// member that violated the guarantee, and the second is the member that it was wrong about.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Violations {
+pub(crate) struct Violations {
     /// One member listed a peer with an incarnation that the peer had not reached. The last two
     /// elements are the membership list entry and the peer's real incarnation.
-    pub foreign_increment: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
+    pub(crate) foreign_increment: Option<(NodeId, NodeId, MemberStatus, Incarnation)>,
     /// A member declared itself dead.
-    pub declared_self_dead: Option<NodeId>,
+    pub(crate) declared_self_dead: Option<NodeId>,
     /// A member replaced an entry of its membership list with an older update. The last two
     /// elements are the entry before and after.
-    pub stale_update: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
+    pub(crate) stale_update: Option<(NodeId, NodeId, MemberStatus, MemberStatus)>,
     /// A member used an instance number twice: (the member, the instance number).
-    pub reused_instance: Option<(NodeId, u32)>,
+    pub(crate) reused_instance: Option<(NodeId, u32)>,
     /// A live member was declared dead.
-    pub false_death: Option<(NodeId, NodeId)>,
+    pub(crate) false_death: Option<(NodeId, NodeId)>,
     /// A member was suspected because the prober was paused.
-    pub blamed_after_pause: Option<(NodeId, NodeId)>,
+    pub(crate) blamed_after_pause: Option<(NodeId, NodeId)>,
 }
 
 /// A crash and the timeline of its detection.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Crash {
     /// The crashed member.
-    pub who: NodeId,
+    pub(crate) who: NodeId,
     /// Its instance number, which counts the member's fresh starts.
-    pub life: u32,
+    pub(crate) life: u32,
     /// Time of the crash.
-    pub at: Time,
+    pub(crate) at: Time,
     /// Time of the first probe after the crash.
-    pub probed: Option<Time>,
+    pub(crate) probed: Option<Time>,
     /// Time of the first suspicion.
-    pub suspected: Option<Time>,
+    pub(crate) suspected: Option<Time>,
     /// Time at which it was first declared dead.
-    pub declared: Option<Time>,
+    pub(crate) declared: Option<Time>,
     /// The time at which each member marked the crashed member as dead.
-    pub learned_at: SortedMap<NodeId, Time>,
+    pub(crate) learned_at: SortedMap<NodeId, Time>,
     /// The members that crashed later and may never learn of this crash.
-    pub crashed_later: SortedSet<NodeId>,
+    pub(crate) crashed_later: SortedSet<NodeId>,
 }
 
 /// The ground truth of a SWIM run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct History {
     /// Time of the latest note or fault.
-    pub now: Time,
+    pub(crate) now: Time,
     /// The first violation of each guarantee.
-    pub offences: Violations,
+    pub(crate) offences: Violations,
     /// The members that know that they are suspected, and have not yet refuted the suspicion.
-    pub accused: SortedSet<NodeId>,
+    pub(crate) accused: SortedSet<NodeId>,
     /// The longest interval between two probes of one member by another: (the prober, the target,
     /// the number of periods).
-    pub longest: Option<(NodeId, NodeId, u32)>,
+    pub(crate) longest: Option<(NodeId, NodeId, u32)>,
     /// The shortest time that any suspect was given to refute before it was declared dead: (that
     /// time, the member that declared it dead, the suspect).
-    pub shortest: Option<(Span, NodeId, NodeId)>,
+    pub(crate) shortest: Option<(Span, NodeId, NodeId)>,
     /// The first crash.
-    pub crash: Option<Crash>,
+    pub(crate) crash: Option<Crash>,
     /// Number of protocol periods, summed over all members.
-    pub periods: u64,
+    pub(crate) periods: u64,
     /// Number of probes that ended with a known outcome, either answered or unanswered.
-    pub judged: u64,
+    pub(crate) judged: u64,
     /// Number of unanswered probes of undisturbed targets. A target is undisturbed if it has never
     /// had a fault, such as a crash or a pause, and has never left or rejoined.
-    pub unanswered: u64,
+    pub(crate) unanswered: u64,
     /// Number of suspicions caused by a failed probe.
-    pub suspicions: u32,
+    pub(crate) suspicions: u32,
     /// Number of refutations.
-    pub refutations: u32,
+    pub(crate) refutations: u32,
     /// Number of live members that were declared dead, counting each instance once.
-    pub false_deaths: u32,
+    pub(crate) false_deaths: u32,
     /// The progress of the news about each crashed instance that was declared dead.
     pub(crate) disseminations: Vec<Dissemination>,
     own_incarnations: SortedMap<NodeId, Incarnation>,
@@ -205,12 +205,12 @@ impl History {
     }
 
     /// Returns the highest incarnation that `who` has announced for itself.
-    pub fn own_incarnation(&self, who: NodeId) -> Incarnation {
+    pub(crate) fn own_incarnation(&self, who: NodeId) -> Incarnation {
         self.own_incarnations.get(&who).copied().unwrap_or(Incarnation::FIRST)
     }
 
     /// Returns the time at which `who` crashed, if it is still down.
-    pub fn down_since(&self, who: NodeId) -> Option<Time> {
+    pub(crate) fn down_since(&self, who: NodeId) -> Option<Time> {
         self.down.get(&who).copied()
     }
 
@@ -220,7 +220,7 @@ impl History {
     /// - when `who` crashed,
     /// - when any member last learned a higher incarnation of `who`, and
     /// - when `watcher` was last disturbed by a fault, a detected pause or a rejoin.
-    pub fn detectable_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
+    pub(crate) fn detectable_since(&self, watcher: NodeId, who: NodeId) -> Option<Time> {
         let down = self.down_since(who)?;
         let incarnation_raised_at =
             self.incarnation_raised_at.get(&who).copied().unwrap_or(Time(0));
@@ -378,7 +378,7 @@ impl Crash {
     }
 
     /// Returns the number of periods from the crash to `time`, rounded up and at least 1.
-    pub fn periods_until(&self, time: Time, period: Span) -> u64 {
+    pub(crate) fn periods_until(&self, time: Time, period: Span) -> u64 {
         time.since(self.at).0.div_ceil(period.0).max(1)
     }
 }

@@ -12,7 +12,7 @@ use lesson::{Metric, Run, Theory};
 use sim::{Span, Time};
 
 /// Computes the metrics of a run.
-pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
+pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Vec<Metric> {
     let (config, history) = (&protocol.swim, &run.world.history().swim);
     let crash = history.crash.as_ref();
     let until = |time: fn(&Crash) -> Option<Time>| {
@@ -49,7 +49,7 @@ pub fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>) -> Ve
 ///
 /// - The mean number of periods until the crashed member is first probed.
 /// - The percentage of probes that fail due to message loss.
-pub fn expected(protocol: &FailureDetector) -> Vec<Theory> {
+pub(crate) fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {
         Order::Random => (first_probe_random(members), text::RANDOM_FORMULA),

@@ -23,12 +23,8 @@
 //! E = Σ miss(j)^(n − 1)
 //! ```
 
-/// e / (e − 1). For large groups, the expected number of periods until a crashed member is first
-/// probed tends to this value, with both random and round-robin targets.
-pub const LIMIT: f64 = 1.581_976_706_869_326_4;
-
 /// Returns the expected periods until a crashed member is first probed, with random targets.
-pub fn first_probe_random(members: u32) -> f64 {
+pub(crate) fn first_probe_random(members: u32) -> f64 {
     let others = f64::from(members.saturating_sub(1).max(1));
     1.0 / (1.0 - libm::pow(1.0 - 1.0 / others, others))
 }
@@ -36,7 +32,7 @@ pub fn first_probe_random(members: u32) -> f64 {
 /// Returns the expected periods until a crashed member is first probed, with shuffled round-robin
 /// targets. The crash occurs `elapsed` whole periods after all members started a round. Only
 /// `elapsed` modulo the length of a round matters, and a round lasts `members` − 1 periods.
-pub fn first_probe_round_robin(members: u32, elapsed: u32) -> f64 {
+pub(crate) fn first_probe_round_robin(members: u32, elapsed: u32) -> f64 {
     let others = members.saturating_sub(1).max(1);
     let elapsed = elapsed % others;
     (0..2 * others)
@@ -44,25 +40,13 @@ pub fn first_probe_round_robin(members: u32, elapsed: u32) -> f64 {
         .sum()
 }
 
-/// Returns the expected periods until a crashed member of a large group is first probed: 1 / (1 −
-/// e^−up). `up` is the fraction of members that are alive.
-pub fn first_probe_among(up: f64) -> f64 {
-    -1.0 / libm::expm1(-up)
-}
-
 /// Returns the probability that a probe of a live member fails: (1 − d²)(1 − up·d⁴)^k. Each message
 /// independently arrives in time with probability d = `delivered`. A direct probe needs two
 /// messages. Each of the `k` indirect probes needs four messages and a live relay. `up` is the
 /// fraction of members that are alive.
-pub fn unanswered(delivered: f64, up: f64, k: u32) -> f64 {
+pub(crate) fn unanswered(delivered: f64, up: f64, k: u32) -> f64 {
     let direct = delivered * delivered;
     (1.0 - direct) * libm::pow(1.0 - up * direct * direct, f64::from(k))
-}
-
-/// Returns the probability that a live member of a large group is suspected within the mean
-/// detection time. The SWIM paper calls this PM(T). The parameters are those of `unanswered`.
-pub fn false_detection(delivered: f64, up: f64, k: u32) -> f64 {
-    up * unanswered(delivered, up, k) * first_probe_among(up)
 }
 
 /// Returns the probability that one prober does not probe a given member within the next `j`
@@ -86,6 +70,7 @@ mod tests {
     use crate::engine::swim::probe_order::Round;
     use sim::NodeId;
     use sim::random::{Random, Tag};
+    use std::f64::consts::E;
 
     #[test]
     fn vectors() {
@@ -103,17 +88,15 @@ mod tests {
 
     #[test]
     fn both_tend_to_e_over_e_minus_one() {
-        assert!((LIMIT - libm::exp(1.0) / (libm::exp(1.0) - 1.0)).abs() < 1e-15);
+        let limit = E / (E - 1.0);
         for (members, within) in [(10, 0.06), (100, 0.006), (10_000, 0.000_06)] {
-            assert!((first_probe_random(members) - LIMIT).abs() < within, "{members}");
-            assert!((first_probe_round_robin(members, 0) - LIMIT).abs() < 2.0 * within);
+            assert!((first_probe_random(members) - limit).abs() < within, "{members}");
+            assert!((first_probe_round_robin(members, 0) - limit).abs() < 2.0 * within);
         }
     }
 
     #[test]
     fn a_probe_fails_by_loss_alone() {
-        assert!((first_probe_among(1.0) - LIMIT).abs() < 1e-15);
-        assert!((first_probe_among(0.5) - 2.541_494_082_536_798).abs() < 1e-12);
         for (delivered, k, expected) in [
             (1.0, 0, 0.0),
             (0.9, 0, 0.19),
@@ -123,8 +106,6 @@ mod tests {
         ] {
             let found = unanswered(delivered, 1.0, k);
             assert!((found - expected).abs() < 1e-15, "{delivered} {k}: {found}");
-            let wrong = false_detection(delivered, 1.0, k);
-            assert!((wrong - expected * LIMIT).abs() < 1e-15, "{delivered} {k}: {wrong}");
         }
         assert_eq!(unanswered(0.9, 0.0, 3), unanswered(0.9, 1.0, 0), "no relay is up");
     }

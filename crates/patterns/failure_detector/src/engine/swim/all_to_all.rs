@@ -13,7 +13,7 @@ use sim::NodeId;
 use std::rc::Rc;
 
 /// Number of silent periods that are tolerated.
-pub const MAX_SILENT_PERIODS: u32 = 3;
+pub(crate) const MAX_SILENT_PERIODS: u32 = 3;
 
 impl Handler<'_, '_> {
     pub(super) fn send_heartbeats(&mut self, was_paused: bool) {

@@ -6,7 +6,7 @@ use lesson::CommandSpec;
 
 /// Returns the commands that the user can give to a member. Crashes, pauses and the like are not
 /// listed, because the simulator provides them as faults.
-pub fn commands() -> Vec<CommandSpec> {
+pub(crate) fn commands() -> Vec<CommandSpec> {
     let spec = |verb, label| CommandSpec { verb, label, to: "member", args: &[] };
     vec![spec("leave", text::LEAVE), spec("join", text::JOIN)]
 }

@@ -13,22 +13,22 @@ use sim::NodeId;
 use sim::sorted::{SortedMap, sort_by_key};
 
 /// Maximum number of updates piggybacked on one message.
-pub const MAX_PIGGYBACKED: usize = 6;
+pub(crate) const MAX_PIGGYBACKED: usize = 6;
 
 /// A membership update.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Update {
     /// The member that the update describes.
-    pub about: NodeId,
+    pub(crate) about: NodeId,
     /// That member's state and incarnation.
-    pub standing: MemberStatus,
+    pub(crate) standing: MemberStatus,
     /// The member that originated the update. Suspicions with different originators count as
     /// independent confirmations.
-    pub by: NodeId,
+    pub(crate) by: NodeId,
 }
 
 /// Returns how many times an update is transmitted: `lambda` · ⌈log10(`members` + 1)⌉.
-pub fn retransmit_limit(lambda: u32, members: u32) -> u32 {
+pub(crate) fn retransmit_limit(lambda: u32, members: u32) -> u32 {
     let digits = (1..10).find(|digits| 10_u64.pow(*digits) > u64::from(members));
     lambda * if members == 0 { 0 } else { digits.unwrap_or(10) }
 }
@@ -41,7 +41,7 @@ pub struct Gossip {
 
 impl Gossip {
     /// Queues `update`, replacing any queued update about the same member.
-    pub fn enqueue(&mut self, update: Update) {
+    pub(crate) fn enqueue(&mut self, update: Update) {
         self.queue.insert(update.about, (0, update));
     }
 
@@ -49,7 +49,7 @@ impl Gossip {
     /// transmitted. The list starts with `first`, if given. The queued updates follow, least
     /// transmitted first, with ties broken by member id. An update leaves the queue after `limit`
     /// transmissions.
-    pub fn take_piggyback(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
+    pub(crate) fn take_piggyback(&mut self, first: Option<Update>, limit: u32) -> Vec<Update> {
         self.queue.retain(|_, (transmits, _)| *transmits < limit);
         let mut order: Vec<(u32, NodeId)> =
             self.queue.iter().map(|(about, (transmits, _))| (*transmits, *about)).collect();
@@ -69,7 +69,7 @@ impl Gossip {
     }
 
     /// Returns the queued updates with their transmit counts.
-    pub fn queued(&self) -> impl Iterator<Item = (u32, &Update)> {
+    pub(crate) fn queued(&self) -> impl Iterator<Item = (u32, &Update)> {
         self.queue.values().map(|(transmits, update)| (*transmits, update))
     }
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// A member's progress in joining the group.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Phase {
+pub(crate) enum Phase {
     /// The member is writing its new instance number (`Incarnation::life`) to disk.
     Starting,
     /// The member is waiting for a seed node to let it in. Holds the number of join requests sent.
@@ -24,15 +24,15 @@ pub enum Phase {
 
 /// An outstanding probe.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Probe {
+pub(crate) struct Probe {
     /// The probed member.
-    pub target: NodeId,
+    pub(crate) target: NodeId,
     /// The target's instance number (`Incarnation::life`), as listed when the probe started.
-    pub life: u32,
+    pub(crate) life: u32,
     /// The ping's sequence number.
-    pub number: u32,
+    pub(crate) number: u32,
     /// Whether indirect probes have been requested.
-    pub route: Route,
+    pub(crate) route: Route,
 }
 
 /// The paths on which an ack can arrive.
@@ -46,28 +46,28 @@ pub enum Route {
 
 /// An indirect probe that this member performs in response to a ping-req.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct IndirectProbe {
+pub(crate) struct IndirectProbe {
     /// The sender of the ping-req.
-    pub asker: NodeId,
+    pub(crate) asker: NodeId,
     /// The sequence number that `asker` expects in the relayed ack.
-    pub number: u32,
+    pub(crate) number: u32,
     /// The protocol period in which the ping-req arrived.
-    pub period: u32,
+    pub(crate) period: u32,
 }
 
 /// A suspicion that may still be refuted.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Suspicion {
     /// Start of the suspicion, on the member's monotonic clock.
-    pub began: LocalTime,
+    pub(crate) began: LocalTime,
     /// The members that independently suspect the target.
-    pub accusers: SortedSet<NodeId>,
+    pub(crate) accusers: SortedSet<NodeId>,
     /// Number of confirmations that reduce the timeout to its minimum (K in Lifeguard).
-    pub wanted: u32,
+    pub(crate) wanted: u32,
     /// The minimum timeout.
-    pub least: Span,
+    pub(crate) least: Span,
     /// The maximum timeout.
-    pub most: Span,
+    pub(crate) most: Span,
     /// Extra time that the suspect has been given. It grows in two cases:
     ///
     /// - The timer fires late because this member was paused. The suspect gets one more period from
@@ -75,24 +75,24 @@ pub struct Suspicion {
     /// - A confirmation shortens the timeout so much that the deadline would be far in the past.
     ///   The timer would then seem late, as after a pause. So time is added until the deadline is
     ///   now, or is the old deadline if that is earlier.
-    pub forgiven: Span,
+    pub(crate) forgiven: Span,
 }
 
 impl Suspicion {
     /// Returns the number of independent confirmations, which excludes the first accuser.
-    pub fn confirmations(&self) -> u32 {
+    pub(crate) fn confirmations(&self) -> u32 {
         (self.accusers.len() as u32).saturating_sub(1)
     }
 
     /// Returns the suspicion timeout, measured from the start of the suspicion.
-    pub fn timeout(&self) -> Span {
+    pub(crate) fn timeout(&self) -> Span {
         let (wanted, least, most) = (self.wanted, self.least, self.most);
         let plain = suspicion::timeout(self.confirmations(), wanted, least, most);
         Span(plain.0.saturating_add(self.forgiven.0))
     }
 
     /// Returns the time remaining until the timeout.
-    pub fn left(&self, now: LocalTime) -> Span {
+    pub(crate) fn left(&self, now: LocalTime) -> Span {
         Span(self.timeout().0.saturating_sub(now.since(self.began).0))
     }
 }
@@ -104,16 +104,16 @@ impl Suspicion {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
     /// Its own incarnation.
-    pub incarnation: Incarnation,
+    pub(crate) incarnation: Incarnation,
     /// The instance number (`Incarnation::life`) on disk. It is the only state that survives a
     /// crash.
-    pub life_on_disk: u32,
+    pub(crate) life_on_disk: u32,
     /// An instance number that is being written to the disk.
-    pub life_in_writing: Option<u32>,
+    pub(crate) life_in_writing: Option<u32>,
     /// Its progress in joining the group.
-    pub phase: Phase,
+    pub(crate) phase: Phase,
     /// The membership list: the state and incarnation of every other known member.
-    pub roster: Rc<SortedMap<NodeId, MemberStatus>>,
+    pub(crate) roster: Rc<SortedMap<NodeId, MemberStatus>>,
     /// The protocol period in which each peer was last probed or heard from, as counted by
     /// `periods`.
     ///
@@ -122,29 +122,29 @@ pub struct Member {
     ///   listed as alive or suspect have an entry.
     /// - With all-to-all heartbeats, it is the period in which the peer's last heartbeat arrived.
     ///   After this member was paused, all entries are reset to the current period.
-    pub attended: Rc<SortedMap<NodeId, u32>>,
+    pub(crate) attended: Rc<SortedMap<NodeId, u32>>,
     /// The round-robin order of probe targets.
-    pub round: Round,
+    pub(crate) round: Round,
     /// Number of protocol periods started since boot.
-    pub periods: u32,
+    pub(crate) periods: u32,
     /// The deadline for the start of the next period, on the monotonic clock.
-    pub due: LocalTime,
+    pub(crate) due: LocalTime,
     /// The outstanding probe.
-    pub probe: Option<Probe>,
+    pub(crate) probe: Option<Probe>,
     /// The indirect probes that this member performs for others, keyed by the sequence number of
     /// its own ping.
-    pub errands: SortedMap<u32, IndirectProbe>,
+    pub(crate) errands: SortedMap<u32, IndirectProbe>,
     /// Number of pings sent.
-    pub pings: u32,
+    pub(crate) pings: u32,
     /// The updates that are waiting to be piggybacked.
-    pub gossip: Gossip,
+    pub(crate) gossip: Gossip,
     /// The open suspicions, by suspect.
-    pub suspicions: SortedMap<NodeId, Suspicion>,
+    pub(crate) suspicions: SortedMap<NodeId, Suspicion>,
 }
 
 impl Member {
     /// Creates a member of the initial group, which lists all other members as alive.
-    pub fn founder(me: NodeId, members: u16) -> Member {
+    pub(crate) fn founder(me: NodeId, members: u16) -> Member {
         let others = || (0..members).map(NodeId).filter(|id| *id != me);
         let alive = MemberStatus::alive(Incarnation::FIRST);
         Member {
@@ -166,7 +166,7 @@ impl Member {
     }
 
     /// Creates a restarted member, which knows only its last instance number.
-    pub fn restarted(life_on_disk: u32) -> Member {
+    pub(crate) fn restarted(life_on_disk: u32) -> Member {
         let incarnation = Incarnation { life: life_on_disk, number: 0 };
         Member {
             incarnation,
@@ -177,19 +177,19 @@ impl Member {
     }
 
     /// Returns the members that are listed as alive or suspect, sorted by id.
-    pub fn living(&self) -> Vec<NodeId> {
+    pub(crate) fn living(&self) -> Vec<NodeId> {
         let living = self.roster.iter().filter(|(_, status)| status.is_living());
         living.map(|(id, _)| *id).collect()
     }
 
     /// Returns the group size: the members listed as alive or suspect, plus this member.
-    pub fn group_size(&self) -> u32 {
+    pub(crate) fn group_size(&self) -> u32 {
         1 + self.roster.values().filter(|status| status.is_living()).count() as u32
     }
 
     /// Returns the peer that has waited longest for a probe from this member, and the length of
     /// that wait in periods.
-    pub fn longest_wait(&self) -> Option<(NodeId, u32)> {
+    pub(crate) fn longest_wait(&self) -> Option<(NodeId, u32)> {
         let waits = self.attended.iter().map(|(id, at)| (self.periods - at, *id));
         let (waited, id) = waits.max_by_key(|(waited, _)| *waited)?;
         Some((id, waited))

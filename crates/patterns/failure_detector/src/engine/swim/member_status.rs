@@ -38,19 +38,19 @@ use std::cmp::Ordering;
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Incarnation {
     /// The instance number, starting at 1. It is stored on disk.
-    pub life: u32,
+    pub(crate) life: u32,
     /// The incarnation number, which starts at 0 in each instance and grows with each refutation.
-    pub number: u32,
+    pub(crate) number: u32,
 }
 
 impl Incarnation {
     /// The initial incarnation of every member.
-    pub const FIRST: Incarnation = Incarnation { life: 1, number: 0 };
+    pub(crate) const FIRST: Incarnation = Incarnation { life: 1, number: 0 };
 }
 
 /// A member's state in a membership list.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum State {
+pub(crate) enum State {
     /// The member answers probes.
     Alive,
     /// The member failed a probe and may still refute.
@@ -65,39 +65,39 @@ pub enum State {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub struct MemberStatus {
     /// The member's state.
-    pub state: State,
+    pub(crate) state: State,
     /// The incarnation to which the state applies.
-    pub incarnation: Incarnation,
+    pub(crate) incarnation: Incarnation,
 }
 
 impl MemberStatus {
     /// Returns an alive entry for `incarnation`.
-    pub fn alive(incarnation: Incarnation) -> MemberStatus {
+    pub(crate) fn alive(incarnation: Incarnation) -> MemberStatus {
         MemberStatus { state: State::Alive, incarnation }
     }
 
     /// Returns a suspect entry for `incarnation`.
-    pub fn suspect(incarnation: Incarnation) -> MemberStatus {
+    pub(crate) fn suspect(incarnation: Incarnation) -> MemberStatus {
         MemberStatus { state: State::Suspect, incarnation }
     }
 
     /// Returns a dead entry for `incarnation`.
-    pub fn dead(incarnation: Incarnation) -> MemberStatus {
+    pub(crate) fn dead(incarnation: Incarnation) -> MemberStatus {
         MemberStatus { state: State::Dead, incarnation }
     }
 
     /// Returns an entry for a member that left in `incarnation`.
-    pub fn left(incarnation: Incarnation) -> MemberStatus {
+    pub(crate) fn left(incarnation: Incarnation) -> MemberStatus {
         MemberStatus { state: State::Left, incarnation }
     }
 
     /// Returns whether the member is alive or suspect, and therefore still probed.
-    pub fn is_living(self) -> bool {
+    pub(crate) fn is_living(self) -> bool {
         matches!(self.state, State::Alive | State::Suspect)
     }
 
     /// Returns whether this update takes precedence over `known`. Any update overrides `None`.
-    pub fn overrides(self, known: Option<MemberStatus>) -> bool {
+    pub(crate) fn overrides(self, known: Option<MemberStatus>) -> bool {
         known.is_none_or(|known| self > known)
     }
 

@@ -28,7 +28,7 @@ pub enum Message {
 
 impl Message {
     /// Returns the piggybacked updates.
-    pub fn updates(&self) -> &[Update] {
+    pub(crate) fn updates(&self) -> &[Update] {
         match self {
             Message::Ping { news, .. }
             | Message::Ack { news, .. }
@@ -135,7 +135,7 @@ pub enum Note {
 }
 
 /// Returns the display style of a message.
-pub fn message_role(message: &Message) -> MessageRole {
+pub(crate) fn message_role(message: &Message) -> MessageRole {
     match message {
         Message::Ping { .. } | Message::Heartbeat { .. } => MessageRole::Question,
         Message::Ack { .. } | Message::Welcome { .. } => MessageRole::Answer,
@@ -148,7 +148,7 @@ pub fn message_role(message: &Message) -> MessageRole {
 /// Returns the size of a message in bytes: 24 for the header (from, to, kind, sequence number), 8
 /// per incarnation, 2 per member id, and 13 per update or membership list entry (two ids, a state
 /// and an incarnation).
-pub fn bytes(message: &Message) -> u64 {
+pub(crate) fn bytes(message: &Message) -> u64 {
     let payload = match message {
         Message::Ping { .. }
         | Message::Join { .. }
@@ -162,7 +162,7 @@ pub fn bytes(message: &Message) -> u64 {
 }
 
 /// Returns the stable id of a note.
-pub fn fact(note: &Note) -> &'static str {
+pub(crate) fn fact(note: &Note) -> &'static str {
     use super::member_status::State::{Dead, Suspect};
     match note {
         Note::Probes { .. } => "pings",

@@ -27,24 +27,23 @@
 pub(crate) mod all_to_all;
 mod commands;
 mod fingerprint;
-pub mod gossip;
+pub(crate) mod gossip;
 mod joining;
-pub mod member;
-pub mod member_status;
+pub(crate) mod member;
+pub(crate) mod member_status;
 mod membership_updates;
 pub(crate) mod message;
 mod probe;
-pub mod probe_order;
+pub(crate) mod probe_order;
 pub(crate) mod protocol;
 mod refutation;
-pub mod suspicion;
+pub(crate) mod suspicion;
 
-pub use crate::checks::swim::history::History;
-pub use crate::checks::swim::{guarantees, theory};
-pub use crate::settings::swim::{Config, Order};
-pub use member::Member;
-pub use message::{Message, Note, ProbeOutcome, Source, Timer};
-pub use protocol::Input;
+pub(crate) use crate::checks::swim::guarantees;
+pub(crate) use crate::settings::swim::{Config, Order};
+pub(crate) use member::Member;
+pub(crate) use message::{Message, Note, ProbeOutcome, Source, Timer};
+pub(crate) use protocol::Input;
 
 pub(crate) use commands::commands;
 pub(crate) use message::{bytes, fact, message_role};

@@ -23,13 +23,13 @@ use std::rc::Rc;
 /// `order` is copy-on-write to save memory. Replay keeps many copies of the state, and the order is
 /// long: in a group of 200, every member has 199 targets.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Round {
+pub(crate) struct Round {
     pub(super) order: Rc<Vec<NodeId>>,
     pub(super) next: u16,
 }
 
 /// Shuffles `all` uniformly (Fisher–Yates). `roll(n)` must return a random integer below n.
-pub fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
+pub(crate) fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
     for last in (1..all.len()).rev() {
         all.swap(last, roll(last as u32 + 1) as usize);
     }
@@ -38,7 +38,11 @@ pub fn shuffle(all: &mut [NodeId], mut roll: impl FnMut(u32) -> u32) {
 impl Round {
     /// Returns the next target, starting a new round when the current one ends. Skips members that
     /// are not in `living`, which must be sorted by id.
-    pub fn next(&mut self, living: &[NodeId], mut roll: impl FnMut(u32) -> u32) -> Option<NodeId> {
+    pub(crate) fn next(
+        &mut self,
+        living: &[NodeId],
+        mut roll: impl FnMut(u32) -> u32,
+    ) -> Option<NodeId> {
         if living.is_empty() {
             return None;
         }
@@ -57,7 +61,7 @@ impl Round {
 
     /// Inserts `who` into the current round at a random position. A member that is already in the
     /// round keeps its position, so a round is never longer than the group.
-    pub fn join(&mut self, who: NodeId, mut roll: impl FnMut(u32) -> u32) {
+    pub(crate) fn join(&mut self, who: NodeId, mut roll: impl FnMut(u32) -> u32) {
         if self.order.contains(&who) {
             return;
         }
@@ -69,13 +73,17 @@ impl Round {
     }
 
     /// Returns the remaining targets of this round, in order.
-    pub fn ahead(&self) -> &[NodeId] {
+    pub(crate) fn ahead(&self) -> &[NodeId] {
         self.order.get(usize::from(self.next)..).unwrap_or(&[])
     }
 }
 
 /// Returns a random sample of up to `count` members of `all`, sorted by id.
-pub fn pick(mut all: Vec<NodeId>, count: usize, mut roll: impl FnMut(u32) -> u32) -> Vec<NodeId> {
+pub(crate) fn pick(
+    mut all: Vec<NodeId>,
+    count: usize,
+    mut roll: impl FnMut(u32) -> u32,
+) -> Vec<NodeId> {
     let count = count.min(all.len());
     for at in 0..count {
         let other = at + roll((all.len() - at) as u32) as usize;

@@ -12,7 +12,7 @@ use sim::{Context, NodeId, Role, Span};
 
 /// An input to a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Input {
+pub(crate) enum Input {
     /// The member has just booted.
     Boot,
     /// A message arrived.
@@ -34,7 +34,7 @@ pub(super) struct Handler<'t, 'i> {
 }
 
 /// Returns the code and name of each member.
-pub fn cast(protocol: &FailureDetector) -> Vec<Role> {
+pub(crate) fn cast(protocol: &FailureDetector) -> Vec<Role> {
     let role = |id| Role { code: text::code(id), name: text::member(id), kind: "member" };
     (0..protocol.swim.members).map(NodeId).map(role).collect()
 }
@@ -42,7 +42,7 @@ pub fn cast(protocol: &FailureDetector) -> Vec<Role> {
 /// Returns a member's state at first boot or after a crash. Only the instance number on disk
 /// survives a crash. With all-to-all heartbeats, a member always starts with the full membership
 /// list, which comes from its configuration.
-pub fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
+pub(crate) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
     match (before, protocol.swim.probe) {
         (Some(before), Order::RoundRobin | Order::Random) => Member::restarted(before.life_on_disk),
         _ => Member::founder(me, protocol.swim.members),
@@ -50,7 +50,7 @@ pub fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> 
 }
 
 /// Dispatches an input to its handler.
-pub fn step(
+pub(crate) fn step(
     protocol: &FailureDetector,
     member: &mut Member,
     input: Input,

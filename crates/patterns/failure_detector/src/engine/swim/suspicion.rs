@@ -32,18 +32,18 @@ use sim::sorted::SortedSet;
 use sim::{NodeId, Span};
 
 /// Ratio of the maximum timeout to the minimum timeout.
-pub const MAX_TIMEOUT_MULTIPLIER: u64 = 6;
+pub(crate) const MAX_TIMEOUT_MULTIPLIER: u64 = 6;
 
 /// Returns the minimum suspicion timeout: m · max(1, log10 n) periods (memberlist's
 /// `suspicionTimeout`).
-pub fn min_timeout(multiplier: u32, members: u32, period: Span) -> Span {
+pub(crate) fn min_timeout(multiplier: u32, members: u32, period: Span) -> Span {
     let scale = libm::log10(f64::from(members.max(1))).max(1.0);
     let thousandths = (scale * 1_000.0) as u64;
     Span(u64::from(multiplier) * thousandths * period.0 / 1_000)
 }
 
 /// Returns the maximum suspicion timeout.
-pub fn max_timeout(multiplier: u32, members: u32, period: Span) -> Span {
+pub(crate) fn max_timeout(multiplier: u32, members: u32, period: Span) -> Span {
     match confirmations(multiplier, members) {
         0 => min_timeout(multiplier, members, period),
         _ => min_timeout(multiplier, members, period).times(MAX_TIMEOUT_MULTIPLIER),
@@ -51,7 +51,7 @@ pub fn max_timeout(multiplier: u32, members: u32, period: Span) -> Span {
 }
 
 /// Returns K, the number of independent confirmations that reduce the timeout to its minimum.
-pub fn confirmations(multiplier: u32, members: u32) -> u32 {
+pub(crate) fn confirmations(multiplier: u32, members: u32) -> u32 {
     let wanted = multiplier.saturating_sub(2);
     // Neither the suspect nor its first accuser can confirm, which leaves `members` − 2 candidates.
     // If there are fewer candidates than `wanted`, no confirmations are expected.
@@ -60,7 +60,7 @@ pub fn confirmations(multiplier: u32, members: u32) -> u32 {
 
 /// Returns the timeout, measured from the first suspicion. `confirmed` and `wanted` are C and K in
 /// the module's formula. Subtracting the elapsed time gives memberlist's `remainingSuspicionTime`.
-pub fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
+pub(crate) fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span {
     if confirmed >= wanted {
         return min;
     }

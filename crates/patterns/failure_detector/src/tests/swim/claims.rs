@@ -4,12 +4,13 @@
 
 use crate::FailureDetector;
 use crate::checks::swim::guarantees::{FORWARD, LEARN, LIVE, LIVES, OWNER, REFUTES, SUICIDE};
-use crate::checks::swim::theory::{LIMIT, first_probe_random, first_probe_round_robin};
+use crate::checks::swim::theory::{first_probe_random, first_probe_round_robin};
 use crate::engine::message::{Message as DetectorMessage, Note as DetectorNote};
 use crate::engine::swim::{Message, Note};
 use crate::tests::count;
 use lesson::Lesson;
 use lesson::run::trace::{PropertyStatus, Trace};
+use std::f64::consts::E;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, messages, metric,
     notes, promised, property_status, run, samples,
@@ -90,7 +91,7 @@ fn a_crash_is_probed_as_soon_as_theory_says() {
             let (mean, error) = sample(&query, "first_probe", effort::cases(seeds).min(seeds));
             let deviation = (mean - expected).abs();
             assert!(deviation < 5.0 * error, "{query}: {mean} ± {error}, not {expected}");
-            assert!((expected - LIMIT).abs() < 0.35, "{members}: {expected}");
+            assert!((expected - E / (E - 1.0)).abs() < 0.35, "{members}: {expected}");
         }
     }
 }

@@ -3,20 +3,20 @@
 
 // The chart of φ over time.
 
-pub mod chart {
+pub(crate) mod chart {
     use crate::engine::message::name;
     use crate::{Action, text::format_level};
     use sim::{NodeId, Span};
 
     /// The chart's title, which also explains φ.
-    pub const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
-    pub const SILENCE: &str = "Silence";
-    pub const SHARE: &str = "Silence, in percent of the timeout learned from the gaps";
-    pub const ALERT: &str = "alert";
-    pub const TIMEOUT: &str = "timeout";
+    pub(crate) const PHI: &str = "Suspicion φ (φ = 3: only 1 gap in 1,000 should last this long)";
+    pub(crate) const SILENCE: &str = "Silence";
+    pub(crate) const SHARE: &str = "Silence, in percent of the timeout learned from the gaps";
+    pub(crate) const ALERT: &str = "alert";
+    pub(crate) const TIMEOUT: &str = "timeout";
 
     /// Returns the label for what happens when a service reaches the failover threshold.
-    pub fn action(action: Action) -> &'static str {
+    pub(crate) fn action(action: Action) -> &'static str {
         match action {
             Action::Failover => "failover",
             Action::Restart => "restart",
@@ -24,22 +24,22 @@ pub mod chart {
         }
     }
 
-    pub fn gaps(service: NodeId) -> String {
+    pub(crate) fn gaps(service: NodeId) -> String {
         format!("Gaps between heartbeats of {}", name(service))
     }
 
     /// Describes the probability that a gap between heartbeats is longer than `silence` seconds.
-    pub fn tail(silence: f64, level: f64) -> String {
+    pub(crate) fn tail(silence: f64, level: f64) -> String {
         format!("P(gap > {silence:.3} s) = {}, so φ = {}", probability(level), format_level(level))
     }
 
-    pub fn of_timeout(silence: Span, limit: Span) -> String {
+    pub(crate) fn of_timeout(silence: Span, limit: Span) -> String {
         format!("Silent for {silence}. The timeout is {limit}.")
     }
 
     /// Formats the probability 10^−φ: as a percentage if it is above 1%, otherwise in scientific
     /// notation.
-    pub fn probability(phi: f64) -> String {
+    pub(crate) fn probability(phi: f64) -> String {
         if !phi.is_finite() {
             return "0".to_string();
         }
@@ -70,7 +70,7 @@ pub mod chart {
 // Cards.
 
 /// Row labels and values of the cards.
-pub mod card {
+pub(crate) mod card {
     use crate::FailureDetector;
     use crate::engine::message::{Level, LinkQuality, SilenceStart, Site, name};
     use crate::engine::monitor::{Confirmed, Incident, Recovered};
@@ -79,50 +79,50 @@ pub mod card {
     use lesson::kit::words::pluralize;
     use sim::{NodeId, Span};
 
-    pub const GC_PAUSE: &str = "garbage collection";
-    pub const ORDERS: &str = "orders given";
-    pub const PROCESS: &str = "process";
-    pub const INSTANCE: &str = "instance";
-    pub const SENT: &str = "heartbeats sent";
-    pub const CONNECTION: &str = "connection";
-    pub const SUSPICION: &str = "suspicion";
-    pub const SILENT_FOR: &str = "silent for";
-    pub const LAST_GAPS: &str = "last gaps, s";
-    pub const GAPS_KNOWN: &str = "gaps known";
-    pub const MEAN_GAP: &str = "mean gap";
-    pub const SIGMA: &str = "σ";
-    pub const ALERT_AFTER: &str = "alert after";
-    pub const SUSPECTED_AFTER: &str = "suspected after";
-    pub const WAITED: &str = "clients without answers, in all";
-    pub const SERVES_FOR: &str = "answers for";
-    pub const NOBODY: &str = "no clients";
+    pub(crate) const GC_PAUSE: &str = "garbage collection";
+    pub(crate) const ORDERS: &str = "orders given";
+    pub(crate) const PROCESS: &str = "process";
+    pub(crate) const INSTANCE: &str = "instance";
+    pub(crate) const SENT: &str = "heartbeats sent";
+    pub(crate) const CONNECTION: &str = "connection";
+    pub(crate) const SUSPICION: &str = "suspicion";
+    pub(crate) const SILENT_FOR: &str = "silent for";
+    pub(crate) const LAST_GAPS: &str = "last gaps, s";
+    pub(crate) const GAPS_KNOWN: &str = "gaps known";
+    pub(crate) const MEAN_GAP: &str = "mean gap";
+    pub(crate) const SIGMA: &str = "σ";
+    pub(crate) const ALERT_AFTER: &str = "alert after";
+    pub(crate) const SUSPECTED_AFTER: &str = "suspected after";
+    pub(crate) const WAITED: &str = "clients without answers, in all";
+    pub(crate) const SERVES_FOR: &str = "answers for";
+    pub(crate) const NOBODY: &str = "no clients";
 
-    pub const ALL_TRUSTED: &str = "all trusted";
-    pub const NO_TRAFFIC_MOVED: &str = "No traffic moved";
-    pub const ALL_AS_DESIRED: &str = "All services running";
-    pub const STANDS_BY: &str = "Stands by";
-    pub const COLLECTS: &str = "collects garbage";
-    pub const STARTING: &str = "starting";
-    pub const CRASHED: &str = "crashed";
-    pub const SLOW: &str = "slow connection";
-    pub const JITTERY: &str = "jittery connection";
+    pub(crate) const ALL_TRUSTED: &str = "all trusted";
+    pub(crate) const NO_TRAFFIC_MOVED: &str = "No traffic moved";
+    pub(crate) const ALL_AS_DESIRED: &str = "All services running";
+    pub(crate) const STANDS_BY: &str = "Stands by";
+    pub(crate) const COLLECTS: &str = "collects garbage";
+    pub(crate) const STARTING: &str = "starting";
+    pub(crate) const CRASHED: &str = "crashed";
+    pub(crate) const SLOW: &str = "slow connection";
+    pub(crate) const JITTERY: &str = "jittery connection";
 
     /// Returns the label for the time during which a service is suspected. The diagram's bars and
     /// the chart's shading use it.
-    pub fn suspected(service: NodeId) -> String {
+    pub(crate) fn suspected(service: NodeId) -> String {
         format!("{} suspected", name(service))
     }
 
-    pub fn late(service: NodeId) -> String {
+    pub(crate) fn late(service: NodeId) -> String {
         format!("{} late", name(service))
     }
 
-    pub fn moved(service: NodeId) -> String {
+    pub(crate) fn moved(service: NodeId) -> String {
         format!("{} on standby", name(service))
     }
 
     /// Formats φ, or the elapsed percentage of a timeout.
-    pub fn reading(detector: &FailureDetector, level: f64) -> String {
+    pub(crate) fn reading(detector: &FailureDetector, level: f64) -> String {
         if detector.model.is_graded() {
             format!("φ {}", format_level(level))
         } else {
@@ -132,7 +132,11 @@ pub mod card {
 
     /// Like `reading`, but for a badge. While the level is low, it shows only "φ < 1" or "< 50%",
     /// because the exact digits are noise and change at every heartbeat.
-    pub fn coarse_reading(detector: &FailureDetector, level: f64, classification: Level) -> String {
+    pub(crate) fn coarse_reading(
+        detector: &FailureDetector,
+        level: f64,
+        classification: Level,
+    ) -> String {
         match (classification, detector.model.is_graded()) {
             (Level::Trusted, true) if level < 1.0 => "φ < 1".to_string(),
             (Level::Trusted, false) if level < 0.5 => "< 50%".to_string(),
@@ -140,7 +144,7 @@ pub mod card {
         }
     }
 
-    pub fn count(level: Level, count: usize) -> String {
+    pub(crate) fn count(level: Level, count: usize) -> String {
         match level {
             Level::Trusted => ALL_TRUSTED.to_string(),
             Level::Alerted => format!("{count} late"),
@@ -148,31 +152,31 @@ pub mod card {
         }
     }
 
-    pub fn hears(heard: usize, services: u16) -> String {
+    pub(crate) fn hears(heard: usize, services: u16) -> String {
         format!("Hears {heard} of {services}")
     }
 
-    pub fn not_trusted(count: usize) -> String {
+    pub(crate) fn not_trusted(count: usize) -> String {
         format!("{count} silent too long")
     }
 
-    pub fn standby_badge(count: usize) -> String {
+    pub(crate) fn standby_badge(count: usize) -> String {
         format!("{count} on standby")
     }
 
-    pub fn at_the_standby(count: usize) -> String {
+    pub(crate) fn at_the_standby(count: usize) -> String {
         format!("{count} sent to the standby")
     }
 
-    pub fn to_start(count: usize) -> String {
+    pub(crate) fn to_start(count: usize) -> String {
         format!("{count} to be started")
     }
 
-    pub fn answers_for(count: usize) -> String {
+    pub(crate) fn answers_for(count: usize) -> String {
         format!("Answers for {}", pluralize(count as u64, "service"))
     }
 
-    pub fn process(process: Process) -> &'static str {
+    pub(crate) fn process(process: Process) -> &'static str {
         match process {
             Process::Running => "running",
             Process::Starting => STARTING,
@@ -181,7 +185,7 @@ pub mod card {
         }
     }
 
-    pub fn connection(quality: LinkQuality) -> &'static str {
+    pub(crate) fn connection(quality: LinkQuality) -> &'static str {
         match quality {
             LinkQuality::Calm => "normal",
             LinkQuality::Slow => "slow",
@@ -189,15 +193,15 @@ pub mod card {
         }
     }
 
-    pub fn instance(life: u32, state: Process) -> String {
+    pub(crate) fn instance(life: u32, state: Process) -> String {
         format!("Instance {life}, {}", process(state))
     }
 
-    pub fn inbox(waiting: usize) -> String {
+    pub(crate) fn inbox(waiting: usize) -> String {
         format!("{} waiting", pluralize(waiting as u64, "message"))
     }
 
-    pub fn silence(reading: &str, silence: Span, since: SilenceStart) -> String {
+    pub(crate) fn silence(reading: &str, silence: Span, since: SilenceStart) -> String {
         match since {
             SilenceStart::Heard => format!("{reading}, silent for {silence}"),
             SilenceStart::Due if silence == Span(0) => format!("{reading}, not heard yet"),
@@ -205,13 +209,13 @@ pub mod card {
         }
     }
 
-    pub fn orders_for(service: NodeId) -> String {
+    pub(crate) fn orders_for(service: NodeId) -> String {
         format!("orders for {}", name(service))
     }
 
     /// Describes the progress of a suspected service's recovery, such as "failover done; waits for
     /// instance 2".
-    pub fn incident(incident_state: &Incident) -> String {
+    pub(crate) fn incident(incident_state: &Incident) -> String {
         let gateway = incident_state.order.as_ref().map(|order| {
             let to = match order.to {
                 Site::Standby => "failover",
@@ -230,14 +234,14 @@ pub mod card {
         gateway.into_iter().chain([recovery]).collect::<Vec<String>>().join("; ")
     }
 
-    pub fn sigma(measured: Span, floor: Option<Span>) -> String {
+    pub(crate) fn sigma(measured: Span, floor: Option<Span>) -> String {
         match floor {
             Some(floor) => format!("{measured}, taken as {floor}"),
             None => measured.to_string(),
         }
     }
 
-    pub fn served(site: Site, is_down: bool) -> String {
+    pub(crate) fn served(site: Site, is_down: bool) -> String {
         let by = match site {
             Site::Own => "own clients",
             Site::Standby => "clients sent to the standby",
@@ -245,7 +249,7 @@ pub mod card {
         if is_down { format!("{by}: no answers") } else { by.to_string() }
     }
 
-    pub fn wanted(instance: u32, reported: u32) -> String {
+    pub(crate) fn wanted(instance: u32, reported: u32) -> String {
         format!("wanted: instance {instance} or later; reported: {reported}")
     }
 }

@@ -11,12 +11,12 @@ use std::fmt;
 
 // Commands.
 
-pub const LEAVE: &str = "Leave the group";
-pub const JOIN: &str = "Join it again";
+pub(crate) const LEAVE: &str = "Leave the group";
+pub(crate) const JOIN: &str = "Join it again";
 
 // Short labels (flags) that mark notable events in the diagram.
 
-pub fn flag(note: &Note) -> Option<String> {
+pub(crate) fn flag(note: &Note) -> Option<String> {
     match note {
         Note::Learns { about, is, from: Source::Silence, .. } if is.state == State::Suspect => {
             Some(format!("suspects {}", member(*about)))
@@ -74,7 +74,7 @@ impl fmt::Display for Update {
 }
 
 /// Returns the name of a message's kind.
-pub fn message_name(message: &Message) -> &'static str {
+pub(crate) fn message_name(message: &Message) -> &'static str {
     match message {
         Message::Ping { .. } => "Ping",
         Message::Ack { .. } => "Ack",
@@ -87,7 +87,7 @@ pub fn message_name(message: &Message) -> &'static str {
 }
 
 /// Returns the name of a message on the page, with its first piggybacked update.
-pub fn message_title(message: &Message) -> String {
+pub(crate) fn message_title(message: &Message) -> String {
     let name = message_name(message);
     let [first, rest @ ..] = message.updates() else { return name.to_string() };
     let verb = if first.standing.state == State::Left { "has" } else { "is" };
@@ -226,7 +226,7 @@ fn describe_update(
 }
 
 /// Returns the verbs with which the sentence for a note says that a message is sent.
-pub fn sending_verbs(note: &Note) -> &'static [&'static str] {
+pub(crate) fn sending_verbs(note: &Note) -> &'static [&'static str] {
     match note {
         Note::Probes { .. } | Note::LooksAgain { .. } => &["pings"],
         Note::AsksOthers { .. } | Note::Seeks { .. } => &["asks"],

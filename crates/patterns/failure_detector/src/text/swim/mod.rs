@@ -8,26 +8,26 @@ mod metrics;
 mod settings;
 
 pub(crate) use captions::{caption, label};
-pub use cards::wording::*;
-pub use events::*;
-pub use metrics::*;
-pub use settings::*;
+pub(crate) use cards::wording::*;
+pub(crate) use events::*;
+pub(crate) use metrics::*;
+pub(crate) use settings::*;
 
 use lesson::kit::words::listed;
 use sim::NodeId;
 
 /// Returns a member's code, such as "M3".
-pub fn code(id: NodeId) -> String {
+pub(crate) fn code(id: NodeId) -> String {
     format!("M{}", member_number(id))
 }
 
 /// Returns the number that a member is shown with, which counts from 1.
-pub fn member_number(id: NodeId) -> u16 {
+pub(crate) fn member_number(id: NodeId) -> u16 {
     id.0 + 1
 }
 
 /// Returns a member's display name, such as "Member 3".
-pub fn member(id: NodeId) -> String {
+pub(crate) fn member(id: NodeId) -> String {
     format!("Member {}", member_number(id))
 }
 

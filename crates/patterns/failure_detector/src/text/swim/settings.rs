@@ -2,7 +2,7 @@
 
 use lesson::{Phrase, phrase};
 
-pub const SETTINGS: &[Phrase] = &[
+pub(crate) const SETTINGS: &[Phrase] = &[
     phrase("members", "Members", "How many members watch each other"),
     phrase("period", "Ping interval", "How often a member pings another one"),
     phrase("k", "Indirect pings", "How many others are asked to ping a member that is silent"),
@@ -20,7 +20,7 @@ pub const SETTINGS: &[Phrase] = &[
     phrase("periods", "Length of the run", "How many ping intervals the run lasts; 0 means no end"),
 ];
 
-pub const PROBE: &[(&str, &str)] = &[
+pub(crate) const PROBE: &[(&str, &str)] = &[
     ("round-robin", "A member pings each other member once a round, in a new order each time"),
     ("random", "A member pings any other member, chosen anew each time"),
     ("everybody", "A member sends no pings, but a heartbeat to all others"),

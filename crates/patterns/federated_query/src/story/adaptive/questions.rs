@@ -18,7 +18,7 @@ use std::cmp::Ordering;
 
 /// Runs in which a prediction question has a different answer than in the default story. Each link
 /// opens at the event where the question is asked.
-pub const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
+pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
     when("split", 1, "execution=sequential&at=10"),
     when("hedge", 2, "hedge=p95&skip=all&do=1.9s.crash.FB2~1.95s.crash.FB1~2s.ask.M&at=23"),
     when("update-lost", 1, "freshness=3s&at=30"),

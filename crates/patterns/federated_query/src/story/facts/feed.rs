@@ -9,42 +9,42 @@ use lesson::telling::labels;
 use sim::{Span, Status};
 
 pub(in crate::story) struct Feed<'r> {
-    pub source: u8,
-    pub name: String,
-    pub symbol: &'r str,
-    pub color: Color,
+    pub(crate) source: u8,
+    pub(crate) name: String,
+    pub(crate) symbol: &'r str,
+    pub(crate) color: Color,
     /// The word for its replica. The colored one points to that of Feed B.
-    pub replica: &'static str,
+    pub(crate) replica: &'static str,
     /// The scene's keys of its primary and its replica.
-    pub keys: &'static [&'static str],
+    pub(crate) keys: &'static [&'static str],
     /// The event at which its prices fall.
-    pub fall: u32,
+    pub(crate) fall: u32,
     fallen_version: u32,
 }
 
 /// The feed at one event. Prices are in cents.
 pub(in crate::story) struct FeedState {
-    pub live: i64,
-    pub is_primary_down: bool,
-    pub is_cut: bool,
+    pub(crate) live: i64,
+    pub(crate) is_primary_down: bool,
+    pub(crate) is_cut: bool,
     /// The price and its age, if the central copy, or else a running replica, has missed the fall.
-    pub stale: Option<(i64, Span)>,
+    pub(crate) stale: Option<(i64, Span)>,
 }
 
 /// The followed price in a sound result, in cents.
 pub(in crate::story) struct Price {
-    pub shown: i64,
-    pub live: i64,
-    pub age: Span,
-    pub origin: Origin,
+    pub(crate) shown: i64,
+    pub(crate) live: i64,
+    pub(crate) age: Span,
+    pub(crate) origin: Origin,
     /// Whether it is from before the fall.
-    pub is_stale: bool,
+    pub(crate) is_stale: bool,
     /// Whether the result says that it is older than the bound.
-    pub is_marked: bool,
+    pub(crate) is_marked: bool,
 }
 
 impl<'r> Feed<'r> {
-    pub fn find(run: &Run<'r>) -> Option<Feed<'r>> {
+    pub(crate) fn find(run: &Run<'r>) -> Option<Feed<'r>> {
         let it = run.settings;
         let is_fall = |note: &Note| matches!(note, Note::Ticked { jump: ..0, .. });
         let (fall, &Note::Ticked { source, version, .. }) = first_note(run, 0, &is_fall)? else {
@@ -68,7 +68,7 @@ impl<'r> Feed<'r> {
         run.settings.price(self.source, self.symbol, &ticks)
     }
 
-    pub fn at(&self, run: &Run, event: u32) -> Option<FeedState> {
+    pub(crate) fn at(&self, run: &Run, event: u32) -> Option<FeedState> {
         let it = run.settings;
         let primary = it.replica(self.source, 0);
         let replica = it.replica(self.source, it.replicas.min(2) - 1);
@@ -93,7 +93,7 @@ impl<'r> Feed<'r> {
         })
     }
 
-    pub fn price_in(&self, run: &Run, query: &Query) -> Option<Price> {
+    pub(crate) fn price_in(&self, run: &Run, query: &Query) -> Option<Price> {
         let answer = query.answer;
         let read = query.read(self.source).filter(|it| answer.uses(it) && query.is_sound(run))?;
         Some(Price {

@@ -8,32 +8,32 @@ use crate::{Execution, Moment};
 use sim::{NodeId, Span};
 
 pub(in crate::story) struct Query<'r> {
-    pub asked: u32,
-    pub planned: u32,
-    pub answered: u32,
-    pub received: u32,
-    pub answer: &'r Answer,
+    pub(crate) asked: u32,
+    pub(crate) planned: u32,
+    pub(crate) answered: u32,
+    pub(crate) received: u32,
+    pub(crate) answer: &'r Answer,
     /// The sub-queries that went to a source, in the order in which they were sent.
-    pub sub_queries: Vec<SubQuery>,
+    pub(crate) sub_queries: Vec<SubQuery>,
 }
 
 pub(in crate::story) struct SubQuery {
     index: u8,
-    pub source: u8,
-    pub sent: u32,
+    pub(crate) source: u8,
+    pub(crate) sent: u32,
     /// The event at which the engine got its rows, or gave up.
-    pub ended: u32,
+    pub(crate) ended: u32,
     /// The age of the data at a replica that rejected it.
-    pub rejected_age: Option<Span>,
+    pub(crate) rejected_age: Option<Span>,
     /// Its last attempt, unless that was the first.
-    pub retry: Option<Retry>,
+    pub(crate) retry: Option<Retry>,
 }
 
 #[derive(Copy, Clone)]
 pub(in crate::story) struct Retry {
-    pub at: u32,
-    pub to: NodeId,
-    pub why: Why,
+    pub(crate) at: u32,
+    pub(crate) to: NodeId,
+    pub(crate) why: Why,
 }
 
 /// The order in which the engine sends the sub-queries.
@@ -46,7 +46,7 @@ pub(in crate::story) enum Order {
 }
 
 impl Order {
-    pub fn of(run: &Run) -> Order {
+    pub(crate) fn of(run: &Run) -> Order {
         if run.settings.execution == Execution::Sequential {
             Order::OneByOne
         } else if run.settings.split.has_bind_join() {
@@ -74,7 +74,7 @@ pub(in crate::story) fn asked(run: &Run, number: u32) -> Option<u32> {
 }
 
 impl<'r> Query<'r> {
-    pub fn find(run: &Run<'r>, number: u32) -> Option<Query<'r>> {
+    pub(crate) fn find(run: &Run<'r>, number: u32) -> Option<Query<'r>> {
         let asked = asked(run, number)?;
         let is_result = |it: &Note| matches!(it, Note::Received { op, .. } if op.number == number);
         let (received, Note::Received { answer, .. }) = first_note(run, asked, &is_result)? else {
@@ -126,21 +126,21 @@ impl<'r> Query<'r> {
         }
     }
 
-    pub fn sub_query(&self, source: u8) -> Option<&SubQuery> {
+    pub(crate) fn sub_query(&self, source: u8) -> Option<&SubQuery> {
         self.sub_queries.iter().find(|it| it.source == source)
     }
 
-    pub fn read(&self, source: u8) -> Option<&'r Read> {
+    pub(crate) fn read(&self, source: u8) -> Option<&'r Read> {
         self.answer.reads.iter().find(|it| it.source == source)
     }
 
     /// Returns the manager's wait.
-    pub fn wait(&self, run: &Run) -> Span {
+    pub(crate) fn wait(&self, run: &Run) -> Span {
         run.span(self.asked, self.received)
     }
 
     /// Whether it needs no retry, and neither the manager nor the engine stops during it.
-    pub fn is_uninterrupted(&self, run: &Run) -> bool {
+    pub(crate) fn is_uninterrupted(&self, run: &Run) -> bool {
         let keeps_running = |node, until| interruption(run, node, self.asked, until).is_none();
         self.wait(run) < run.settings.manager_timeout()
             && keeps_running(MANAGER, self.received)
@@ -148,12 +148,12 @@ impl<'r> Query<'r> {
     }
 
     /// Whether the result has every source, and is right for the data that was read.
-    pub fn is_sound(&self, run: &Run) -> bool {
+    pub(crate) fn is_sound(&self, run: &Run) -> bool {
         self.answer.absent.is_empty()
             && !run.settings.is_wrong(self.answer, run.end.world.history())
     }
 
-    pub fn origin(&self, run: &Run, read: &Read) -> Origin {
+    pub(crate) fn origin(&self, run: &Run, read: &Read) -> Origin {
         match self.sub_query(read.source) {
             None if super::is_central(run) => Origin::Copy,
             None => Origin::Cache,
@@ -164,7 +164,7 @@ impl<'r> Query<'r> {
     }
 
     /// Whether `read` lacks a price jump from before the engine began its last attempt.
-    pub fn misses_jump(&self, run: &Run, read: &Read) -> bool {
+    pub(crate) fn misses_jump(&self, run: &Run, read: &Read) -> bool {
         let is_missed = |note: &Note| {
             matches!(*note, Note::Ticked { source, version, jump, .. }
                 if source == read.source && version > read.version && jump != 0)

@@ -5,7 +5,7 @@ use crate::engine::data::{Data, RISKS, SECTORS, Setup};
 use crate::engine::queries::Question;
 
 /// Returns every built-in query, with several filter values each.
-pub fn questions() -> Vec<Question> {
+pub(crate) fn questions() -> Vec<Question> {
     let mut all = vec![Question::Exposure { sector: None }];
     all.extend([1, 3, 8, 17, 999].map(|client| Question::Holdings { client }));
     all.extend(SECTORS.map(|sector| Question::Exposure { sector: Some(sector.into()) }));

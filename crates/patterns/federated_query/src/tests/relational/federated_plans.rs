@@ -15,7 +15,7 @@ use crate::engine::relation::{Relation, Snapshot, Tables};
 use crate::engine::sql::sql;
 use lesson::Switch;
 
-pub fn options(rng: &mut Rng) -> Options {
+pub(crate) fn options(rng: &mut Rng) -> Options {
     Options {
         pushdown: if rng.one_in(4) { Switch::Off } else { Switch::On },
         join: rng.choose(&[JoinChoice::Cheapest, JoinChoice::Bind, JoinChoice::Hash]),
@@ -27,7 +27,7 @@ pub fn options(rng: &mut Rng) -> Options {
 /// Asserts that the centralized and federated results have the same rows. Order matters only if the
 /// query ends with a sort or a limit.
 #[track_caller]
-pub fn assert_same_result(
+pub(crate) fn assert_same_result(
     query: &Plan,
     central: &Relation,
     federated: &Relation,
@@ -44,7 +44,7 @@ pub fn assert_same_result(
 }
 
 /// Describes the plan's sub-queries, for failure messages.
-pub fn describe_plan(physical: &Federated) -> String {
+pub(crate) fn describe_plan(physical: &Federated) -> String {
     let mut text = String::new();
     for part in &physical.parts {
         let keys = part.bind.as_ref().map_or(String::new(), |bind| sql(&bind.keys));

@@ -8,9 +8,9 @@ use crate::engine::plan::{
 use crate::engine::relation::{Nullable, Relation, Row, Snapshot, Tables, Type, Value};
 
 /// Sources that hold partitions of tables.
-pub struct Federation {
-    pub catalog: Catalog,
-    pub sources: Vec<Snapshot>,
+pub(crate) struct Federation {
+    pub(crate) catalog: Catalog,
+    pub(crate) sources: Vec<Snapshot>,
 }
 
 impl Sources for Federation {
@@ -21,7 +21,7 @@ impl Sources for Federation {
 
 impl Federation {
     /// Partitions the tables over up to five sources, by ranges of a column or at random.
-    pub fn partition(tables: &Snapshot, rng: &mut Rng) -> Federation {
+    pub(crate) fn partition(tables: &Snapshot, rng: &mut Rng) -> Federation {
         let count = 1 + rng.below(5) as usize;
         let source = |at: usize| Source {
             name: format!("S{at}").as_str().into(),
@@ -72,7 +72,7 @@ impl Federation {
 
     /// Makes the catalog stale: it describes an older layout with wrong ranges. The sources do not
     /// change.
-    pub fn stale(mut self) -> Federation {
+    pub(crate) fn stale(mut self) -> Federation {
         self.catalog.newest = 2;
         for table in &mut self.catalog.tables {
             for fragment in &mut table.fragments {

@@ -7,10 +7,10 @@ use crate::engine::relation::{
 };
 
 /// SplitMix64 (Steele, Lea, Flood 2014).
-pub struct Rng(pub u64);
+pub(crate) struct Rng(pub(crate) u64);
 
 impl Rng {
-    pub fn below(&mut self, limit: u64) -> u64 {
+    pub(crate) fn below(&mut self, limit: u64) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
         let mut z = self.0;
         z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -18,16 +18,16 @@ impl Rng {
         (z ^ (z >> 31)) % limit
     }
 
-    pub fn one_in(&mut self, sides: u64) -> bool {
+    pub(crate) fn one_in(&mut self, sides: u64) -> bool {
         self.below(sides) == 0
     }
 
-    pub fn choose<T: Clone>(&mut self, all: &[T]) -> T {
+    pub(crate) fn choose<T: Clone>(&mut self, all: &[T]) -> T {
         all[self.below(all.len() as u64) as usize].clone()
     }
 }
 
-pub const TABLES: [&str; 3] = ["red", "green", "blue"];
+pub(crate) const TABLES: [&str; 3] = ["red", "green", "blue"];
 
 fn columns(table: &str) -> Schema {
     use Type::{Boolean, Integer, Text, Time};
@@ -55,7 +55,7 @@ fn value(kind: Type, rng: &mut Rng) -> Value {
 }
 
 /// Generates the three tables, with up to `max_rows` rows each.
-pub fn tables(rng: &mut Rng, max_rows: u64) -> Snapshot {
+pub(crate) fn tables(rng: &mut Rng, max_rows: u64) -> Snapshot {
     let mut all = Snapshot::new();
     for name in TABLES {
         let schema = columns(name);
@@ -69,10 +69,10 @@ pub fn tables(rng: &mut Rng, max_rows: u64) -> Snapshot {
 }
 
 /// Generator of random plans over the generated tables.
-pub struct PlanGenerator<'d> {
-    pub rng: &'d mut Rng,
+pub(crate) struct PlanGenerator<'d> {
+    pub(crate) rng: &'d mut Rng,
     /// Number of names generated so far.
-    pub name_count: u32,
+    pub(crate) name_count: u32,
 }
 
 impl PlanGenerator<'_> {
@@ -82,7 +82,7 @@ impl PlanGenerator<'_> {
     }
 
     /// Returns a random query with about `size` operators.
-    pub fn query(&mut self, size: u64) -> Query {
+    pub(crate) fn query(&mut self, size: u64) -> Query {
         if size <= 1 {
             let alias = self.fresh_name("t");
             return Query::scan_as(&FixedSchemas, self.rng.choose(&TABLES), &alias);
@@ -114,7 +114,7 @@ impl PlanGenerator<'_> {
     }
 
     /// Returns a single-table query, much of which can be pushed down.
-    pub fn single_table_query(&mut self) -> Query {
+    pub(crate) fn single_table_query(&mut self) -> Query {
         let mut query = self.query(1);
         if self.rng.one_in(2) {
             let predicate = self.predicate(&schema(&query), 1);
@@ -135,7 +135,7 @@ impl PlanGenerator<'_> {
     }
 
     /// Sorts `input` by a total order.
-    pub fn ordered(&mut self, input: Query) -> Query {
+    pub(crate) fn ordered(&mut self, input: Query) -> Query {
         let schema = schema(&input);
         let key = |column: &Column, rng: &mut Rng| {
             let key = col(&column.label);
@@ -271,7 +271,7 @@ impl PlanGenerator<'_> {
     }
 
     /// Returns a random predicate over the columns of `from`.
-    pub fn predicate(&mut self, from: &Schema, depth: u32) -> Expr {
+    pub(crate) fn predicate(&mut self, from: &Schema, depth: u32) -> Expr {
         let column = self.rng.choose(from.columns());
         let left = match depth {
             0 => col(&column.label),
@@ -304,7 +304,7 @@ fn stem(label: &str) -> &str {
 }
 
 #[track_caller]
-pub fn schema(query: &Query) -> Schema {
+pub(crate) fn schema(query: &Query) -> Schema {
     query.clone().build().and_then(|plan| plan.schema()).unwrap_or_else(|why| panic!("{why}"))
 }
 

@@ -38,7 +38,7 @@ const DEPT: [(i64, &str, &str); 4] = [
 ];
 
 /// Returns the tables EMP and DEPT.
-pub fn scott() -> Snapshot {
+pub(crate) fn scott() -> Snapshot {
     use Type::{Integer, Text};
     let nullable = |number: i64| Value::from(Some(number).filter(|number| *number >= 0));
     let emp = [("empno", Integer), ("ename", Text), ("job", Text), ("mgr", Integer)];

@@ -7,7 +7,7 @@ use rusqlite::types::{ToSqlOutput, Value as Cell};
 use rusqlite::{Connection, params_from_iter};
 
 /// Creates an in-memory SQLite database that contains `tables`.
-pub fn database(tables: &Snapshot) -> Connection {
+pub(crate) fn database(tables: &Snapshot) -> Connection {
     let database = Connection::open_in_memory().expect("a database in memory");
     for (name, relation) in tables.iter() {
         let columns: Vec<String> = column_names(relation.schema())
@@ -47,7 +47,7 @@ fn cell(value: &Value) -> Cell {
 }
 
 /// Runs `text` in SQLite and converts the rows to `schema`.
-pub fn run_sql(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
+pub(crate) fn run_sql(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
     let statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     let names: Vec<&str> = statement.column_names().collect();
     assert_eq!(names, column_names(schema), "{text}");
@@ -55,7 +55,11 @@ pub fn run_sql(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Va
 }
 
 /// Like `run_sql`, but ignores the column names.
-pub fn run_sql_any_names(database: &Connection, text: &str, schema: &Schema) -> Vec<Vec<Value>> {
+pub(crate) fn run_sql_any_names(
+    database: &Connection,
+    text: &str,
+    schema: &Schema,
+) -> Vec<Vec<Value>> {
     let mut statement = database.prepare(text).unwrap_or_else(|why| panic!("{why}\n{text}"));
     assert_eq!(statement.column_count(), schema.len(), "{text}");
     let mut rows = statement.query([]).expect("an answer");
@@ -93,20 +97,20 @@ fn same(a: &Value, b: &Value) -> bool {
 
 /// Asserts that both lists have equal rows in the same order.
 #[track_caller]
-pub fn assert_same(ours: &[Vec<Value>], theirs: &[Vec<Value>], text: &str) {
+pub(crate) fn assert_same(ours: &[Vec<Value>], theirs: &[Vec<Value>], text: &str) {
     let equal = |(a, b): (&Vec<Value>, &Vec<Value>)| a.iter().zip(b).all(|(a, b)| same(a, b));
     let all = ours.len() == theirs.len() && ours.iter().zip(theirs).all(equal);
     assert!(all, "{text}\nours {ours:?}\nSQLite {theirs:?}");
 }
 
-pub fn rows(relation: &Relation) -> Vec<Vec<Value>> {
+pub(crate) fn rows(relation: &Relation) -> Vec<Vec<Value>> {
     relation.rows().iter().map(|row| row.to_vec()).collect()
 }
 
 /// Asserts that SQLite returns the same rows as our engine for `plan`, and returns the rows. Order
 /// matters only if the plan ends with a sort or a limit.
 #[track_caller]
-pub fn assert_agrees(database: &Connection, tables: &Snapshot, plan: &Plan) -> Relation {
+pub(crate) fn assert_agrees(database: &Connection, tables: &Snapshot, plan: &Plan) -> Relation {
     let text = sql(plan);
     let answer = evaluate(plan, tables).unwrap_or_else(|why| panic!("{why}\n{text}"));
     let (mut ours, mut theirs) = (rows(&answer), run_sql(database, &text, answer.schema()));

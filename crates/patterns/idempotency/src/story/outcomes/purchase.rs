@@ -18,19 +18,19 @@ const TOLERANCE: Span = Span::ms(400);
 
 /// Writes the rows about a command to pay once.
 pub(super) struct PurchaseRows {
-    pub key: String,
+    pub(crate) key: String,
     /// Its place among Ana's commands, from 1.
-    pub number: usize,
-    pub due: Time,
+    pub(crate) number: usize,
+    pub(crate) due: Time,
 }
 
 impl PurchaseRows {
-    pub fn outcomes(&self, run: &Run, payment: &Payment) -> [Outcome; 2] {
+    pub(crate) fn outcomes(&self, run: &Run, payment: &Payment) -> [Outcome; 2] {
         [self.deal(run, payment), self.screen(run, payment)]
     }
 
     /// Tells a purchase that the phone never begins, because it is stopped at `event`.
-    pub fn unstarted(&self, run: &Run, event: u32) -> [Outcome; 2] {
+    pub(crate) fn unstarted(&self, run: &Run, event: u32) -> [Outcome; 2] {
         let cause = stopped(run, ANA, event).unwrap_or_default();
         [
             self.row("purchase", event, "Ana cannot start her purchase.", "Never starts"),

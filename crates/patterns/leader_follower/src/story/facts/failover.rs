@@ -10,11 +10,11 @@ use lesson::run::trace::RecordKind;
 use sim::{NodeId, Status};
 
 pub(crate) struct Failover {
-    pub leader: NodeId,
+    pub(crate) leader: NodeId,
     /// The event at which `leader` starts to lead.
-    pub promoted: u32,
+    pub(crate) promoted: u32,
     /// The end of its log at that event.
-    pub inherited: Position,
+    pub(crate) inherited: Position,
     /// The node and the position of each report that the manager gets.
     reports: Vec<(NodeId, Position)>,
 }
@@ -47,12 +47,12 @@ impl Failover {
         Some(Failover { leader, promoted, inherited, reports: reports.collect() })
     }
 
-    pub fn keeps_change(&self) -> bool {
+    pub(crate) fn keeps_change(&self) -> bool {
         self.inherited > Position::START
     }
 
     /// Whether exactly two nodes report, and both have the same position.
-    pub fn is_tie_of_two(&self) -> bool {
+    pub(crate) fn is_tie_of_two(&self) -> bool {
         matches!(self.reports[..], [(one, end), (other, same)] if one != other && end == same)
     }
 
@@ -67,7 +67,7 @@ impl Failover {
     }
 
     /// Returns the event at which the first leader restarts after the promotion.
-    pub fn old_leaders_restart(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn old_leaders_restart(&self, run: &Run) -> Option<u32> {
         (self.promoted..=run.trace.last()).find(|event| {
             run.trace.record(*event).kind == RecordKind::Fault
                 && status(run, FIRST_LEADER, *event) == Status::Up

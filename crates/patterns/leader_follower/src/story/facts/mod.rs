@@ -71,7 +71,7 @@ pub(super) enum Transit {
 
 impl Transit {
     /// Returns the state at `event`, or `None` if the first leader never sends a copy.
-    pub fn at(run: &Run, follower: NodeId, event: u32) -> Option<Transit> {
+    pub(crate) fn at(run: &Run, follower: NodeId, event: u32) -> Option<Transit> {
         if gets_change(run, follower).is_some_and(|arrived| arrived <= event) {
             return Some(Transit::Arrived);
         }
@@ -86,7 +86,7 @@ impl Transit {
     }
 
     /// Returns the first leader's followers whose copy is in this state at `event`.
-    pub fn followers(self, run: &Run, event: u32) -> Vec<NodeId> {
+    pub(crate) fn followers(self, run: &Run, event: u32) -> Vec<NodeId> {
         let all = run.settings.peers(FIRST_LEADER);
         all.filter(|id| Transit::at(run, *id, event) == Some(self)).collect()
     }

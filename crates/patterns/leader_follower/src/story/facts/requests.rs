@@ -18,14 +18,14 @@ pub(crate) struct Request<'r> {
     pub user: NodeId,
     pub node: NodeId,
     /// The address of a save. `None` for a reload.
-    pub saves: Option<&'r Address>,
-    pub began: u32,
+    pub(crate) saves: Option<&'r Address>,
+    pub(crate) began: u32,
     /// The arrival of a read that the node has to hold.
     pub held: Option<u32>,
     /// The event at which the node sends its reply.
-    pub answered: Option<u32>,
+    pub(crate) answered: Option<u32>,
     /// The last event of the run, if the request stays open.
-    pub ended: u32,
+    pub(crate) ended: u32,
     pub end: End<'r>,
 }
 
@@ -55,11 +55,11 @@ pub(crate) fn requests<'r>(run: &Run<'r>) -> impl Iterator<Item = Request<'r>> {
 
 impl<'r> Request<'r> {
     /// Returns the save with which every chapter starts.
-    pub fn anas_save(run: &Run<'r>) -> Option<Self> {
+    pub(crate) fn anas_save(run: &Run<'r>) -> Option<Self> {
         requests(run).find(|it| it.user == ANA && it.saves == Some(&Address::Elm))
     }
 
-    pub fn reload(run: &Run<'r>, user: NodeId, index: usize) -> Option<Self> {
+    pub(crate) fn reload(run: &Run<'r>, user: NodeId, index: usize) -> Option<Self> {
         requests(run).filter(|it| it.user == user && it.saves.is_none()).nth(index)
     }
 
@@ -130,7 +130,7 @@ impl<'r> Request<'r> {
     }
 
     /// Whether the page has Ana's change. Returns `None` if there is no page.
-    pub fn shows_change(&self) -> Option<bool> {
+    pub(crate) fn shows_change(&self) -> Option<bool> {
         Some(self.page()?.reply.address == Address::Elm)
     }
 
@@ -139,23 +139,23 @@ impl<'r> Request<'r> {
         self.page().is_some_and(|page| page.missed.is_some())
     }
 
-    pub fn is_confirmed_by(&self, event: u32) -> bool {
+    pub(crate) fn is_confirmed_by(&self, event: u32) -> bool {
         matches!(self.end, End::Confirmed) && self.ended <= event
     }
 
     /// Returns the event of a confirmation that waited for no follower, and that no fault delayed.
-    pub fn prompt_confirmation(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn prompt_confirmation(&self, run: &Run) -> Option<u32> {
         let is_prompt = matches!(self.end, End::Confirmed)
             && !leader_waits(run)
             && run.span(self.answered?, self.ended) <= HOP;
         is_prompt.then_some(self.ended)
     }
 
-    pub fn has_timed_out(&self) -> bool {
+    pub(crate) fn has_timed_out(&self) -> bool {
         matches!(self.end, End::TimedOut)
     }
 
-    pub fn wait(&self, run: &Run) -> Span {
+    pub(crate) fn wait(&self, run: &Run) -> Span {
         run.span(self.began, self.ended)
     }
 

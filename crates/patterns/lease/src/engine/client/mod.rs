@@ -31,31 +31,31 @@ use sim::{Context, Input, LocalTime, NodeId, Span};
 /// A request to acquire or renew the lease that has not yet been granted or rejected by enough
 /// coordinators.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct PendingRequest {
+pub(crate) struct PendingRequest {
     /// The reading of the node's monotonic clock just before it sent the request.
-    pub sent: LocalTime,
+    pub(crate) sent: LocalTime,
     /// The token of the lease to renew; `None` for a new lease.
-    pub renews: Option<u32>,
+    pub(crate) renews: Option<u32>,
     /// With replicated coordinators only: those that have promised the lease, each with its highest
     /// known token.
-    pub promised: SortedMap<NodeId, u32>,
+    pub(crate) promised: SortedMap<NodeId, u32>,
     /// The lowest token that a grant of this request may carry. With replicated coordinators, it is
     /// the token that is being confirmed in the second round. Otherwise, it is the latest token
     /// that the node took while this request was pending.
-    pub confirming: Option<u32>,
+    pub(crate) confirming: Option<u32>,
     /// The coordinators that granted the request.
-    pub granted: SortedSet<NodeId>,
+    pub(crate) granted: SortedSet<NodeId>,
     /// The coordinators that rejected the request.
-    pub refused: SortedSet<NodeId>,
+    pub(crate) refused: SortedSet<NodeId>,
 }
 
 /// A lease from its holder's point of view.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Holding {
+pub(crate) struct Holding {
     /// The fencing token.
-    pub token: u32,
+    pub(crate) token: u32,
     /// The interval during which the holder uses the lease.
-    pub window: Window,
+    pub(crate) window: Window,
 }
 
 /// A node's cached copy of the price.
@@ -63,28 +63,28 @@ pub struct Holding {
 /// With leases, the node drops the copy when it steps down, gets a new lease or crashes. With
 /// `coordination=none`, the node always has a copy, and the copy survives a crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct CachedPrice {
+pub(crate) struct CachedPrice {
     /// The price.
-    pub price: i64,
+    pub(crate) price: i64,
     /// The number of the node's latest update that the copy includes; 0 if it was loaded from the
     /// store.
-    pub update: u32,
+    pub(crate) update: u32,
 }
 
 /// An update in progress.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct PendingWrite {
+pub(crate) struct PendingWrite {
     /// The price to be set.
-    pub price: i64,
+    pub(crate) price: i64,
     /// The token of the lease under which the update started.
-    pub token: u32,
+    pub(crate) token: u32,
     /// The update's progress.
-    pub stage: Stage,
+    pub(crate) stage: Stage,
 }
 
 /// The progress of an update.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stage {
+pub(crate) enum Stage {
     /// The lease check has passed, and the node is preparing the write.
     Working,
     /// The write has been sent, and the store's reply is pending.
@@ -96,7 +96,7 @@ pub enum Stage {
 
 /// Whether a holder was asked to release its lease and is finishing its updates first.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Leaving {
+pub(crate) enum Leaving {
     /// No release was requested.
     #[default]
     No,
@@ -108,29 +108,29 @@ pub enum Leaving {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     /// Whether the node has restarted after a crash.
-    pub boot: Boot,
+    pub(crate) boot: Boot,
     /// The sequence number of the last lease request. It survives a crash, because otherwise an old
     /// reply could match a new request. Numbers are assumed to be reserved on disk in advance, so
     /// no disk write is simulated for them.
-    pub requests: u32,
+    pub(crate) requests: u32,
     /// The sequence number of the last price update. Like `requests`, it survives a crash.
-    pub updates: u32,
+    pub(crate) updates: u32,
     /// Pending requests, by number.
-    pub asking: SortedMap<u32, PendingRequest>,
+    pub(crate) asking: SortedMap<u32, PendingRequest>,
     /// The lease that the node believes it holds.
-    pub holding: Option<Holding>,
+    pub(crate) holding: Option<Holding>,
     /// Whether the node will release the lease once no update is pending.
-    pub leaving: Leaving,
+    pub(crate) leaving: Leaving,
     /// The cached price.
-    pub copied: Option<CachedPrice>,
+    pub(crate) copied: Option<CachedPrice>,
     /// Updates in progress, by number.
-    pub writing: SortedMap<u32, PendingWrite>,
+    pub(crate) writing: SortedMap<u32, PendingWrite>,
 }
 
 impl Client {
     /// Whether an update under the current lease is pending: it is being prepared, or the node does
     /// not yet know whether the store accepted it.
-    pub fn is_writing(&self) -> bool {
+    pub(crate) fn is_writing(&self) -> bool {
         self.holding.is_some_and(|held| self.writes_with(held.token))
     }
 
@@ -192,7 +192,7 @@ impl Lease {
 
     /// Returns how long a holder uses its lease: `deadline`, or the full `lease` if the `Margin`
     /// rule is off.
-    pub fn term(&self) -> Span {
+    pub(crate) fn term(&self) -> Span {
         if self.is_enabled(Line::Margin) { self.deadline } else { self.lease }
     }
 

@@ -14,9 +14,9 @@ use std::cmp::Ordering;
 /// The moment at which a node starts to use a new lease.
 #[derive(Copy, Clone)]
 pub(crate) struct Grant {
-    pub at: u32,
-    pub to: NodeId,
-    pub token: u32,
+    pub(crate) at: u32,
+    pub(crate) to: NodeId,
+    pub(crate) token: u32,
 }
 
 impl Grant {

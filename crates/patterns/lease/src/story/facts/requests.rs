@@ -20,13 +20,13 @@ pub(crate) enum Fate {
 /// A request to change the price.
 #[derive(Copy, Clone)]
 pub(crate) struct Update {
-    pub op: OpId,
-    pub price: i64,
+    pub(crate) op: OpId,
+    pub(crate) price: i64,
     /// The fencing token, or 0 for none.
-    pub token: u32,
-    pub began: u32,
-    pub ended: u32,
-    pub fate: Fate,
+    pub(crate) token: u32,
+    pub(crate) began: u32,
+    pub(crate) ended: u32,
+    pub(crate) fate: Fate,
 }
 
 impl Update {
@@ -71,12 +71,12 @@ fn fate_of(wanted: OpId, note: &Note) -> Option<Fate> {
 /// A trader's attempt to buy.
 #[derive(Copy, Clone)]
 pub(crate) struct Trade {
-    pub trader: NodeId,
-    pub node: NodeId,
-    pub began: u32,
-    pub ended: u32,
+    pub(crate) trader: NodeId,
+    pub(crate) node: NodeId,
+    pub(crate) began: u32,
+    pub(crate) ended: u32,
     /// The price, or `None` if the trader got no answer.
-    pub paid: Option<i64>,
+    pub(crate) paid: Option<i64>,
 }
 
 impl Trade {

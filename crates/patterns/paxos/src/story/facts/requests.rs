@@ -9,19 +9,19 @@ use sim::{NodeId, OpId};
 
 /// A command that a robot has begun to work on.
 #[derive(Copy, Clone)]
-pub struct Request {
-    pub id: OpId,
-    pub own_color: Paint,
-    pub tries: u32,
+pub(crate) struct Request {
+    pub(crate) id: OpId,
+    pub(crate) own_color: Paint,
+    pub(crate) tries: u32,
     /// The ballot of its last try.
-    pub ballot: Option<Ballot>,
-    pub fate: Fate,
+    pub(crate) ballot: Option<Ballot>,
+    pub(crate) fate: Fate,
     /// The event that decides its fate.
-    pub ended: u32,
+    pub(crate) ended: u32,
 }
 
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Fate {
+pub(crate) enum Fate {
     Painted(Paint),
     GaveUp,
     Crashed,
@@ -30,7 +30,7 @@ pub enum Fate {
 }
 
 /// Returns the requests of a run, in the order in which they began.
-pub fn requests(end: &Shot<'_, Paxos>) -> Vec<Request> {
+pub(crate) fn requests(end: &Shot<'_, Paxos>) -> Vec<Request> {
     let mut all = Vec::new();
     for &(event, _, note) in end.notes() {
         match note {
@@ -56,16 +56,16 @@ fn served_by(requests: &mut [Request], ballot: Ballot) -> &mut Request {
 
 impl Request {
     /// Returns the first request of `robot`.
-    pub fn first(end: &Shot<'_, Paxos>, robot: NodeId) -> Option<Request> {
+    pub(crate) fn first(end: &Shot<'_, Paxos>, robot: NodeId) -> Option<Request> {
         requests(end).into_iter().find(|request| request.id.at == robot)
     }
 
-    pub fn painted(&self) -> Option<Paint> {
+    pub(crate) fn painted(&self) -> Option<Paint> {
         if let Fate::Painted(color) = self.fate { Some(color) } else { None }
     }
 
     /// Returns the color that is chosen for it by `end`, whether or not its robot knows that.
-    pub fn chosen(&self, end: &Shot<'_, Paxos>, q2: u16) -> Option<Paint> {
+    pub(crate) fn chosen(&self, end: &Shot<'_, Paxos>, q2: u16) -> Option<Paint> {
         end.world.history().car(self.id.number).chosen_for(self.id.at, self.own_color, q2)
     }
 

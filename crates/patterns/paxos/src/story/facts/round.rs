@@ -8,7 +8,7 @@ use sim::{NodeId, SortedSet};
 
 /// The acceptors that took one kind of step, each with the event of its first, in order.
 #[derive(Default)]
-pub struct Steps(pub Vec<(u32, NodeId)>);
+pub(crate) struct Steps(pub(crate) Vec<(u32, NodeId)>);
 
 impl Steps {
     fn add(&mut self, event: u32, acceptor: NodeId) {
@@ -18,54 +18,54 @@ impl Steps {
     }
 
     /// Returns the steps strictly between two events.
-    pub fn between(&self, after: u32, before: u32) -> Steps {
+    pub(crate) fn between(&self, after: u32, before: u32) -> Steps {
         Steps(self.0.iter().copied().filter(|(at, _)| after < *at && *at < before).collect())
     }
 
-    pub fn last_event(&self) -> Option<u32> {
+    pub(crate) fn last_event(&self) -> Option<u32> {
         self.0.last().map(|(event, _)| *event)
     }
 
-    pub fn acceptors(&self) -> SortedSet<NodeId> {
+    pub(crate) fn acceptors(&self) -> SortedSet<NodeId> {
         self.0.iter().map(|(_, acceptor)| *acceptor).collect()
     }
 }
 
 /// The course of one ballot. Each number is an event.
-pub struct Round {
-    pub ballot: Ballot,
-    pub own_color: Paint,
-    pub promised: Steps,
+pub(crate) struct Round {
+    pub(crate) ballot: Ballot,
+    pub(crate) own_color: Paint,
+    pub(crate) promised: Steps,
     /// The promises that the robot has counted.
-    pub promises: Vec<Reply>,
+    pub(crate) promises: Vec<Reply>,
     /// The report that has replaced the robot's own color.
-    pub adopted: Option<Vote>,
+    pub(crate) adopted: Option<Vote>,
     /// The start of phase 2.
-    pub asked: Option<u32>,
-    pub accepted: Steps,
+    pub(crate) asked: Option<u32>,
+    pub(crate) accepted: Steps,
     /// The rejections of its Accept.
-    pub rejected: Steps,
+    pub(crate) rejected: Steps,
     /// The replies to its Accept that the robot has counted.
-    pub accepts: Vec<Reply>,
-    pub last_counted: Option<u32>,
-    pub painted: Option<u32>,
-    pub abandoned: Option<u32>,
+    pub(crate) accepts: Vec<Reply>,
+    pub(crate) last_counted: Option<u32>,
+    pub(crate) painted: Option<u32>,
+    pub(crate) abandoned: Option<u32>,
     /// Whether its failure made the robot give up.
-    pub was_last_try: bool,
+    pub(crate) was_last_try: bool,
 }
 
 impl Round {
     /// Returns the first car's ballot with this number.
-    pub fn numbered(shot: &Shot<'_, Paxos>, number: u32) -> Option<Round> {
+    pub(crate) fn numbered(shot: &Shot<'_, Paxos>, number: u32) -> Option<Round> {
         Round::of(shot, Ballot { car: FIRST_CAR, number })
     }
 
-    pub fn of(shot: &Shot<'_, Paxos>, ballot: Ballot) -> Option<Round> {
+    pub(crate) fn of(shot: &Shot<'_, Paxos>, ballot: Ballot) -> Option<Round> {
         Round::last_where(shot, &|other| other == ballot)
     }
 
     /// Returns the latest ballot of `robot` for `car`.
-    pub fn latest(shot: &Shot<'_, Paxos>, robot: NodeId, car: Car) -> Option<Round> {
+    pub(crate) fn latest(shot: &Shot<'_, Paxos>, robot: NodeId, car: Car) -> Option<Round> {
         Round::last_where(shot, &|ballot| ballot.owner() == robot && ballot.car == car)
     }
 
@@ -123,32 +123,32 @@ impl Round {
     }
 
     /// Returns the event at which the robot stops waiting for promises, or `u32::MAX`.
-    pub fn first_phase_end(&self) -> u32 {
+    pub(crate) fn first_phase_end(&self) -> u32 {
         self.asked.or(self.abandoned).unwrap_or(u32::MAX)
     }
 
     /// Returns the color that the robot plans to propose, or has proposed.
-    pub fn color(&self) -> Paint {
+    pub(crate) fn color(&self) -> Paint {
         self.adopted.map_or(self.own_color, |report| report.color)
     }
 
     /// Returns the acceptors whose promises the robot has counted.
-    pub fn heard(&self) -> SortedSet<NodeId> {
+    pub(crate) fn heard(&self) -> SortedSet<NodeId> {
         self.promises.iter().map(|reply| reply.from).collect()
     }
 
     /// Returns the acceptors whose counted promises report a color.
-    pub fn witnesses(&self) -> SortedSet<NodeId> {
+    pub(crate) fn witnesses(&self) -> SortedSet<NodeId> {
         self.promises.iter().filter(|reply| reply.vote.is_some()).map(|reply| reply.from).collect()
     }
 
     /// Returns the number of counted replies to its Accept that have this color.
-    pub fn accepts_of(&self, color: Paint) -> usize {
+    pub(crate) fn accepts_of(&self, color: Paint) -> usize {
         self.accepts.iter().filter(|it| it.vote.is_some_and(|vote| vote.color == color)).count()
     }
 
     /// Whether the replies to its Accept have both colors.
-    pub fn is_split(&self) -> bool {
+    pub(crate) fn is_split(&self) -> bool {
         Paint::ALL.into_iter().all(|color| self.accepts_of(color) > 0)
     }
 }

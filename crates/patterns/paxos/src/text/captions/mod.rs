@@ -18,7 +18,7 @@ use sim::World;
 pub(crate) use events::caption;
 
 /// The narrator's wording for the flagged notes.
-pub const FACTS: &[Phrase] = &[
+pub(crate) const FACTS: &[Phrase] = &[
     phrase("accepted", "An Accept arrives", ""),
     phrase("overwrote", "An acceptor changes its color", ""),
     phrase("compared", "The reports disagree", "Ballots decide this, not the number of reports."),
@@ -30,7 +30,7 @@ pub const FACTS: &[Phrase] = &[
     phrase("forgot", "A restart erases state", ""),
 ];
 
-pub fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
+pub(crate) fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
     let car = |vote: Vote| world.history().car(vote.ballot.car);
     let is_naive = !settings.is_paxos();
     let may_miscount = !settings.is_on(Line::CountOnce) || !settings.is_on(Line::ThisBallot);
@@ -77,7 +77,7 @@ fn only_seems_chosen(settings: &Settings, world: &World<Paxos>, vote: Vote) -> b
 }
 
 /// Returns the name of a naive protocol's message, such as "Accept gold".
-pub fn message_title(settings: &Settings, message: Message) -> Option<String> {
+pub(crate) fn message_title(settings: &Settings, message: Message) -> Option<String> {
     let vote = message.vote().filter(|_| !settings.is_paxos())?;
     Some(format!("{} {}{}", message.describe().name, vote.color, for_car(vote.ballot.car)))
 }

@@ -9,7 +9,7 @@ use sim::{NodeId, Status};
 pub(crate) struct Clinics(u16);
 
 impl Clinics {
-    pub fn only(id: NodeId) -> Clinics {
+    pub(crate) fn only(id: NodeId) -> Clinics {
         Clinics(1 << id.0)
     }
 
@@ -19,17 +19,17 @@ impl Clinics {
     }
 
     /// Returns the replicas that are `wanted`.
-    pub fn matching(run: &Run, wanted: &dyn Fn(NodeId) -> bool) -> Clinics {
+    pub(crate) fn matching(run: &Run, wanted: &dyn Fn(NodeId) -> bool) -> Clinics {
         let mut clinics = Clinics::default();
         run.settings.replicas().filter(|id| wanted(*id)).for_each(|id| clinics.insert(id));
         clinics
     }
 
-    pub fn insert(&mut self, id: NodeId) {
+    pub(crate) fn insert(&mut self, id: NodeId) {
         self.0 |= Clinics::only(id).0;
     }
 
-    pub fn has(self, id: NodeId) -> bool {
+    pub(crate) fn has(self, id: NodeId) -> bool {
         !self.among(Clinics::only(id)).is_empty()
     }
 
@@ -42,17 +42,17 @@ impl Clinics {
     }
 
     /// Returns the union.
-    pub fn with(self, other: Clinics) -> Clinics {
+    pub(crate) fn with(self, other: Clinics) -> Clinics {
         Clinics(self.0 | other.0)
     }
 
     /// Returns the intersection.
-    pub fn among(self, other: Clinics) -> Clinics {
+    pub(crate) fn among(self, other: Clinics) -> Clinics {
         Clinics(self.0 & other.0)
     }
 
     /// Returns the difference.
-    pub fn without(self, other: Clinics) -> Clinics {
+    pub(crate) fn without(self, other: Clinics) -> Clinics {
         Clinics(self.0 & !other.0)
     }
 
@@ -64,16 +64,16 @@ impl Clinics {
 /// The clinics just after one event.
 pub(crate) struct Cluster {
     /// The clinics that have stored a write.
-    pub holders: Clinics,
+    pub(crate) holders: Clinics,
     /// The clinics that still have v1.
-    pub old: Clinics,
-    pub down: Clinics,
+    pub(crate) old: Clinics,
+    pub(crate) down: Clinics,
     /// The clinics that are running and connected to the coordinator.
-    pub reachable: Clinics,
+    pub(crate) reachable: Clinics,
 }
 
 impl Cluster {
-    pub fn at(run: &Run, event: u32, coordinator: NodeId) -> Cluster {
+    pub(crate) fn at(run: &Run, event: u32, coordinator: NodeId) -> Cluster {
         run.at(event, |shot| {
             let old = Clinics::matching(run, &|id| shot.world.node(id).copy == Copy::default());
             let is_reachable = |id| shot.status(id) == Status::Up && !shot.is_cut(coordinator, id);
@@ -87,7 +87,7 @@ impl Cluster {
     }
 
     /// Whether `r` clinics with the old chart could reply to a read.
-    pub fn can_miss(&self, r: u16) -> bool {
+    pub(crate) fn can_miss(&self, r: u16) -> bool {
         self.old.among(self.reachable).len() >= r
     }
 }

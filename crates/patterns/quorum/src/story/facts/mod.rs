@@ -46,7 +46,7 @@ pub(super) struct Repair {
     /// The clinics to which the first repairs are sent.
     pub first: Clinics,
     /// The clinics whose old replies come after that.
-    pub later: Clinics,
+    pub(crate) later: Clinics,
     /// The clinics that their repair does not reach.
     pub missed: Clinics,
 }

@@ -11,23 +11,23 @@ use sim::NodeId;
 /// Clinics, grouped by the fate of their latest message to or from a coordinator.
 #[derive(Default)]
 pub(crate) struct Obstacles {
-    pub down: Clinics,
-    pub paused: Clinics,
-    pub cut: Clinics,
-    pub lost: Clinics,
-    pub held: Clinics,
-    pub delayed: Clinics,
+    pub(crate) down: Clinics,
+    pub(crate) paused: Clinics,
+    pub(crate) cut: Clinics,
+    pub(crate) lost: Clinics,
+    pub(crate) held: Clinics,
+    pub(crate) delayed: Clinics,
     /// The message is still on its way, without any fault.
-    pub late: Clinics,
-    pub unhindered: Clinics,
+    pub(crate) late: Clinics,
+    pub(crate) unhindered: Clinics,
     /// The clinics, of any group, that have sent the hindered message.
-    pub senders: Clinics,
+    pub(crate) senders: Clinics,
 }
 
 impl Obstacles {
     /// Groups `clinics` by the `wanted` messages up to `event`. A coordinator that misses a reply
     /// because it is down or paused is listed in place of the sender.
-    pub fn find(
+    pub(crate) fn find(
         run: &Run,
         coordinator: NodeId,
         clinics: Clinics,

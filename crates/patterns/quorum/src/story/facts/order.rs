@@ -9,21 +9,21 @@ use sim::{NodeId, Time};
 
 pub(crate) struct Order<'r> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
-    pub key: String,
-    pub kind: OpKind,
-    pub clinic: NodeId,
+    pub(crate) key: String,
+    pub(crate) kind: OpKind,
+    pub(crate) clinic: NodeId,
     /// The time at which it is due, unless it waits for a condition that never holds.
-    pub time: Option<Time>,
+    pub(crate) time: Option<Time>,
     /// The event at which it reaches its clinic, unless that stays paused.
-    pub event: Option<u32>,
+    pub(crate) event: Option<u32>,
     /// Its own event if that is on time, or else the last event by that time.
-    pub due: u32,
-    pub taken: Option<&'r Request>,
+    pub(crate) due: u32,
+    pub(crate) taken: Option<&'r Request>,
 }
 
 impl<'r> Order<'r> {
     /// Returns the orders of the script, and then those of the link.
-    pub fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
+    pub(crate) fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
         let mut all = Vec::new();
         for telling::Order { key, node, command, time, event, due, .. } in
             telling::Order::<Quorum>::listed(run.trace)

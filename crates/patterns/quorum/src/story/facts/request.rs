@@ -23,10 +23,10 @@ pub(crate) enum Status {
 
 /// An ACK or a read reply that counted.
 pub(crate) struct Reply {
-    pub event: u32,
-    pub from: NodeId,
+    pub(crate) event: u32,
+    pub(crate) from: NodeId,
     /// Whether it is a read reply with a newer version than v1.
-    pub is_new: bool,
+    pub(crate) is_new: bool,
 }
 
 pub(crate) struct Request {
@@ -38,12 +38,12 @@ pub(crate) struct Request {
     /// The event that sends a write to the clinics, and its version.
     pub sent: Option<(u32, Version)>,
     /// The event at which a read starts its write-back.
-    pub writes_back: Option<u32>,
+    pub(crate) writes_back: Option<u32>,
     /// The event that ends the request, or else the run's last.
     pub end: u32,
     pub status: Status,
     /// The replies in order of arrival. A write that has been sent has its ACKs here.
-    pub replies: Vec<Reply>,
+    pub(crate) replies: Vec<Reply>,
 }
 
 impl Request {
@@ -139,14 +139,14 @@ impl Request {
     }
 
     /// Returns the clinics whose counted replies have the write.
-    pub fn new_replies(&self) -> Clinics {
+    pub(crate) fn new_replies(&self) -> Clinics {
         let mut new = Clinics::default();
         self.replies.iter().filter(|reply| reply.is_new).for_each(|reply| new.insert(reply.from));
         new
     }
 
     /// Whether `copy` has the value of this write, or the entry of this add.
-    pub fn is_in(&self, copy: &Copy) -> bool {
+    pub(crate) fn is_in(&self, copy: &Copy) -> bool {
         let version = self.sent.map(|(_, version)| version);
         match chart::added(&self.value) {
             Some(entry) => chart::union(copy).contains(&entry),
@@ -155,18 +155,18 @@ impl Request {
     }
 
     /// Whether this request succeeds or fails before the `next` one begins, if there is one.
-    pub fn ends_before(&self, next: Option<&Request>) -> bool {
+    pub(crate) fn ends_before(&self, next: Option<&Request>) -> bool {
         self.status != Status::Open && next.is_none_or(|next| self.end < next.begin)
     }
 
     /// Whether a fallback node's ACK counted.
-    pub fn has_stand_in(&self, run: &Run) -> bool {
+    pub(crate) fn has_stand_in(&self, run: &Run) -> bool {
         !self.quorum().without(Clinics::all(run)).is_empty()
     }
 
     /// Returns whether this write is confirmed by W clinics or times out. Returns `None` if it ends
     /// in any other way, or never.
-    pub fn is_confirmed(&self, run: &Run) -> Option<bool> {
+    pub(crate) fn is_confirmed(&self, run: &Run) -> Option<bool> {
         match self.status {
             _ if self.has_stand_in(run) => None,
             Status::Confirmed if self.quorum().len() == run.settings.w => Some(true),
@@ -177,7 +177,7 @@ impl Request {
 
     /// Returns whether this read shows the allergy. Returns `None` unless its answer is the newest
     /// of R replies.
-    pub fn sees_allergy(&self, run: &Run) -> Option<bool> {
+    pub(crate) fn sees_allergy(&self, run: &Run) -> Option<bool> {
         let Status::Answered(copy) = &self.status else { return None };
         let sees = *copy != Copy::default();
         let is_newest = sees != self.new_replies().is_empty();
@@ -194,7 +194,7 @@ impl Request {
 
     /// Returns what has stopped this request's messages to or from `clinics` by `event`. After its
     /// end, read repairs count too.
-    pub fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
+    pub(crate) fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
         Obstacles::find(run, self.op.at, clinics, event, &|message| match message {
             Message::Repair { .. } => event > self.end,
             // A write-back does not decide which version a read finds.
@@ -208,7 +208,7 @@ impl Request {
     }
 
     /// Whether `message` is one of its requests or replies.
-    pub fn owns(&self, message: &Message) -> bool {
+    pub(crate) fn owns(&self, message: &Message) -> bool {
         use Message::{Ack, Has, Read, Write};
         match message {
             Write { op, .. } | Ack { op, .. } | Read { op, .. } | Has { op, .. } => *op == self.op,
@@ -216,11 +216,11 @@ impl Request {
         }
     }
 
-    pub fn at_begin(&self, run: &Run) -> Cluster {
+    pub(crate) fn at_begin(&self, run: &Run) -> Cluster {
         Cluster::at(run, self.begin, self.op.at)
     }
 
-    pub fn at_end(&self, run: &Run) -> Cluster {
+    pub(crate) fn at_end(&self, run: &Run) -> Cluster {
         Cluster::at(run, self.end, self.op.at)
     }
 }

@@ -9,55 +9,55 @@ use lesson::kit::names::letter;
 use lesson::text::capitalize;
 use sim::NodeId;
 
-pub const VERSION: &str = "version";
-pub const ALLERGIES: &str = "allergies";
+pub(crate) const VERSION: &str = "version";
+pub(crate) const ALLERGIES: &str = "allergies";
 /// The rows for `chart::KINDS`.
-pub const KINDS: [&str; 4] = [ALLERGIES, "history", "lab results", "prescriptions"];
-pub const WRITTEN_AT: &str = "written at";
-pub const LAST_ISSUED: &str = "last version given";
-pub const FALLBACK: &str = "Stand-in: no copy";
-pub const NO_ANSWER: &str = "none yet";
+pub(crate) const KINDS: [&str; 4] = [ALLERGIES, "history", "lab results", "prescriptions"];
+pub(crate) const WRITTEN_AT: &str = "written at";
+pub(crate) const LAST_ISSUED: &str = "last version given";
+pub(crate) const FALLBACK: &str = "Stand-in: no copy";
+pub(crate) const NO_ANSWER: &str = "none yet";
 
-pub fn line(copy: &Copy) -> String {
+pub(crate) fn line(copy: &Copy) -> String {
     if has_chart(copy) { capitalize(&copy.value()) } else { format!("Allergy: {}", copy.value()) }
 }
 
 /// Returns the picture of a clinic's copy of the chart.
-pub fn picture(copy: &Copy) -> Picture {
+pub(crate) fn picture(copy: &Copy) -> Picture {
     let is_blank = *copy == Copy::default();
     let note = if is_blank { "allergies: none".to_string() } else { copy.value() };
     Picture::Chart { note, is_blank }
 }
 
-pub fn have_the_write(count: usize) -> String {
+pub(crate) fn have_the_write(count: usize) -> String {
     match count {
         1 => "1 has the write".to_string(),
         _ => format!("{count} have the write"),
     }
 }
 
-pub fn answered(count: usize) -> String {
+pub(crate) fn answered(count: usize) -> String {
     format!("{count} answered the read")
 }
 
-pub fn hint_count(hints: usize) -> String {
+pub(crate) fn hint_count(hints: usize) -> String {
     format!("{hints} kept")
 }
 
-pub fn request(number: u32) -> String {
+pub(crate) fn request(number: u32) -> String {
     format!("request {number}")
 }
 
-pub fn answers(number: u32) -> String {
+pub(crate) fn answers(number: u32) -> String {
     format!("answers to {number}")
 }
 
-pub fn hint(owner: NodeId) -> String {
+pub(crate) fn hint(owner: NodeId) -> String {
     format!("hint for {}", letter(owner.0))
 }
 
 /// Returns a progress label such as "write: 2 of W = 3".
-pub fn progress(kind: OpKind, received: u16, quorum: char, needs: u16) -> String {
+pub(crate) fn progress(kind: OpKind, received: u16, quorum: char, needs: u16) -> String {
     let verb = match kind {
         OpKind::Read => "read",
         OpKind::Write => "write",

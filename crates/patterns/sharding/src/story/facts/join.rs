@@ -8,16 +8,16 @@ use sim::{NodeId, SortedSet};
 
 pub(crate) struct Join {
     /// The event in which the coordinator publishes the map.
-    pub at: u32,
-    pub node: NodeId,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
     /// The old and the new owner of each cart that gets a new one.
-    pub moves: Vec<(NodeId, NodeId)>,
+    pub(crate) moves: Vec<(NodeId, NodeId)>,
     /// The event of the last Done.
-    pub finished: Option<u32>,
+    pub(crate) finished: Option<u32>,
 }
 
 impl Join {
-    pub fn find(run: &Run) -> Option<Join> {
+    pub(crate) fn find(run: &Run) -> Option<Join> {
         let hashing = &run.settings.hashing;
         let map = run.settings.grown_map();
         Some(Join {
@@ -29,32 +29,32 @@ impl Join {
     }
 
     /// Number of nodes that give up a cart.
-    pub fn old_owners(&self) -> usize {
+    pub(crate) fn old_owners(&self) -> usize {
         self.moves.iter().map(|(from, _)| *from).collect::<SortedSet<_>>().len()
     }
 
     /// Number of carts that move between two old nodes.
-    pub fn needless_moves(&self) -> usize {
+    pub(crate) fn needless_moves(&self) -> usize {
         self.moves.iter().filter(|(_, to)| *to != self.node).count()
     }
 }
 
 /// A cart to which the join gives a new owner.
 pub(crate) struct Move {
-    pub cart: Key,
-    pub from: NodeId,
-    pub to: NodeId,
+    pub(crate) cart: Key,
+    pub(crate) from: NodeId,
+    pub(crate) to: NodeId,
 }
 
 impl Move {
     /// Returns `None` if the cart keeps its owner.
-    pub fn of(run: &Run, cart: Key) -> Option<Move> {
+    pub(crate) fn of(run: &Run, cart: Key) -> Option<Move> {
         let (from, to) = run.settings.hashing.transfer(run.settings.grown_map(), cart)?;
         Some(Move { cart, from, to })
     }
 
     /// Whether a handoff with the cart is in the network after `event`.
-    pub fn is_on_its_way(&self, run: &Run, event: u32) -> bool {
+    pub(crate) fn is_on_its_way(&self, run: &Run, event: u32) -> bool {
         let handoff = first_message(run, &|message, payload| {
             let has_ended =
                 matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at <= event);
@@ -68,13 +68,13 @@ impl Move {
 /// The carts that have been handed off, stored by their new owner, and deleted by their old one.
 #[derive(Default)]
 pub(crate) struct Progress {
-    pub sent: SortedSet<Key>,
-    pub arrived: SortedSet<Key>,
-    pub deleted: SortedSet<Key>,
+    pub(crate) sent: SortedSet<Key>,
+    pub(crate) arrived: SortedSet<Key>,
+    pub(crate) deleted: SortedSet<Key>,
 }
 
 impl Progress {
-    pub fn after(run: &Run, event: u32) -> Progress {
+    pub(crate) fn after(run: &Run, event: u32) -> Progress {
         let mut progress = Progress::default();
         for (.., note) in run.notes(0).iter().take_while(|(at, ..)| *at <= event) {
             let (carts, keys) = match note {

@@ -7,17 +7,17 @@ use lesson::telling;
 use sim::{NodeId, Span, Time};
 
 pub(crate) struct Order<'r> {
-    pub key: String,
-    pub command: &'r Command,
-    pub due: Time,
+    pub(crate) key: String,
+    pub(crate) command: &'r Command,
+    pub(crate) due: Time,
     /// The event at which it reaches its server. If that stays paused, the next one after `due`.
-    pub event: u32,
-    pub is_taken: bool,
+    pub(crate) event: u32,
+    pub(crate) is_taken: bool,
 }
 
 impl<'r> Order<'r> {
     /// Returns the orders for `node`, earliest first.
-    pub fn all(run: &Run<'r>, node: NodeId) -> Vec<Order<'r>> {
+    pub(crate) fn all(run: &Run<'r>, node: NodeId) -> Vec<Order<'r>> {
         let mut all: Vec<Order> = Vec::new();
         for telling::Order { key, act, command, node: own, .. } in run.orders() {
             let Some(due) = act.time.filter(|_| own == node) else { continue };
@@ -29,18 +29,18 @@ impl<'r> Order<'r> {
     }
 
     /// Returns the item that it adds to a cart.
-    pub fn item(&self) -> Option<&'r str> {
+    pub(crate) fn item(&self) -> Option<&'r str> {
         if let Command::Add(_, item) = self.command { Some(item) } else { None }
     }
 
-    pub fn cart(&self) -> Option<Key> {
+    pub(crate) fn cart(&self) -> Option<Key> {
         match self.command {
             Command::View(cart) | Command::Add(cart, _) => Some(*cart),
             Command::Change(_) => None,
         }
     }
 
-    pub fn wait_until(&self, run: &Run, event: u32) -> Span {
+    pub(crate) fn wait_until(&self, run: &Run, event: u32) -> Span {
         run.trace.record(event).time.since(self.due)
     }
 }

@@ -12,20 +12,20 @@ use sim::{NodeId, Span};
 
 /// The traffic at one event.
 pub(crate) struct Traffic {
-    pub at: u32,
+    pub(crate) at: u32,
     /// The nodes of the app server's map.
-    pub nodes: NodeSet,
+    pub(crate) nodes: NodeSet,
     /// The node with the highest load. If there is a hot key, this is its owner.
-    pub busiest: (NodeId, Load),
+    pub(crate) busiest: (NodeId, Load),
     /// Number of nodes above their limit.
-    pub overloaded: usize,
+    pub(crate) overloaded: usize,
     /// Whether the app server answers the fans from its cache.
-    pub is_cached: bool,
+    pub(crate) is_cached: bool,
 }
 
 impl Traffic {
     /// Returns `None` if there is no traffic, or if a fault keeps it from the busiest node.
-    pub fn at(run: &Run, at: u32) -> Option<Traffic> {
+    pub(crate) fn at(run: &Run, at: u32) -> Option<Traffic> {
         let store = run.settings;
         run.at(at, |shot| {
             let app = app(shot.world);
@@ -45,7 +45,7 @@ impl Traffic {
     }
 
     /// Returns the owner of the hot cart, if its fans alone overload that node.
-    pub fn hot_node(&self) -> Option<NodeId> {
+    pub(crate) fn hot_node(&self) -> Option<NodeId> {
         let (node, load) = self.busiest;
         load.has_hot_key().then_some(node)
     }

@@ -9,44 +9,44 @@ use sim::simulation::Loss;
 
 /// One request that the app server has sent.
 pub(crate) struct Visit<'r> {
-    pub request: &'r Request,
-    pub began: u32,
+    pub(crate) request: &'r Request,
+    pub(crate) began: u32,
     /// The node that the app server asked first.
-    pub asked: NodeId,
+    pub(crate) asked: NodeId,
     /// The event of the answer, the timeout or the app server's crash, or else the last event.
-    pub ended: u32,
-    pub answer: Option<Answer<'r>>,
+    pub(crate) ended: u32,
+    pub(crate) answer: Option<Answer<'r>>,
 }
 
 #[derive(Copy, Clone)]
 pub(crate) struct Answer<'r> {
-    pub by: NodeId,
-    pub items: &'r Items,
+    pub(crate) by: NodeId,
+    pub(crate) items: &'r Items,
     /// An item that was in the cart before the request began, and that the answer lacks.
-    pub missing: Option<&'r str>,
+    pub(crate) missing: Option<&'r str>,
 }
 
 impl Visit<'_> {
     /// Returns the event in which a node first serves the request, and that node.
-    pub fn served(&self, run: &Run) -> Option<(u32, NodeId)> {
+    pub(crate) fn served(&self, run: &Run) -> Option<(u32, NodeId)> {
         let reply = first_message(run, &|_, it| matches!(it, Message::Cart { .. }) && self.has(it));
         reply.map(|reply| (reply.sent_by, reply.name.from))
     }
 
     /// Returns the event in which a node first replies Moved.
-    pub fn redirected(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn redirected(&self, run: &Run) -> Option<u32> {
         let reply =
             first_message(run, &|_, it| matches!(it, Message::Moved { .. }) && self.has(it));
         reply.map(|reply| reply.sent_by)
     }
 
     /// Returns the event in which the request first reaches `node`.
-    pub fn arrival(&self, run: &Run, node: NodeId) -> Option<u32> {
+    pub(crate) fn arrival(&self, run: &Run, node: NodeId) -> Option<u32> {
         Some(run.end.deliveries().find(|(_, it)| it.to == node && self.has(it.message))?.0)
     }
 
     /// Returns the sender, the receiver and the reason, if the request or a reply to it is lost.
-    pub fn loss(&self, run: &Run) -> Option<(NodeId, NodeId, Loss)> {
+    pub(crate) fn loss(&self, run: &Run) -> Option<(NodeId, NodeId, Loss)> {
         let mut messages = run.trace.letters.iter().zip(run.end.payloads);
         messages.find_map(|(message, payload)| match message.ending {
             Ending::Lost(at, reason) if at <= self.ended && self.has(payload) => {
@@ -57,7 +57,7 @@ impl Visit<'_> {
     }
 
     /// Whether `message` is the request or a reply to it.
-    pub fn has(&self, message: &Message) -> bool {
+    pub(crate) fn has(&self, message: &Message) -> bool {
         message.request().is_some_and(|request| request.id == self.request.id)
     }
 }

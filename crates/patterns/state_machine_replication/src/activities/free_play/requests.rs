@@ -30,15 +30,15 @@ pub(super) struct Requests {
     /// The requests whose entries were overwritten. Several nodes may lose the same entry.
     overwritten: Vec<OpId>,
     /// Number of requests that were answered.
-    pub answered: u64,
+    pub(crate) answered: u64,
 }
 
 impl Requests {
-    pub fn waiting(&self) -> usize {
+    pub(crate) fn waiting(&self) -> usize {
         self.open.len()
     }
 
-    pub fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+    pub(crate) fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (world, since) = (moment.world, moment.step.time);
         if let Some((at, Command::Ask(_) | Command::AskNode(..))) = moment.command()
             && let Some(client) = world.node(at).client().filter(|_| world.is_up(at))

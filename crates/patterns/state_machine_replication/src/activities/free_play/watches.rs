@@ -52,7 +52,7 @@ pub(super) struct Watches {
 }
 
 impl Watches {
-    pub fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
+    pub(crate) fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (raft, world) = (moment.protocol, moment.world);
         if moment.step.index == 0 {
             self.greet(moment, journal);

@@ -6,7 +6,7 @@ use super::majority;
 /// Returns the highest index that a majority has acknowledged, or `None` if no majority has
 /// acknowledged anything. `indexes` has one matchIndex per voter, where `None` is lower than any
 /// index. With no voters at all, the result is `u32::MAX`, following etcd.
-pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
+pub(crate) fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
     if indexes.is_empty() {
         return Some(u32::MAX);
     }
@@ -23,6 +23,11 @@ pub fn acknowledged(indexes: &[Option<u32>]) -> Option<u32> {
 /// commitIndex advances to `acknowledged` only if that entry is from the leader's own term. An
 /// entry from an earlier term can be lost even when a majority has it (Figure 8 of the paper), so
 /// it is committed only indirectly, by a later entry.
-pub fn commit_index(commit: u32, acknowledged: u32, entry_term: Option<u32>, term: u32) -> u32 {
+pub(crate) fn commit_index(
+    commit: u32,
+    acknowledged: u32,
+    entry_term: Option<u32>,
+    term: u32,
+) -> u32 {
     if entry_term == Some(term) { commit.max(acknowledged) } else { commit }
 }

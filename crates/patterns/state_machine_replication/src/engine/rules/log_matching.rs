@@ -5,7 +5,7 @@ use crate::engine::log::{Entry, Log, Position};
 
 /// The result of the AppendEntries consistency check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum AppendCheck {
+pub(crate) enum AppendCheck {
     /// The follower's log lacks the entry that precedes the message's entries. The value is a hint:
     /// a position at which the log may agree with the leader's.
     Mismatch(Position),
@@ -30,7 +30,7 @@ pub enum AppendCheck {
 ///
 /// A committed entry can conflict only if a rule is off. This function does not fail in that case,
 /// but returns a `replace_from` that is at most `commit`.
-pub fn append_entries(
+pub(crate) fn append_entries(
     log: &Log,
     commit: u32,
     prev: Position,
@@ -67,7 +67,7 @@ pub fn append_entries(
 /// Each message thus skips at least a term instead of one entry. If the term at an index is
 /// unknown, because the entry is compacted or absent, that index is returned with term 0. This is
 /// `findConflictByTerm` in etcd's raft.
-pub fn conflict_hint(log: &Log, at: Position) -> Position {
+pub(crate) fn conflict_hint(log: &Log, at: Position) -> Position {
     let mut index = at.index;
     loop {
         match log.term(index) {
@@ -81,7 +81,7 @@ pub fn conflict_hint(log: &Log, at: Position) -> Position {
 /// `hint`. `matched` is the follower's matchIndex.
 ///
 /// The result is capped at `rejected`, and then raised to at least `matched + 1`.
-pub fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
+pub(crate) fn next_index(log: &Log, rejected: u32, hint: Position, matched: u32) -> u32 {
     let agree = match hint.term {
         0 => hint.index,
         _ => conflict_hint(log, hint).index,

@@ -16,7 +16,7 @@ pub enum Answer {
 
 /// The state of an election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Tally {
+pub(crate) enum Tally {
     /// A majority has granted its vote.
     Won,
     /// Too many voters have refused for a majority to be possible.
@@ -27,7 +27,7 @@ pub enum Tally {
 
 /// Counts votes, given one element per voter (`None` until it responds). As in etcd, an election
 /// without voters is won.
-pub fn tally(votes: &[Option<Answer>]) -> Tally {
+pub(crate) fn tally(votes: &[Option<Answer>]) -> Tally {
     let count = |answer| votes.iter().filter(|vote| **vote == Some(answer)).count();
     let needed = majority(votes.len());
     match (count(Answer::Yes), count(Answer::No)) {
@@ -40,7 +40,7 @@ pub fn tally(votes: &[Option<Answer>]) -> Tally {
 
 /// Whether a log that ends at `candidate` is at least as up-to-date as one that ends at `voter`.
 /// The later last term wins. With equal terms, the longer log wins.
-pub fn up_to_date(candidate: Position, voter: Position) -> bool {
+pub(crate) fn up_to_date(candidate: Position, voter: Position) -> bool {
     candidate >= voter
 }
 
@@ -55,7 +55,7 @@ pub enum Round {
 
 /// Whether a voter has heard from a leader within the minimum election timeout.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum LeaderContact {
+pub(crate) enum LeaderContact {
     /// The voter has heard from a leader, so no new leader is needed.
     Leader,
     /// The voter has not heard from a leader.
@@ -66,29 +66,29 @@ pub enum LeaderContact {
 
 /// The state of a voter that receives a vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Voter {
+pub(crate) struct Voter {
     /// Its currentTerm.
-    pub term: u32,
+    pub(crate) term: u32,
     /// Its votedFor in that term.
-    pub vote: Option<NodeId>,
+    pub(crate) vote: Option<NodeId>,
     /// The position of its last log entry.
-    pub last: Position,
+    pub(crate) last: Position,
     /// Whether it has heard from a leader recently, which is a reason to refuse (leader
     /// stickiness). To skip that check, the caller passes `LeaderContact::Nobody`.
-    pub hears: LeaderContact,
+    pub(crate) hears: LeaderContact,
 }
 
 /// A vote request.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Candidacy {
+pub(crate) struct Candidacy {
     /// The candidate.
-    pub from: NodeId,
+    pub(crate) from: NodeId,
     /// The term that the candidate wants to lead. In PreVote, its currentTerm + 1.
-    pub term: u32,
+    pub(crate) term: u32,
     /// The position of the candidate's last log entry.
-    pub last: Position,
+    pub(crate) last: Position,
     /// Whether this is a PreVote or a real vote.
-    pub round: Round,
+    pub(crate) round: Round,
 }
 
 /// The reason for refusing a vote.
@@ -112,7 +112,7 @@ pub enum Refusal {
 /// Follows Figure 2 of the Raft paper. A vote cast in an earlier term does not prevent a new one.
 ///
 /// Leader stickiness (`Voter::hears`) applies only to PreVotes and to requests for a later term.
-pub fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
+pub(crate) fn vote(voter: &Voter, candidacy: &Candidacy) -> Result<(), Refusal> {
     if candidacy.term < voter.term {
         return Err(Refusal::OldTerm);
     }

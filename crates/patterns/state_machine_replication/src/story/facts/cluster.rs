@@ -13,8 +13,8 @@ use sim::NodeId;
 /// The event of a note, and the node that made it.
 #[derive(Copy, Clone)]
 pub(crate) struct Step {
-    pub at: u32,
-    pub node: NodeId,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
 }
 
 /// Returns a step for each wanted note.
@@ -97,9 +97,9 @@ pub(crate) fn holders(run: &Run, commit: Step, index: u32) -> Option<Voters> {
 /// An election that was won.
 #[derive(Copy, Clone)]
 pub(crate) struct Win {
-    pub at: u32,
-    pub node: NodeId,
-    pub term: u32,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
+    pub(crate) term: u32,
 }
 
 /// Returns the elections that were won from event `from` to event `to`.
@@ -121,9 +121,9 @@ pub(crate) fn candidacies(run: &Run, term: u32) -> Vec<Step> {
 
 #[derive(Copy, Clone)]
 pub(crate) struct Crash {
-    pub at: u32,
-    pub node: NodeId,
-    pub restart: Option<u32>,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
+    pub(crate) restart: Option<u32>,
 }
 
 pub(crate) fn crashes(run: &Run) -> Vec<Crash> {
@@ -136,13 +136,13 @@ pub(crate) fn crashes(run: &Run) -> Vec<Crash> {
 
 impl Crash {
     /// Finds the crash with which the default script keeps the last voter down at `event`.
-    pub fn of_last_voter(run: &Run, event: u32) -> Option<Crash> {
+    pub(crate) fn of_last_voter(run: &Run, event: u32) -> Option<Crash> {
         let last = run.settings.initial_voters().iter().last()?;
         let crash = crashes(run).into_iter().rfind(|it| it.node == last && it.at < event)?;
         crash.restart.is_none_or(|restart| restart > event).then_some(crash)
     }
 
-    pub fn hits_leader(&self, run: &Run) -> bool {
+    pub(crate) fn hits_leader(&self, run: &Run) -> bool {
         leaders(run, self.at.saturating_sub(1)).has(self.node)
     }
 }

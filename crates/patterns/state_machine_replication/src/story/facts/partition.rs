@@ -10,14 +10,14 @@ use lesson::run::trace::{Stretch, StretchKind};
 
 /// The partition during which a sensor raises the alert.
 pub(crate) struct Partition {
-    pub at: u32,
+    pub(crate) at: u32,
     /// The event that restores all connections.
-    pub healed: u32,
-    pub alert: Request,
+    pub(crate) healed: u32,
+    pub(crate) alert: Request,
 }
 
 impl Partition {
-    pub fn find(run: &Run) -> Option<Partition> {
+    pub(crate) fn find(run: &Run) -> Option<Partition> {
         let alert = Request::first(run, Action::Alert)?;
         let ordered = alert.ordered(run);
         let cuts = run.trace.stretches.iter().filter(|it| cut_size(it) > 0);
@@ -41,17 +41,17 @@ fn cut_size(stretch: &Stretch) -> usize {
 
 /// An alert that a leader has appended without reaching a majority.
 pub(crate) struct Stuck {
-    pub append: Append,
+    pub(crate) append: Append,
     /// The event by which the leader has counted the copies.
-    pub counted: u32,
+    pub(crate) counted: u32,
     /// The followers that have a copy.
-    pub followers: Voters,
+    pub(crate) followers: Voters,
     /// The event at which CheckQuorum deposes the leader.
-    pub steps_down: Option<u32>,
+    pub(crate) steps_down: Option<u32>,
 }
 
 impl Stuck {
-    pub fn find(run: &Run, partition: &Partition) -> Option<Stuck> {
+    pub(crate) fn find(run: &Run, partition: &Partition) -> Option<Stuck> {
         let Partition { alert, healed, .. } = *partition;
         let append = *alert.appends(run, healed).first()?;
         let deposed = steps(run, &|it| matches!(it, Note::StepsDown { why: Why::NoQuorum, .. }));
@@ -75,7 +75,7 @@ impl Stuck {
         is_minority.then_some(Stuck { append, counted, followers, steps_down })
     }
 
-    pub fn holders(&self) -> Voters {
+    pub(crate) fn holders(&self) -> Voters {
         self.followers.after(Change::Add(self.append.node))
     }
 }

@@ -11,18 +11,18 @@ use sim::{NodeId, OpId, Span};
 
 #[derive(Copy, Clone)]
 pub(crate) struct Request {
-    pub op: OpId,
-    pub ask: Action,
+    pub(crate) op: OpId,
+    pub(crate) ask: Action,
     /// The event of the first try.
-    pub sent: u32,
+    pub(crate) sent: u32,
 }
 
 /// A request's entry in the log of the node that received it from the client.
 #[derive(Copy, Clone, PartialEq)]
 pub(crate) struct Append {
-    pub at: u32,
-    pub node: NodeId,
-    pub index: u32,
+    pub(crate) at: u32,
+    pub(crate) node: NodeId,
+    pub(crate) index: u32,
 }
 
 pub(crate) fn requests(run: &Run) -> Vec<Request> {
@@ -41,12 +41,12 @@ pub(crate) fn action_of(order: &Order) -> Option<Action> {
 }
 
 impl Request {
-    pub fn first(run: &Run, ask: Action) -> Option<Request> {
+    pub(crate) fn first(run: &Run, ask: Action) -> Option<Request> {
         requests(run).into_iter().find(|request| request.ask == ask)
     }
 
     /// Finds the reading of 71 °C with which each chapter begins.
-    pub fn first_reading(run: &Run) -> Option<Request> {
+    pub(crate) fn first_reading(run: &Run) -> Option<Request> {
         Request::first(run, Action::Reading(machine::Quantity::Temperature, 71))
     }
 
@@ -59,7 +59,7 @@ impl Request {
     }
 
     /// Whether `order` asks this client for such a request, before it is sent.
-    pub fn follows(&self, order: &Order) -> bool {
+    pub(crate) fn follows(&self, order: &Order) -> bool {
         order.event.is_some_and(|event| event <= self.sent)
             && order.node == self.op.at
             && action_of(order) == Some(self.ask)
@@ -70,24 +70,24 @@ impl Request {
     }
 
     /// Returns the event of the command. It precedes `sent` if an earlier request was pending.
-    pub fn ordered(&self, run: &Run) -> u32 {
+    pub(crate) fn ordered(&self, run: &Run) -> u32 {
         self.command(run).and_then(|order| order.event).unwrap_or(self.sent)
     }
 
     /// Returns the time from when the request was due until `event`.
-    pub fn age(&self, run: &Run, event: u32) -> Span {
+    pub(crate) fn age(&self, run: &Run, event: u32) -> Span {
         let due = self.command(run).and_then(|order| order.time);
         run.trace.record(event).time.since(due.unwrap_or(run.trace.record(self.sent).time))
     }
 
     /// Returns the number of tries up to `event`. Following a redirect is not a try.
-    pub fn tries(&self, run: &Run, event: u32) -> usize {
+    pub(crate) fn tries(&self, run: &Run, event: u32) -> usize {
         let all = steps(run, &|note| matches!(note, Note::AsksAgain { op, .. } if *op == self.op));
         1 + until(&all, event + 1).len()
     }
 
     /// Returns the times that a node took the request from the client, up to `event`.
-    pub fn appends(&self, run: &Run, event: u32) -> Vec<Append> {
+    pub(crate) fn appends(&self, run: &Run, event: u32) -> Vec<Append> {
         let all = run.notes(self.sent).iter().filter_map(|&(at, node, ref note)| match *note {
             Note::TakesUp { request, index } if at <= event && self.is(&request) => {
                 Some(Append { at, node, index })
@@ -98,33 +98,33 @@ impl Request {
     }
 
     /// Returns the append that created the entry from which the request is first applied.
-    pub fn applied_append(&self, run: &Run) -> Option<Append> {
+    pub(crate) fn applied_append(&self, run: &Run) -> Option<Append> {
         let index = self.index(run)?;
         let applied = self.applications(run).first()?.at;
         self.appends(run, applied).into_iter().rfind(|append| append.index == index)
     }
 
     /// Returns the event at which the client sent the try that is first applied.
-    pub fn decisive_try(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn decisive_try(&self, run: &Run) -> Option<u32> {
         let message = run.trace.record(self.applied_append(run)?.at).message?;
         Some(run.trace.letters[message as usize].sent_by)
     }
 
-    pub fn copies(&self, run: &Run) -> Vec<Step> {
+    pub(crate) fn copies(&self, run: &Run) -> Vec<Step> {
         steps(run, &|note| matches!(note, Note::Logged { entries, .. } if self.is_in(entries)))
     }
 
-    pub fn removals(&self, run: &Run) -> Vec<Step> {
+    pub(crate) fn removals(&self, run: &Run) -> Vec<Step> {
         steps(run, &|note| matches!(note, Note::Cut { entries, .. } if self.is_in(entries)))
     }
 
     /// Returns the steps in which nodes learn of the commit. The first is the leader's.
-    pub fn commits(&self, run: &Run) -> Vec<Step> {
+    pub(crate) fn commits(&self, run: &Run) -> Vec<Step> {
         steps(run, &|note| matches!(note, Note::Committed { entries, .. } if self.is_in(entries)))
     }
 
     /// Returns the step in which each node first applies the request.
-    pub fn applications(&self, run: &Run) -> Vec<Step> {
+    pub(crate) fn applications(&self, run: &Run) -> Vec<Step> {
         let mut first: Vec<Step> = Vec::new();
         for step in
             steps(run, &|it| matches!(it, Note::Applied { request, .. } if self.is(request)))
@@ -137,7 +137,7 @@ impl Request {
     }
 
     /// Returns the index of the entry from which the request is first applied.
-    pub fn index(&self, run: &Run) -> Option<u32> {
+    pub(crate) fn index(&self, run: &Run) -> Option<u32> {
         let (_, index) = run.first(self.sent, |note| match note {
             Note::Applied { request, index, .. } if self.is(request) => Some(*index),
             _ => None,
@@ -145,7 +145,7 @@ impl Request {
         Some(index)
     }
 
-    pub fn answer(&self, run: &Run) -> Option<(u32, View)> {
+    pub(crate) fn answer(&self, run: &Run) -> Option<(u32, View)> {
         run.first(self.sent, |note| match note {
             Note::Answered { op, view, .. } if *op == self.op => Some(*view),
             _ => None,
@@ -153,7 +153,7 @@ impl Request {
     }
 
     /// Returns the first try that was lost, with its addressee.
-    pub fn loss(&self, run: &Run) -> Option<Step> {
+    pub(crate) fn loss(&self, run: &Run) -> Option<Step> {
         let own = Message::Request { sequence: self.op.number, ask: self.ask };
         let mut messages = run.trace.letters.iter().zip(run.end.payloads);
         messages.find_map(|(message, payload)| match message.ending {
@@ -168,13 +168,13 @@ impl Request {
 /// The replies to a read. Without replication, each node sends its own.
 pub(crate) struct Replies {
     /// The event of the last reply.
-    pub at: u32,
-    pub shut_down: Voters,
-    pub running: Voters,
+    pub(crate) at: u32,
+    pub(crate) shut_down: Voters,
+    pub(crate) running: Voters,
 }
 
 impl Replies {
-    pub fn find(run: &Run, read: &Request) -> Option<Replies> {
+    pub(crate) fn find(run: &Run, read: &Request) -> Option<Replies> {
         let mut all = Vec::new();
         for (at, reply) in run.end.deliveries() {
             if let Message::Reply { sequence, view } = reply.message
@@ -188,7 +188,7 @@ impl Replies {
         Some(Replies { at, shut_down: saying(Status::ShutDown), running: saying(Status::Running) })
     }
 
-    pub fn disagree(&self) -> bool {
+    pub(crate) fn disagree(&self) -> bool {
         self.shut_down.count() > 0 && self.running.count() > 0
     }
 }

@@ -48,34 +48,34 @@ use sim::{Context, NodeId, World};
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Backup {
     /// Whether the backup has restarted after a crash.
-    pub boot: Boot,
+    pub(crate) boot: Boot,
     /// The write-ahead log.
-    pub log: Log,
+    pub(crate) log: Log,
     /// The transactions that a participant has asked about and whose decision this backup does not
     /// know yet. Kept only in memory.
-    pub leads: SortedMap<Tx, Proposer>,
+    pub(crate) leads: SortedMap<Tx, Proposer>,
 }
 
 /// A backup's proposer state for one transaction.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Proposer {
+pub(crate) struct Proposer {
     /// Participants that wait for the decision.
-    pub asked: SortedSet<NodeId>,
+    pub(crate) asked: SortedSet<NodeId>,
     /// The backup's ballot; 0 before it has taken over.
-    pub ballot: u16,
+    pub(crate) ballot: u16,
     /// The acceptors that have promised to ignore lower ballots.
-    pub promised: SortedSet<NodeId>,
+    pub(crate) promised: SortedSet<NodeId>,
     /// The ballot and decision of the highest proposal that the promises so far have reported.
-    pub found: Option<(u16, Decision)>,
+    pub(crate) found: Option<(u16, Decision)>,
     /// The decision that this backup has proposed. `None` while it is still collecting promises.
-    pub choice: Option<Decision>,
+    pub(crate) choice: Option<Decision>,
     /// The acceptors that have accepted the proposal.
-    pub accepted: SortedSet<NodeId>,
+    pub(crate) accepted: SortedSet<NodeId>,
 }
 
 impl Log {
     /// The highest ballot that is promised or accepted for `tx`.
-    pub fn promised(&self, tx: Tx) -> u16 {
+    pub(crate) fn promised(&self, tx: Tx) -> u16 {
         let ballots = self.records().filter_map(|record| match record {
             Record::Promised { tx: record_tx, ballot }
             | Record::Accepted { tx: record_tx, ballot, .. } => {
@@ -87,7 +87,7 @@ impl Log {
     }
 
     /// Returns the last ballot and decision accepted for `tx`.
-    pub fn accepted(&self, tx: Tx) -> Option<(u16, Decision)> {
+    pub(crate) fn accepted(&self, tx: Tx) -> Option<(u16, Decision)> {
         self.proposals(tx).last()
     }
 
@@ -102,7 +102,7 @@ impl Log {
     }
 
     /// The final decision on `tx`, if this node knows it.
-    pub fn decided(&self, tx: Tx) -> Option<Decision> {
+    pub(crate) fn decided(&self, tx: Tx) -> Option<Decision> {
         let mut own_records = self.records().filter(|record| record.tx() == tx);
         own_records.find_map(Record::decision)
     }
@@ -130,7 +130,7 @@ pub(crate) fn is_chosen(world: &World<TwoPhaseCommit>, tx: Tx) -> bool {
 
 impl TwoPhaseCommit {
     /// Returns the backup coordinators.
-    pub fn backups(&self) -> impl Iterator<Item = NodeId> + use<> {
+    pub(crate) fn backups(&self) -> impl Iterator<Item = NodeId> + use<> {
         (self.participants + 1..self.participants + self.coordinators).map(NodeId)
     }
 

@@ -23,7 +23,7 @@ use crate::engine::algorithm::{Line, switched_off};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::Node;
 use crate::engine::participant::PreparedTx;
-use crate::engine::record::{Record, Tx};
+use crate::engine::record::Tx;
 use crate::{TwoPhaseCommit, Variant, text};
 use failures::{
     all_in_doubt, back_in_doubt, broken_rule, crash, doubt, lock_free, peer_knows, restart,
@@ -34,7 +34,7 @@ use lesson::kit::story::part;
 use lesson::kit::tables::when;
 use lesson::narration::Narration;
 use lesson::{AlternateAnswer, Beat, Moment};
-use sim::{Event, NodeId, Outcome};
+use sim::NodeId;
 use transfer::{
     abort, accounts, audit, commit_point, debit, decision_applied, end, no, order, prepare,
     votes_are_in, yes,

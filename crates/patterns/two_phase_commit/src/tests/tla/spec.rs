@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// `rmState[rm]`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Rm {
+pub(crate) enum Rm {
     Working,
     Prepared,
     Committed,
@@ -16,7 +16,7 @@ pub enum Rm {
 
 /// `tmState`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Tm {
+pub(crate) enum Tm {
     Init,
     Committed,
     Aborted,
@@ -24,7 +24,7 @@ pub enum Tm {
 
 /// An element of `msgs`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Msg {
+pub(crate) enum Msg {
     Prepared(u16),
     Commit,
     Abort,
@@ -32,15 +32,15 @@ pub enum Msg {
 
 /// The variables of TwoPhase; resource managers are numbered from 1.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct State {
-    pub rm: Vec<Rm>,
-    pub tm: Tm,
-    pub prepared: BTreeSet<u16>,
-    pub msgs: BTreeSet<Msg>,
+pub(crate) struct State {
+    pub(crate) rm: Vec<Rm>,
+    pub(crate) tm: Tm,
+    pub(crate) prepared: BTreeSet<u16>,
+    pub(crate) msgs: BTreeSet<Msg>,
 }
 
 /// Returns every reachable state with its breadth-first depth, counted from 1 as in TLC.
-pub fn reachable<S: Clone + Ord>(start: S, next: impl Fn(&S) -> Vec<S>) -> BTreeMap<S, u32> {
+pub(crate) fn reachable<S: Clone + Ord>(start: S, next: impl Fn(&S) -> Vec<S>) -> BTreeMap<S, u32> {
     let mut levels = BTreeMap::from([(start.clone(), 1)]);
     let mut open = VecDeque::from([start]);
     while let Some(state) = open.pop_front() {
@@ -56,12 +56,12 @@ pub fn reachable<S: Clone + Ord>(start: S, next: impl Fn(&S) -> Vec<S>) -> BTree
 }
 
 /// Returns the maximum depth.
-pub fn depth<S>(levels: &BTreeMap<S, u32>) -> u32 {
+pub(crate) fn depth<S>(levels: &BTreeMap<S, u32>) -> u32 {
     levels.values().max().copied().unwrap_or(0)
 }
 
 /// `TPInit`.
-pub fn init(n: u16) -> State {
+pub(crate) fn init(n: u16) -> State {
     State {
         rm: vec![Rm::Working; usize::from(n)],
         tm: Tm::Init,
@@ -71,7 +71,7 @@ pub fn init(n: u16) -> State {
 }
 
 /// `TPNext`.
-pub fn next(state: &State) -> Vec<State> {
+pub(crate) fn next(state: &State) -> Vec<State> {
     let mut all = Vec::new();
     let mut step = |change: &dyn Fn(&mut State)| {
         let mut after = state.clone();
@@ -116,7 +116,7 @@ pub fn next(state: &State) -> Vec<State> {
 }
 
 /// `TCNext` of TCommit, the abstract specification of transaction commit.
-pub fn commit_next(rm: &[Rm]) -> Vec<Vec<Rm>> {
+pub(crate) fn commit_next(rm: &[Rm]) -> Vec<Vec<Rm>> {
     let can_commit = rm.iter().all(|rm| matches!(rm, Rm::Prepared | Rm::Committed));
     let not_committed = rm.iter().all(|rm| *rm != Rm::Committed);
     let mut all = Vec::new();

@@ -7,79 +7,79 @@ use lesson::kit::words::pluralize;
 use sim::NodeId;
 use sim::sorted::SortedMap;
 
-pub const AVAILABLE: &str = "available";
-pub const LOCKED: &str = "locked";
-pub const LOG: &str = "log";
-pub const EMPTY: &str = "empty";
-pub const WAITING: &str = "waits for the lock";
-pub const PENDING: &str = "pending";
-pub const LAST_NUMBER: &str = "last number given";
+pub(crate) const AVAILABLE: &str = "available";
+pub(crate) const LOCKED: &str = "locked";
+pub(crate) const LOG: &str = "log";
+pub(crate) const EMPTY: &str = "empty";
+pub(crate) const WAITING: &str = "waits for the lock";
+pub(crate) const PENDING: &str = "pending";
+pub(crate) const LAST_NUMBER: &str = "last number given";
 
 // A participant's stage in a transfer.
-pub const PREPARING: &str = "PREPARED, not on disk yet";
-pub const PREPARED: &str = "prepared, in doubt";
-pub const VOTED: &str = "voted yes, in doubt";
-pub const READY: &str = "ready to commit";
-pub const WAS_READY: &str = "was ready to commit, in doubt again";
+pub(crate) const PREPARING: &str = "PREPARED, not on disk yet";
+pub(crate) const PREPARED: &str = "prepared, in doubt";
+pub(crate) const VOTED: &str = "voted yes, in doubt";
+pub(crate) const READY: &str = "ready to commit";
+pub(crate) const WAS_READY: &str = "was ready to commit, in doubt again";
 
 // The coordinator's phase in a transfer.
-pub const READYING: &str = "telling the nodes to get ready";
-pub const ASKING: &str = "back after a crash: asks what was decided";
-pub const DEBITING: &str = "debits are being made";
-pub const CREDITING: &str = "credits are being made";
-pub const PLANNING: &str = "its steps are being forced to disk";
-pub const RELEASING: &str = "every step is done; pending money is released";
-pub const UNDOING: &str = "steps are being undone";
-pub const PROPOSING: &str = "a majority is to keep COMMIT";
-pub const TAKES_OVER: &str = "is finding out what was decided";
-pub const KEEPS: &str = "Keeps decisions";
+pub(crate) const READYING: &str = "telling the nodes to get ready";
+pub(crate) const ASKING: &str = "back after a crash: asks what was decided";
+pub(crate) const DEBITING: &str = "debits are being made";
+pub(crate) const CREDITING: &str = "credits are being made";
+pub(crate) const PLANNING: &str = "its steps are being forced to disk";
+pub(crate) const RELEASING: &str = "every step is done; pending money is released";
+pub(crate) const UNDOING: &str = "steps are being undone";
+pub(crate) const PROPOSING: &str = "a majority is to keep COMMIT";
+pub(crate) const TAKES_OVER: &str = "is finding out what was decided";
+pub(crate) const KEEPS: &str = "Keeps decisions";
 
 // A participant's state, as far as the coordinator knows it.
-pub const VOTED_NO: &str = "voted no";
-pub const VOTED_YES: &str = "voted yes";
-pub const KNOWS: &str = "has the decision";
-pub const TOLD: &str = "told, not acknowledged yet";
-pub const IS_READY: &str = "ready";
-pub const DONE: &str = "done";
-pub const NO_ANSWER: &str = "no answer yet";
-pub const UNDONE: &str = "undone";
-pub const REJECTED: &str = "rejected its step";
+pub(crate) const VOTED_NO: &str = "voted no";
+pub(crate) const VOTED_YES: &str = "voted yes";
+pub(crate) const KNOWS: &str = "has the decision";
+pub(crate) const TOLD: &str = "told, not acknowledged yet";
+pub(crate) const IS_READY: &str = "ready";
+pub(crate) const DONE: &str = "done";
+pub(crate) const NO_ANSWER: &str = "no answer yet";
+pub(crate) const UNDONE: &str = "undone";
+pub(crate) const REJECTED: &str = "rejected its step";
 
 // States on the diagram's chips and bars.
-pub const COMMIT: &str = "commit";
-pub const ABORT: &str = "abort";
-pub const OPEN: &str = "open";
-pub const UNDO: &str = "undo";
-pub const IN_DOUBT: &str = "in doubt";
-pub const IS_PENDING: &str = "money pending";
+pub(crate) const COMMIT: &str = "commit";
+pub(crate) const ABORT: &str = "abort";
+pub(crate) const OPEN: &str = "open";
+pub(crate) const UNDO: &str = "undo";
+pub(crate) const IN_DOUBT: &str = "in doubt";
+pub(crate) const IS_PENDING: &str = "money pending";
 
 /// Returns a saga's progress, such as "1 of 2 steps done".
-pub fn steps(done: usize, total: usize) -> String {
+pub(crate) fn steps(done: usize, total: usize) -> String {
     format!("{done} of {total} steps done")
 }
 
 /// Lists a saga's pending credits: money that has arrived, but is taken back if the saga aborts.
-pub fn pending(all: &SortedMap<Tx, i64>) -> String {
+pub(crate) fn pending(all: &SortedMap<Tx, i64>) -> String {
     let one = |(tx, amount): (&Tx, &i64)| format!("{} from {tx}", money(*amount));
     all.iter().map(one).collect::<Vec<String>>().join(", ")
 }
 
-pub fn waits(tx: &str) -> String {
+pub(crate) fn waits(tx: &str) -> String {
     format!("{tx} {WAITING}")
 }
 
 /// Returns the label for the net change of the prepared transfers.
-pub fn promised(change: i64) -> String {
+pub(crate) fn promised(change: i64) -> String {
     if change == 0 { "being read".to_string() } else { signed(change) }
 }
 
 /// Returns the label for money in transit.
-pub fn in_transit(amount: i64) -> String {
+pub(crate) fn in_transit(amount: i64) -> String {
     format!("{} on its way", money(amount))
 }
 
 /// Returns the label for the outcome of a participant's last transaction, from its log record.
-pub fn done(record: &Record) -> String {
+pub(crate) fn done(record: &Record) -> String {
     match record {
         Record::Moved { change: 0, .. } => "read".to_string(),
         Record::Moved { change, .. } => format!("done: {}", signed(*change)),
@@ -91,11 +91,11 @@ pub fn done(record: &Record) -> String {
     }
 }
 
-pub fn account(who: NodeId) -> String {
+pub(crate) fn account(who: NodeId) -> String {
     format!("account {}", letter_of(who))
 }
 
-pub fn locked(lock: Option<Tx>, reserved: i64) -> String {
+pub(crate) fn locked(lock: Option<Tx>, reserved: i64) -> String {
     match lock {
         Some(tx) if reserved > 0 => format!("{} for {tx}", money(reserved)),
         Some(tx) => format!("for {tx}"),
@@ -103,15 +103,15 @@ pub fn locked(lock: Option<Tx>, reserved: i64) -> String {
     }
 }
 
-pub fn in_doubt_too(tx: Tx) -> String {
+pub(crate) fn in_doubt_too(tx: Tx) -> String {
     format!("in doubt about {tx}, too")
 }
 
-pub fn nodes(all: impl Iterator<Item = NodeId>) -> String {
+pub(crate) fn nodes(all: impl Iterator<Item = NodeId>) -> String {
     all.map(node).collect::<Vec<String>>().join(", ")
 }
 
-pub fn line(who: NodeId, balance: i64, lock: Option<Tx>) -> String {
+pub(crate) fn line(who: NodeId, balance: i64, lock: Option<Tx>) -> String {
     let (account, balance) = (letter_of(who), money(balance));
     match lock {
         Some(tx) => format!("{account}: {balance}, locked by {tx}"),
@@ -119,18 +119,18 @@ pub fn line(who: NodeId, balance: i64, lock: Option<Tx>) -> String {
     }
 }
 
-pub fn participant(tx: Tx, who: NodeId) -> String {
+pub(crate) fn participant(tx: Tx, who: NodeId) -> String {
     format!("{tx}, {}", node(who))
 }
 
-pub fn unfinished(transfers: usize) -> String {
+pub(crate) fn unfinished(transfers: usize) -> String {
     match transfers {
         0 => "No open transfer".to_string(),
         open => pluralize(open as u64, "open transfer"),
     }
 }
 
-pub fn votes(received: usize, total: usize) -> String {
+pub(crate) fn votes(received: usize, total: usize) -> String {
     format!("{received} of {total} votes")
 }
 
@@ -138,16 +138,16 @@ fn record_suffix(record: Option<u32>) -> String {
     record.map_or(String::new(), |number| format!(" (record {number})"))
 }
 
-pub fn forcing(decision: Decision, record: Option<u32>) -> String {
+pub(crate) fn forcing(decision: Decision, record: Option<u32>) -> String {
     format!("{decision}, not on disk yet{}", record_suffix(record))
 }
 
-pub fn sending(decision: Decision, record: Option<u32>) -> String {
+pub(crate) fn sending(decision: Decision, record: Option<u32>) -> String {
     format!("{decision} is being told{}", record_suffix(record))
 }
 
 /// Describes a log record and whether a crash would lose it.
-pub fn record(line: &Line, is_durable: bool) -> String {
+pub(crate) fn record(line: &Line, is_durable: bool) -> String {
     let record = &line.record;
     match (is_durable, line.writing) {
         (true, _) => format!("{record} is on disk."),

@@ -10,40 +10,40 @@ use lesson::live::{ScoreName, Task, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{NodeId, Protocol, Span, Status};
 
-pub const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes − unlikes" };
-pub const LIKERS: ScoreName = ScoreName { id: "likers", label: "Users who like it" };
-pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Likes shown" };
-pub const ERROR: ScoreName = ScoreName { id: "error", label: "Lost or extra" };
-pub const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to agree" };
+pub(crate) const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes − unlikes" };
+pub(crate) const LIKERS: ScoreName = ScoreName { id: "likers", label: "Users who like it" };
+pub(crate) const SHOWN: ScoreName = ScoreName { id: "shown", label: "Likes shown" };
+pub(crate) const ERROR: ScoreName = ScoreName { id: "error", label: "Lost or extra" };
+pub(crate) const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to agree" };
 
-pub const MAKE_CONCURRENT: Task = Task {
+pub(crate) const MAKE_CONCURRENT: Task = Task {
     id: "concurrent",
     title: "Make two copies concurrent",
     hint: "Press both Like buttons in quick succession, before the servers exchange their \
         copies.",
 };
-pub const AGREE_AFTER_SPLIT: Task = Task {
+pub(crate) const AGREE_AFTER_SPLIT: Task = Task {
     id: "split",
     title: "Let the servers disagree in a split, then agree",
     hint: "Split the network and like on one server. Then repair everything, and wait until the \
         like has spread.",
 };
-pub const LOSE_LIKE: Task = Task {
+pub(crate) const LOSE_LIKE: Task = Task {
     id: "lose",
     title: "Lose a like with another merge rule",
     hint: "Set Merge to Last write wins. Then press both Like buttons in quick succession, and \
         wait.",
 };
 
-pub const HELD_UP_BY_SPLIT: &str = "Held up by the split";
-pub const IN_FLIGHT: &str = "On its way";
-pub const NO_GOSSIP: &str = "Gossip is off, so click a connection to send a copy.";
-pub const NOTHING_MISSED: &str = "No server has any likes to catch up on.";
-pub const GONE: &str = "A change was erased before it spread, and no server has it now.";
-pub const THIS_CLICK: &str = "this click";
-pub const BACKLOG: &str = "the clicks that they missed";
-pub const LIKE_LOST: &str = "A like was lost.";
-pub const TOO_MANY: &str = "A server shows too many likes.";
+pub(crate) const HELD_UP_BY_SPLIT: &str = "Held up by the split";
+pub(crate) const IN_FLIGHT: &str = "On its way";
+pub(crate) const NO_GOSSIP: &str = "Gossip is off, so click a connection to send a copy.";
+pub(crate) const NOTHING_MISSED: &str = "No server has any likes to catch up on.";
+pub(crate) const GONE: &str = "A change was erased before it spread, and no server has it now.";
+pub(crate) const THIS_CLICK: &str = "this click";
+pub(crate) const BACKLOG: &str = "the clicks that they missed";
+pub(crate) const LIKE_LOST: &str = "A like was lost.";
+pub(crate) const TOO_MANY: &str = "A server shows too many likes.";
 
 fn all_servers(lesson: &VectorClocks) -> String {
     match lesson.servers {
@@ -52,7 +52,7 @@ fn all_servers(lesson: &VectorClocks) -> String {
     }
 }
 
-pub fn greeting(lesson: &VectorClocks) -> String {
+pub(crate) fn greeting(lesson: &VectorClocks) -> String {
     let all = capitalize(&all_servers(lesson));
     let gossip = lesson.gossip_period().map_or(String::new(), |period| {
         format!(" About every {}, each passes on its new likes (gossip).", duration(period))
@@ -65,19 +65,19 @@ pub fn greeting(lesson: &VectorClocks) -> String {
     format!("{all} keep a copy of it.{gossip} Click {users} to like or unlike it.")
 }
 
-pub fn awaits_gossip(lesson: &VectorClocks) -> &'static str {
+pub(crate) fn awaits_gossip(lesson: &VectorClocks) -> &'static str {
     match lesson.gossip_period() {
         Some(_) => "Waiting for the next gossip round",
         None => "Waiting for you to send a copy",
     }
 }
 
-pub fn held_up_by(id: NodeId, status: Status) -> String {
+pub(crate) fn held_up_by(id: NodeId, status: Status) -> String {
     let fault = if status == Status::Paused { "pause" } else { "crash" };
     format!("Held up by the {fault} of {}", server(id))
 }
 
-pub fn liked_again(lesson: &VectorClocks, user: &str) -> String {
+pub(crate) fn liked_again(lesson: &VectorClocks, user: &str) -> String {
     let result = match lesson.merge {
         Merge::SetOfUsers => "and a set of users counts each user once",
         _ => "but this merge rule counts clicks. Set of users would count the user once",
@@ -85,12 +85,12 @@ pub fn liked_again(lesson: &VectorClocks, user: &str) -> String {
     format!("User {user} already likes the post, {result}.")
 }
 
-pub fn unliked_without_like(user: &str) -> String {
+pub(crate) fn unliked_without_like(user: &str) -> String {
     format!("User {user} does not like the post, but this merge rule counts every click.")
 }
 
 /// Returns the title of a command, which follows "You".
-pub fn title(id: NodeId, command: &Command) -> String {
+pub(crate) fn title(id: NodeId, command: &Command) -> String {
     let name = server(id);
     match command {
         Command::Like(user) => format!("liked the post as User {user} on {name}"),
@@ -102,7 +102,7 @@ pub fn title(id: NodeId, command: &Command) -> String {
 }
 
 /// Explains what a fault means for the users. Returns `None` for a repair.
-pub fn fault(lesson: &VectorClocks, fault: &Fault) -> Option<String> {
+pub(crate) fn fault(lesson: &VectorClocks, fault: &Fault) -> Option<String> {
     let text = match fault {
         Fault::Restart(_) | Fault::Resume(_) | Fault::Heal => return None,
         Fault::Crash(_) if lesson.disk == Disk::Lost => {
@@ -121,7 +121,7 @@ pub fn fault(lesson: &VectorClocks, fault: &Fault) -> Option<String> {
     Some(text.to_string())
 }
 
-pub fn message_fault(lesson: &VectorClocks, to: NodeId, fate: MessageFault) -> String {
+pub(crate) fn message_fault(lesson: &VectorClocks, to: NodeId, fate: MessageFault) -> String {
     let name = server(to);
     match fate {
         MessageFault::Drop if lesson.gossip_period().is_some() => {
@@ -135,23 +135,23 @@ pub fn message_fault(lesson: &VectorClocks, to: NodeId, fate: MessageFault) -> S
     }
 }
 
-pub fn unreachable(id: NodeId) -> String {
+pub(crate) fn unreachable(id: NodeId) -> String {
     format!("{} is down, so nothing happened.", server(id))
 }
 
-pub fn not_liked(id: NodeId, user: &str) -> String {
+pub(crate) fn not_liked(id: NodeId, user: &str) -> String {
     format!("{} has no like from User {user}, so there is nothing to undo.", server(id))
 }
 
 /// Reports the end of a copy's journey. `note` is the receiver's comparison, if the copy arrived.
-pub fn synced(to: NodeId, note: Option<&Note>) -> String {
+pub(crate) fn synced(to: NodeId, note: Option<&Note>) -> String {
     match note {
         Some(note) => format!("{} received it. {note}", server(to)),
         None => format!("The copy for {} was lost.", server(to)),
     }
 }
 
-pub fn concurrent(id: NodeId, found: &Comparison) -> String {
+pub(crate) fn concurrent(id: NodeId, found: &Comparison) -> String {
     let result = match found.merges {
         MergeAction::By(Merge::PerSlotMax) => "so the clicks of both count",
         MergeAction::By(Merge::SetOfUsers) => "and merged the two sets of users",
@@ -162,13 +162,13 @@ pub fn concurrent(id: NodeId, found: &Comparison) -> String {
     format!("{} found {} and {} concurrent, {result}.", server(id), found.mine, found.theirs)
 }
 
-pub fn comment_spread(lesson: &VectorClocks, wait: Span) -> String {
+pub(crate) fn comment_spread(lesson: &VectorClocks, wait: Span) -> String {
     format!("After {}, {} have the comment.", duration(wait), all_servers(lesson))
 }
 
 /// Reports that every server has `what` after `wait`. `counts` are the least and the most likes
 /// shown, if all servers run. `due` is the correct count, unless later clicks are still spreading.
-pub fn likes_spread(
+pub(crate) fn likes_spread(
     lesson: &VectorClocks,
     (wait, what): (Span, &str),
     counts: Option<(i128, i128)>,
@@ -192,7 +192,7 @@ fn short_likes(count: i128) -> String {
 }
 
 /// Explains the wrong `count` of a server that has every click that still exists.
-pub fn miscounted(lesson: &VectorClocks, id: NodeId, count: i128, due: i128) -> String {
+pub(crate) fn miscounted(lesson: &VectorClocks, id: NodeId, count: i128, due: i128) -> String {
     let reason = match lesson.merge {
         _ if lesson.disk == Disk::Lost || !lesson.switched_off().is_empty() => "",
         Merge::LastWriterWins => " Keeping the later count drops the other copy's clicks.",
@@ -203,7 +203,7 @@ pub fn miscounted(lesson: &VectorClocks, id: NodeId, count: i128, due: i128) -> 
 }
 
 /// Formats the error of a like count for the scoreboard: "1 lost" or "3 extra".
-pub fn error(error: i128) -> String {
+pub(crate) fn error(error: i128) -> String {
     match error {
         0 => "0".to_string(),
         ..0 => format!("{} lost", -error),
@@ -212,7 +212,7 @@ pub fn error(error: i128) -> String {
 }
 
 /// Formats a range of like counts for the scoreboard: "2" or "2 to 5".
-pub fn range(least: i128, most: i128) -> String {
+pub(crate) fn range(least: i128, most: i128) -> String {
     let [least, most] = [least, most].map(|count| fit_number(count, 48.0));
     if least == most { least } else { format!("{least} to {most}") }
 }

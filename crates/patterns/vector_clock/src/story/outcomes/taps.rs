@@ -15,9 +15,9 @@ use sim::{NodeId, Time};
 pub(super) struct Tap {
     user: &'static str,
     server: NodeId,
-    pub time: Time,
+    pub(crate) time: Time,
     /// The event that decides its fate.
-    pub event: u32,
+    pub(crate) event: u32,
     fate: Fate,
 }
 

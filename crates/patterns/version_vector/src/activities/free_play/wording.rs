@@ -10,53 +10,55 @@ use lesson::live::{ScoreName, Task, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{Dot, NodeId, Span};
 
-pub const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
-pub const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };
-pub const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts" };
-pub const LOST: ScoreName = ScoreName { id: "lost", label: "Writes lost" };
+pub(crate) const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
+pub(crate) const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };
+pub(crate) const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts" };
+pub(crate) const LOST: ScoreName = ScoreName { id: "lost", label: "Writes lost" };
 /// The size of the vectors or the timestamp in the largest record.
-pub const METADATA: ScoreName = ScoreName { id: "metadata", label: "Metadata bytes" };
+pub(crate) const METADATA: ScoreName = ScoreName { id: "metadata", label: "Metadata bytes" };
 
-pub const CAUSE_CONFLICT: Task = Task {
+pub(crate) const CAUSE_CONFLICT: Task = Task {
     id: "conflict",
     title: "Cause a conflict",
     hint: "With Clerks at 0, receive items at one warehouse, and ship from another before they \
         sync. Then wait for the sync.",
 };
-pub const OVERSELL: Task = Task {
+pub(crate) const OVERSELL: Task = Task {
     id: "oversell",
     title: "Ship more items than there are",
     hint: "With Clerks at 0 and an Opening stock of 100, ship three times in quick succession. \
         Each warehouse checks only its own copy.",
 };
-pub const LOSE_WRITE: Task = Task {
+pub(crate) const LOSE_WRITE: Task = Task {
     id: "lose",
     title: "Lose a write by switching to timestamps",
     hint: "Cause a conflict, then set Versions by to Timestamp. Your actions are replayed.",
 };
 
-pub const TRAFFIC: &str = "About every {}, a warehouse ships 10 items, or restocks if it runs low.";
-pub const TRAFFIC_WITH_CLERKS: &str =
+pub(crate) const TRAFFIC: &str =
+    "About every {}, a warehouse ships 10 items, or restocks if it runs low.";
+pub(crate) const TRAFFIC_WITH_CLERKS: &str =
     "About every {}, a warehouse or a clerk ships or restocks 10 items. A clerk reads first.";
-pub const NEEDS_PERSON: &str = "A conflict needs a person.";
-pub const HOW_TO_DECIDE: &str =
+pub(crate) const NEEDS_PERSON: &str = "A conflict needs a person.";
+pub(crate) const HOW_TO_DECIDE: &str =
     "A warehouse with siblings has no single stock to build on until you merge them or keep one.";
-pub const UNDECIDED: &str = "Siblings have been waiting";
-pub const DECIDED: &str = "Every warehouse has a single stock again.";
-pub const SPREADING: &str = "Waiting to reach every warehouse";
-pub const IN_FLIGHT: &str = "On its way";
-pub const NO_SYNC: &str = "Periodic syncs are off, so click a connection to send a record.";
-pub const NOTHING_MISSED: &str = "No warehouse has any writes to catch up on.";
-pub const OVERWRITTEN: &str = "This write was overwritten, so it is lost.";
-pub const SOME_OVERWRITTEN: &str = "The warehouses synced again, but a write was overwritten.";
-pub const THIS_WRITE: &str = "this write";
-pub const BACKLOG: &str = "the writes that they missed";
-pub const REJECTED: &str = "A shipment was rejected.";
-pub const WRITE_LOST: &str = "A write was lost.";
-pub const OVERSOLD: &str = "More items were shipped than there were.";
-pub const WRONG_STOCK: &str = "The records agree on a wrong stock.";
+pub(crate) const UNDECIDED: &str = "Siblings have been waiting";
+pub(crate) const DECIDED: &str = "Every warehouse has a single stock again.";
+pub(crate) const SPREADING: &str = "Waiting to reach every warehouse";
+pub(crate) const IN_FLIGHT: &str = "On its way";
+pub(crate) const NO_SYNC: &str = "Periodic syncs are off, so click a connection to send a record.";
+pub(crate) const NOTHING_MISSED: &str = "No warehouse has any writes to catch up on.";
+pub(crate) const OVERWRITTEN: &str = "This write was overwritten, so it is lost.";
+pub(crate) const SOME_OVERWRITTEN: &str =
+    "The warehouses synced again, but a write was overwritten.";
+pub(crate) const THIS_WRITE: &str = "this write";
+pub(crate) const BACKLOG: &str = "the writes that they missed";
+pub(crate) const REJECTED: &str = "A shipment was rejected.";
+pub(crate) const WRITE_LOST: &str = "A write was lost.";
+pub(crate) const OVERSOLD: &str = "More items were shipped than there were.";
+pub(crate) const WRONG_STOCK: &str = "The records agree on a wrong stock.";
 
-pub fn greeting(lesson: &VersionVectors) -> String {
+pub(crate) fn greeting(lesson: &VersionVectors) -> String {
     let syncs = lesson.sync_period().map_or(String::new(), |period| {
         format!(" About every {}, each passes on its changes.", duration(period))
     });
@@ -70,7 +72,7 @@ pub fn greeting(lesson: &VersionVectors) -> String {
 }
 
 /// Returns the title of a command, which follows "You".
-pub fn title(who: Writer, command: &Command) -> String {
+pub(crate) fn title(who: Writer, command: &Command) -> String {
     match *command {
         Command::Receive(count) => format!("received {} at {who}", items(count)),
         Command::Ship(count) => format!("ordered {} from {who}", items(count)),
@@ -89,7 +91,7 @@ pub fn title(who: Writer, command: &Command) -> String {
 }
 
 /// Explains what a fault means for the workers. Returns `None` for a repair.
-pub fn fault(lesson: &VersionVectors, fault: &Fault) -> Option<&'static str> {
+pub(crate) fn fault(lesson: &VersionVectors, fault: &Fault) -> Option<&'static str> {
     Some(match fault {
         Fault::Restart(_) | Fault::Resume(_) | Fault::Heal => return None,
         Fault::Crash(id) if id.0 >= lesson.warehouses => "The clerk forgets the last read.",
@@ -105,7 +107,7 @@ pub fn fault(lesson: &VersionVectors, fault: &Fault) -> Option<&'static str> {
     })
 }
 
-pub fn message_fault(to: Writer, fate: MessageFault) -> String {
+pub(crate) fn message_fault(to: Writer, fate: MessageFault) -> String {
     match fate {
         MessageFault::Drop => format!("{to} never gets this message."),
         MessageFault::Duplicate => format!("A second one is on its way to {to}."),
@@ -115,15 +117,15 @@ pub fn message_fault(to: Writer, fate: MessageFault) -> String {
     }
 }
 
-pub fn message_lost(to: Writer) -> String {
+pub(crate) fn message_lost(to: Writer) -> String {
     format!("The message to {to} was lost.")
 }
 
-pub fn no_effect(to: Writer) -> String {
+pub(crate) fn no_effect(to: Writer) -> String {
     format!("The message reached {to}, but changed nothing.")
 }
 
-pub fn arrived(at: Writer, note: &Note) -> String {
+pub(crate) fn arrived(at: Writer, note: &Note) -> String {
     let note = note.to_string();
     match note.strip_prefix("It ") {
         Some(rest) => format!("{at} {rest}"),
@@ -131,12 +133,12 @@ pub fn arrived(at: Writer, note: &Note) -> String {
     }
 }
 
-pub fn unreachable(who: Writer) -> String {
+pub(crate) fn unreachable(who: Writer) -> String {
     let device = if matches!(who, Writer::Clerk(_)) { "'s computer" } else { "" };
     format!("{who}{device} is down, so nothing happened.")
 }
 
-pub fn too_few(who: Writer, asked: i64, known: i64) -> String {
+pub(crate) fn too_few(who: Writer, asked: i64, known: i64) -> String {
     format!(
         "{who} rejected the order for {asked}, because it goes by a stock of {}.",
         number(known)
@@ -144,7 +146,7 @@ pub fn too_few(who: Writer, asked: i64, known: i64) -> String {
 }
 
 /// Explains a write whose author names no version that it has read.
-pub fn blind(lesson: &VersionVectors, by: Writer) -> String {
+pub(crate) fn blind(lesson: &VersionVectors, by: Writer) -> String {
     let start = format!("starts from the opening stock of {}", number(lesson.opening));
     if lesson.is_enabled(Line::SayWhatYouRead) {
         format!("{by} has read no single stock to build on, so this write {start}.")
@@ -154,13 +156,18 @@ pub fn blind(lesson: &VersionVectors, by: Writer) -> String {
 }
 
 /// Reports that a write has become a sibling at the warehouse that stored it.
-pub fn beside_sibling(write: &StoredWrite) -> String {
+pub(crate) fn beside_sibling(write: &StoredWrite) -> String {
     let (at, held) = (warehouse(write.dot.who), &write.held);
     format!("{at} keeps it as one of {} siblings, and shows {}.", held.dots.len(), held.shows)
 }
 
 /// Reports that warehouse `id` compared a write with the concurrent version `other`.
-pub fn conflict(lesson: &VersionVectors, id: NodeId, other: Dot, held: &RecordSummary) -> String {
+pub(crate) fn conflict(
+    lesson: &VersionVectors,
+    id: NodeId,
+    other: Dot,
+    held: &RecordSummary,
+) -> String {
     let merges = lesson.resolve == Resolve::MergeMovements
         && lesson.is_enabled(Line::MovementsOnce)
         && lesson.is_enabled(Line::SameForAll);
@@ -176,7 +183,7 @@ pub fn conflict(lesson: &VersionVectors, id: NodeId, other: Dot, held: &RecordSu
 
 /// Reports that every warehouse has `what` after `wait`. `agreed` is their stock, if they all show
 /// the same.
-pub fn spread(
+pub(crate) fn spread(
     lesson: &VersionVectors,
     (wait, what): (Span, &str),
     agreed: Option<&ShownStock>,
@@ -190,7 +197,7 @@ pub fn spread(
 }
 
 /// Explains the loss of a write in the step that reported `cause`.
-pub fn why_lost(lesson: &VersionVectors, cause: Option<&Note>) -> &'static str {
+pub(crate) fn why_lost(lesson: &VersionVectors, cause: Option<&Note>) -> &'static str {
     let is_unread =
         matches!(cause, Some(Note::Booked(StoredWrite { read: Read::Nothing | Read::Before, .. })));
     match lesson.scheme {
@@ -205,7 +212,7 @@ pub fn why_lost(lesson: &VersionVectors, cause: Option<&Note>) -> &'static str {
     }
 }
 
-pub fn why_oversold(lesson: &VersionVectors, id: NodeId, stock: i64) -> String {
+pub(crate) fn why_oversold(lesson: &VersionVectors, id: NodeId, stock: i64) -> String {
     let reason = if lesson.is_enabled(Line::CheckStock) {
         "A shipment is checked against one copy only, which can be stale"
     } else {
@@ -214,7 +221,7 @@ pub fn why_oversold(lesson: &VersionVectors, id: NodeId, stock: i64) -> String {
     format!("{} shows {}. {reason}.", warehouse(id), number(stock))
 }
 
-pub fn why_wrong(lesson: &VersionVectors, stock: i64, truth: i64) -> String {
+pub(crate) fn why_wrong(lesson: &VersionVectors, stock: i64, truth: i64) -> String {
     let picks_one = lesson.scheme != Scheme::LastWriterWins
         && matches!(lesson.resolve, Resolve::Priority | Resolve::KeepHighest);
     let reason =
@@ -224,6 +231,6 @@ pub fn why_wrong(lesson: &VersionVectors, stock: i64, truth: i64) -> String {
 }
 
 /// Formats a range of stocks for the scoreboard: "70" or "60 to 110".
-pub fn range(least: i64, most: i64) -> String {
+pub(crate) fn range(least: i64, most: i64) -> String {
     if least == most { number(least) } else { format!("{} to {}", number(least), number(most)) }
 }

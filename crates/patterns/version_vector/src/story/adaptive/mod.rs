@@ -10,7 +10,7 @@
 
 mod ending;
 mod questions;
-pub mod wording;
+pub(crate) mod wording;
 
 use crate::checks::guarantees::{has_seen_all, have_same_versions, shown_at};
 use crate::checks::stock_counts::ExpectedStock;

@@ -21,17 +21,17 @@ const UNCHECKED: &str = "A warehouse ships without checking its stock.";
 
 /// A request that becomes due, whether or not its node takes it.
 pub(super) struct Request<'r> {
-    pub order: Order<'r, VersionVectors>,
+    pub(crate) order: Order<'r, VersionVectors>,
     due: Time,
     /// Whether an equal request comes before it.
     is_repeat: bool,
     /// The change in stock, or 0 for a read.
-    pub delta: i64,
+    pub(crate) delta: i64,
 }
 
 impl<'r> Request<'r> {
     /// Returns the requests of the script, and then those of the link.
-    pub fn all(run: &Run<'r>) -> Vec<Request<'r>> {
+    pub(crate) fn all(run: &Run<'r>) -> Vec<Request<'r>> {
         let mut all: Vec<Request> = Vec::new();
         for order in Order::<VersionVectors>::listed(run.trace) {
             let (Some(due), Some(delta)) = (order.time, delta_of(order.command)) else {
@@ -43,12 +43,12 @@ impl<'r> Request<'r> {
         all
     }
 
-    pub fn is_missed(&self) -> bool {
+    pub(crate) fn is_missed(&self) -> bool {
         self.order.act.void.is_some() || self.order.event.is_none()
     }
 
     /// Returns the crash or pause of its node at the time when it is due.
-    pub fn stoppage(&self, run: &Run) -> Option<Obstacle> {
+    pub(crate) fn stoppage(&self, run: &Run) -> Option<Obstacle> {
         run.stoppage(self.order.node, self.order.due)
     }
 
@@ -61,7 +61,7 @@ impl<'r> Request<'r> {
     }
 
     /// Returns its outcome. It is one of `all`.
-    pub fn outcome(&self, run: &Run, all: &[Request]) -> Outcome {
+    pub(crate) fn outcome(&self, run: &Run, all: &[Request]) -> Outcome {
         let (outcome, cell) = self.result(run, all);
         let next = if self.is_repeat { "next " } else { "" };
         let code = &run.trace.cast[self.order.node.index()].code;

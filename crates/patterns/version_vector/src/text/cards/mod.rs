@@ -2,7 +2,7 @@
 //! card in **Inspect**, and the diagram's bar for conflicting versions. The color of a stock shows
 //! whether it matches the true stock. The row labels are in `wording.rs`.
 
-pub mod wording;
+pub(crate) mod wording;
 
 use crate::checks::guarantees::{has_seen_all, shown_at};
 use crate::engine::algorithm::Line;

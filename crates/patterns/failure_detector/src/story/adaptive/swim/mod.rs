@@ -26,7 +26,7 @@ use wording::{Audience, NewsOrder};
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;
 
 /// Returns the parts of the story.
-pub fn parts() -> Vec<Beat<FailureDetector>> {
+pub(crate) fn parts() -> Vec<Beat<FailureDetector>> {
     vec![
         part("group", group),
         part("probe", probe),

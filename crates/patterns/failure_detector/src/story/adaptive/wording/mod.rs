@@ -16,7 +16,7 @@ use sim::{NodeId, Span, Time};
 // Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
 // hint is listed only when it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("services", "Services send heartbeats", ""),
     phrase(
         "first-heartbeat",
@@ -64,7 +64,7 @@ pub const PARTS: &[Phrase] = &[
 ];
 
 /// The parts whose text says that their step sends a message. All of them are SWIM's.
-pub const SENDING_PARTS: &[&str] = &["probe", "ask-others", "refutes"];
+pub(crate) const SENDING_PARTS: &[&str] = &["probe", "ask-others", "refutes"];
 
 /// Formats a phrase such as "φ reaches 3.0: only about 1 gap in 1,000 should last this long".
 /// The actual `level` can be far above the threshold `phi`, as after a pause of the monitor.
@@ -83,7 +83,7 @@ fn span(us: f64) -> Span {
     Span(us as u64)
 }
 
-pub fn services(detector: &FailureDetector) -> String {
+pub(crate) fn services(detector: &FailureDetector) -> String {
     let FailureDetector { services, heartbeat, .. } = detector;
     let send = match services {
         1 => "1 service sends".to_string(),
@@ -106,7 +106,7 @@ fn limit(detector: &FailureDetector, gaps: &Gaps) -> Span {
 }
 
 /// Describes how the model judges a silence, starting from the two assumed gaps.
-pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps) -> String {
+pub(crate) fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps) -> String {
     let (service, limit) = (name(service), limit(detector, gaps));
     let method = match detector.model {
         Model::Timeout => {
@@ -139,7 +139,7 @@ pub fn first_heartbeat(detector: &FailureDetector, service: NodeId, gaps: &Gaps)
     )
 }
 
-pub fn slows(service: NodeId, slow: Span, is_sending: bool) -> String {
+pub(crate) fn slows(service: NodeId, slow: Span, is_sending: bool) -> String {
     let service = name(service);
     let late = if is_sending {
         format!(" {service} is still running, but its heartbeats are delayed, too.")
@@ -149,7 +149,7 @@ pub fn slows(service: NodeId, slow: Span, is_sending: bool) -> String {
     format!("Everything that {service} sends now takes {slow} longer.{late}")
 }
 
-pub fn jitters(service: NodeId, jitter: Span) -> String {
+pub(crate) fn jitters(service: NodeId, jitter: Span) -> String {
     format!(
         "Everything that {} sends now takes {jitter} longer on average: sometimes much longer, and \
          sometimes hardly at all.",
@@ -175,7 +175,7 @@ fn failover_clause(detector: &FailureDetector) -> String {
     }
 }
 
-pub fn alert(
+pub(crate) fn alert(
     detector: &FailureDetector,
     service: NodeId,
     silence: Span,
@@ -211,7 +211,7 @@ fn allowance(detector: &FailureDetector, gaps: &Gaps) -> String {
 
 /// Describes a late heartbeat that ends an alert and whose gap joins the statistics. If a rule is
 /// switched off, such a heartbeat can also end a suspicion.
-pub fn late(
+pub(crate) fn late(
     detector: &FailureDetector,
     service: NodeId,
     gap: Span,
@@ -245,7 +245,7 @@ pub(crate) fn collects(service: NodeId, pause: Span) -> String {
     )
 }
 
-pub fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
+pub(crate) fn crash(service: NodeId, clients_wait: bool, is_watched: bool) -> String {
     let clients = if clients_wait {
         "its clients get no answers"
     } else {
@@ -267,7 +267,7 @@ pub(crate) fn crash_of_suspect(service: NodeId) -> String {
 }
 
 /// Describes a crash before the first heartbeat, while the rule `first-heartbeat` is off.
-pub fn unwatched_crash(service: NodeId) -> String {
+pub(crate) fn unwatched_crash(service: NodeId) -> String {
     format!(
         "{} crashes before the monitor has heard from it. Until a heartbeat arrives, the monitor \
          expects none, so it does not notice the silence.",
@@ -277,9 +277,9 @@ pub fn unwatched_crash(service: NodeId) -> String {
 
 /// The length of a silence, the point from which it is measured, and the recent gaps that it is
 /// compared with.
-pub type SuspicionEvidence<'g> = (Span, SilenceStart, &'g Gaps);
+pub(crate) type SuspicionEvidence<'g> = (Span, SilenceStart, &'g Gaps);
 
-pub fn suspected(
+pub(crate) fn suspected(
     detector: &FailureDetector,
     service: NodeId,
     (silence, since, gaps): SuspicionEvidence<'_>,
@@ -301,7 +301,7 @@ pub fn suspected(
 
 /// Describes a failover. `waited` is the downtime so far, and `is_served` is whether clients now
 /// get answers.
-pub fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
+pub(crate) fn failover(service: NodeId, waited: Span, is_served: bool) -> String {
     let service = name(service);
     match (is_served, waited) {
         (false, _) => format!(
@@ -348,7 +348,7 @@ pub(crate) fn start(service: NodeId, startup_time: Span, reason: StartReason) ->
 }
 
 /// Describes a heartbeat from a restarted service.
-pub fn instance(service: NodeId, gap: Span, handling: GapHandling) -> String {
+pub(crate) fn instance(service: NodeId, gap: Span, handling: GapHandling) -> String {
     let heard = format!("The monitor hears from {}", name(service));
     match handling {
         GapHandling::Invents => format!(
@@ -370,7 +370,7 @@ pub fn instance(service: NodeId, gap: Span, handling: GapHandling) -> String {
     }
 }
 
-pub fn suspect_was_alive(service: NodeId) -> String {
+pub(crate) fn suspect_was_alive(service: NodeId) -> String {
     format!(
         "The monitor hears from {} and trusts it again. But it has already ordered a failover and \
          a new instance, so it waits for that instance before it sends the traffic back.",
@@ -380,7 +380,7 @@ pub fn suspect_was_alive(service: NodeId) -> String {
 
 /// Describes the end of the recovery, with the downtime of each affected service. The text includes
 /// the time, so that it stays true after a later crash.
-pub fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
+pub(crate) fn restored(at: Time, waited: &[(NodeId, Span)]) -> String {
     let waited: Vec<String> =
         waited.iter().map(|(service, span)| format!("{span} for {}", name(*service))).collect();
     if waited.is_empty() {

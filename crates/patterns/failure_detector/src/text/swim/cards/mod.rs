@@ -34,7 +34,7 @@ fn count(member: &Member, state: State) -> usize {
 }
 
 /// Returns a badge with the number of members that this member considers alive, including itself.
-pub fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
+pub(crate) fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
     let Some(member) = member_at(world, id) else { return (String::new(), Tone::Plain) };
     match member.phase {
         Phase::Starting | Phase::Joining(_) => (words::JOINS.to_string(), Tone::Active),
@@ -48,7 +48,7 @@ pub fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
 }
 
 /// Returns a member's ongoing states: its suspicions, and whether it is joining.
-pub fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
     let Some(member) = member_at(world, id).filter(|_| world.slot(id).status != Status::Down)
     else {
         return Vec::new();
@@ -99,7 +99,7 @@ fn membership_cells(member: &Member) -> Vec<Cell> {
 
 /// Returns a member's compact card, which is shown in the view of the whole cluster. A group can
 /// have 200 members, so in a large group only the members that are not alive get a cell.
-pub fn glance(world: &Cluster, id: NodeId) -> Card {
+pub(crate) fn glance(world: &Cluster, id: NodeId) -> Card {
     let Some(member) = member_at(world, id) else { return Card::default() };
     if world.slot(id).status == Status::Down {
         let (line, tone) = (words::DOWN.to_string(), Tone::Bad);
@@ -120,7 +120,7 @@ pub fn glance(world: &Cluster, id: NodeId) -> Card {
 }
 
 /// Returns a member's full card for the inspector.
-pub fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
+pub(crate) fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
     let Some(member) = member_at(world, id) else { return Card::default() };
     let disk = Row::durable(words::ON_DISK, member.life_on_disk);
     if world.slot(id).status == Status::Down {

@@ -14,25 +14,25 @@ fn queries(numbers: &[u32]) -> Option<String> {
     })
 }
 
-pub fn unanswered(numbers: &[u32]) -> Option<String> {
+pub(crate) fn unanswered(numbers: &[u32]) -> Option<String> {
     Some(format!("{} got no result.", queries(numbers)?))
 }
 
 /// `sources` are those that any of these results lacks.
-pub fn partial(numbers: &[u32], sources: &[String]) -> Option<String> {
+pub(crate) fn partial(numbers: &[u32], sources: &[String]) -> Option<String> {
     Some(format!("{} got a partial result, with {} missing.", queries(numbers)?, listed(sources)))
 }
 
-pub fn stale(numbers: &[u32]) -> Option<String> {
+pub(crate) fn stale(numbers: &[u32]) -> Option<String> {
     Some(format!("{} got a result marked as stale.", queries(numbers)?))
 }
 
-pub fn unconfirmed_orders(count: u32) -> Option<String> {
+pub(crate) fn unconfirmed_orders(count: u32) -> Option<String> {
     (count > 0).then(|| format!("{} got no reply.", pluralize(count, "sell order")))
 }
 
 /// `loss` is in cents, and negative for a gain.
-pub fn sales(loss: i64) -> String {
+pub(crate) fn sales(loss: i64) -> String {
     match loss {
         0 => "Selling brought the expected amount.".to_string(),
         1.. => format!("Selling brought {} less than expected.", money(loss)),
@@ -41,8 +41,8 @@ pub fn sales(loss: i64) -> String {
 }
 
 /// `is` is the verb for the age, which depends on whether the engine can know it.
-pub fn last_result(is: &str, age: Span) -> String {
+pub(crate) fn last_result(is: &str, age: Span) -> String {
     format!("The last result’s data {is} up to {} old.", short_duration(age))
 }
 
-pub const NO_QUERY: &str = "The manager sent no query.";
+pub(crate) const NO_QUERY: &str = "The manager sent no query.";

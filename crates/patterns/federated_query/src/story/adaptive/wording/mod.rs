@@ -1,7 +1,7 @@
 //! The story's titles and captions for runs that do not follow the chapters.
 
-pub mod ending;
-pub mod questions;
+pub(crate) mod ending;
+pub(crate) mod questions;
 
 use crate::Execution;
 use crate::text::{are, bytes, money, short_duration};
@@ -12,7 +12,7 @@ use sim::Span;
 // The story parts: a title, and a hint on how to trigger the part if it did not occur. A part
 // without a hint is listed only in runs in which it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("copied", "The engine copies the tables", "It takes a copy that is finished."),
     phrase("query", "One query, several systems", "Ask the portfolio manager to send the query."),
     phrase(
@@ -61,7 +61,7 @@ pub const PARTS: &[Phrase] = &[
 // The query.
 
 /// Describes a table's content in plain language.
-pub fn content(table: &str) -> &'static str {
+pub(crate) fn content(table: &str) -> &'static str {
     match table {
         "positions" => "positions (shares per client)",
         "clients" => "clients",
@@ -75,7 +75,7 @@ pub fn content(table: &str) -> &'static str {
 
 /// How much of the query's data is in the engine's central copy before the query.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CopyCoverage {
+pub(crate) enum CopyCoverage {
     /// No data, because the engine keeps no central copy.
     NoCopy,
     /// A copy of everything that the query needs.
@@ -86,9 +86,9 @@ pub enum CopyCoverage {
 
 /// A pair of lists: descriptions of tables that the query needs, and the names of the sources that
 /// have those tables.
-pub type TableLocation = (Vec<&'static str>, Vec<String>);
+pub(crate) type TableLocation = (Vec<&'static str>, Vec<String>);
 
-pub fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage) -> String {
+pub(crate) fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage) -> String {
     let describe =
         |(tables, sources): &TableLocation| format!("{} from {}", listed(tables), listed(sources));
     let locations: Vec<String> = locations.iter().map(describe).collect();
@@ -108,7 +108,7 @@ pub fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage
 
 /// The state of the catalog, and whether the planner relied on it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CatalogState {
+pub(crate) enum CatalogState {
     /// The catalog is up to date.
     Fresh,
     /// The catalog is stale, so the planner does not use it to prune (skip) sources.
@@ -118,20 +118,20 @@ pub enum CatalogState {
 }
 
 /// The facts for the caption about splitting a query.
-pub struct SplitFacts<'s> {
+pub(crate) struct SplitFacts<'s> {
     /// Number of sub-queries.
-    pub count: usize,
+    pub(crate) count: usize,
     /// The sources that are queried.
-    pub queried: &'s [String],
+    pub(crate) queried: &'s [String],
     /// The sources that are pruned.
-    pub pruned: &'s [String],
+    pub(crate) pruned: &'s [String],
     /// Whether pushdown is on.
-    pub has_pushdown: bool,
+    pub(crate) has_pushdown: bool,
     /// The state of the catalog.
-    pub catalog: CatalogState,
+    pub(crate) catalog: CatalogState,
 }
 
-pub fn split(
+pub(crate) fn split(
     SplitFacts { count, queried, pruned, has_pushdown, catalog }: &SplitFacts<'_>,
 ) -> String {
     let count = match count {
@@ -162,12 +162,12 @@ pub fn split(
     text + " Plan, under Algorithm, shows the SQL of each."
 }
 
-pub const FROM_COPY: &str = "\
+pub(crate) const FROM_COPY: &str = "\
 No source is queried. All rows are in the engine's copy, so the result is ready at once.";
 
 /// Describes a finished central copy of `count` bytes. `missing` names any sources that were not
 /// copied completely.
-pub fn copied(count: u64, missing: &[String], execution: Execution) -> String {
+pub(crate) fn copied(count: u64, missing: &[String], execution: Execution) -> String {
     let what = match missing {
         [] => format!("every table of every source, {}", bytes(count)),
         _ => format!("{}, but not every table of {}", bytes(count), listed(missing)),
@@ -182,7 +182,7 @@ pub fn copied(count: u64, missing: &[String], execution: Execution) -> String {
     )
 }
 
-pub fn queue(workers: u32, waiting: usize) -> String {
+pub(crate) fn queue(workers: u32, waiting: usize) -> String {
     let wait = if waiting == 1 { "1 query waits" } else { &format!("{waiting} queries wait") };
     format!(
         "The engine has {}, and a worker takes one query at a time. {wait} in the queue.",
@@ -192,7 +192,7 @@ pub fn queue(workers: u32, waiting: usize) -> String {
 
 /// Describes cache hits for these sources. If `is_data_age` is true, `age` counts from the data's
 /// timestamp. Otherwise it counts from when the rows were read or arrived at the engine.
-pub fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
+pub(crate) fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
     let (sources, age) = (listed(sources), short_duration(age));
     let old = if is_data_age {
@@ -206,7 +206,7 @@ pub fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
 /// Describes how node `who` rejects a sub-query because its data is too old. `bound` is the maximum
 /// age that the query allows. It is `None` if the query instead asks for a moment that the node has
 /// not caught up to.
-pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
+pub(crate) fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
     let who = capitalize(who);
     match bound {
         Some(bound) => format!(
@@ -222,21 +222,21 @@ pub fn rejects(who: &str, age: Span, bound: Option<Span>) -> String {
     }
 }
 
-pub fn times_out(timeout: Span, next: &str) -> String {
+pub(crate) fn times_out(timeout: Span, next: &str) -> String {
     format!("No rows have come within {}, so the engine asks {next}.", short_duration(timeout))
 }
 
-pub fn asks_for_newer(next: &str) -> String {
+pub(crate) fn asks_for_newer(next: &str) -> String {
     format!("The engine asks {next} for newer data.")
 }
 
-pub fn hedges(source: &str, next: &str) -> String {
+pub(crate) fn hedges(source: &str, next: &str) -> String {
     format!("The sub-query to {source} takes longer than most, so {next} gets it as well.")
 }
 
 /// Describes a late reply from node `who`. `had_rows` is true if the sub-query already had its
 /// rows, and false if the engine had given up on it.
-pub fn late_reply(who: &str, had_rows: bool) -> String {
+pub(crate) fn late_reply(who: &str, had_rows: bool) -> String {
     let who = capitalize(who);
     if had_rows {
         format!(
@@ -251,7 +251,7 @@ pub fn late_reply(who: &str, had_rows: bool) -> String {
     }
 }
 
-pub fn counted_twice(who: &str) -> String {
+pub(crate) fn counted_twice(who: &str) -> String {
     format!(
         "{} sends rows, too, and they are added to those of another replica. The rule that counts \
          each source only once is off.",
@@ -259,7 +259,7 @@ pub fn counted_twice(who: &str) -> String {
     )
 }
 
-pub fn missing(source: &str, is_reported: bool) -> String {
+pub(crate) fn missing(source: &str, is_reported: bool) -> String {
     if is_reported {
         format!(
             "The engine gets no rows from {source}, so it goes on without them and marks that \
@@ -278,7 +278,7 @@ pub fn missing(source: &str, is_reported: bool) -> String {
 /// Whether a result's prices form a consistent snapshot, meaning that all of them were current at
 /// one moment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum PriceConsistency {
+pub(crate) enum PriceConsistency {
     /// The result has no prices, or prices from only one feed.
     AtMostOneFeed,
     /// The prices form a consistent snapshot.
@@ -291,7 +291,7 @@ pub enum PriceConsistency {
 
 /// The caption's remark on how the sub-queries were scheduled.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Parallelism {
+pub(crate) enum Parallelism {
     /// No remark.
     NoRemark,
     /// The sub-queries ran sequentially. Holds the sum of their latencies.
@@ -302,28 +302,28 @@ pub enum Parallelism {
 }
 
 /// The facts for the caption about a result that the manager has received.
-pub struct ResultFacts {
+pub(crate) struct ResultFacts {
     /// Number of rows.
-    pub rows: u64,
+    pub(crate) rows: u64,
     /// The total, in cents.
-    pub total: Option<i64>,
+    pub(crate) total: Option<i64>,
     /// The query's latency.
-    pub latency: Span,
+    pub(crate) latency: Span,
     /// The remark on how the sub-queries were scheduled.
-    pub parallelism: Parallelism,
+    pub(crate) parallelism: Parallelism,
     /// The age of the oldest input; `None` if nothing was read.
-    pub age: Option<Span>,
+    pub(crate) age: Option<Span>,
     /// The verb for the age, which depends on whether the engine can know it.
-    pub age_verb: &'static str,
+    pub(crate) age_verb: &'static str,
     /// The snapshot consistency of the prices.
-    pub prices: PriceConsistency,
+    pub(crate) prices: PriceConsistency,
     /// Sources that the result reports as missing.
-    pub missing: Vec<String>,
+    pub(crate) missing: Vec<String>,
     /// Whether the result reports a source as older than the bound.
-    pub is_stale: bool,
+    pub(crate) is_stale: bool,
 }
 
-pub fn result(it: &ResultFacts) -> String {
+pub(crate) fn result(it: &ResultFacts) -> String {
     let rows = if it.rows == 0 { "no rows".to_string() } else { pluralize(it.rows, "row") };
     let total = it.total.map_or_else(String::new, |total| format!(", {} in all", money(total)));
     let mut text = format!(
@@ -368,29 +368,31 @@ pub fn result(it: &ResultFacts) -> String {
     text
 }
 
-pub fn rule_off(why: &str) -> String {
+pub(crate) fn rule_off(why: &str) -> String {
     format!("{}. A rule that prevents this is off.", capitalize(why))
 }
 
-pub fn rule_off_or_clock(why: &str) -> String {
+pub(crate) fn rule_off_or_clock(why: &str) -> String {
     format!("{}. The cause is a rule that is off, or a changed clock.", capitalize(why))
 }
 
 /// Latency statistics of a measured workload.
-pub struct LatencyStats {
+pub(crate) struct LatencyStats {
     /// Number of answered queries.
-    pub count: u64,
+    pub(crate) count: u64,
     /// Time from the first query to the last result.
-    pub duration: Span,
+    pub(crate) duration: Span,
     /// Results per second, for a burst.
-    pub rate: Option<u64>,
+    pub(crate) rate: Option<u64>,
     /// The mean latency.
-    pub mean: Span,
+    pub(crate) mean: Span,
     /// The maximum latency.
-    pub longest: Span,
+    pub(crate) longest: Span,
 }
 
-pub fn all_results(LatencyStats { count, duration, rate, mean, longest }: &LatencyStats) -> String {
+pub(crate) fn all_results(
+    LatencyStats { count, duration, rate, mean, longest }: &LatencyStats,
+) -> String {
     let rate = rate.map_or_else(String::new, |rate| format!(", {rate} in a second"));
     format!(
         "{} in {}{rate}. A result takes {} on average, and the slowest takes {}.",
@@ -403,14 +405,14 @@ pub fn all_results(LatencyStats { count, duration, rate, mean, longest }: &Laten
 
 // The market.
 
-pub fn update_lost(feed: &str) -> String {
+pub(crate) fn update_lost(feed: &str) -> String {
     format!(
         "{feed} has new prices, but the update to a replica is lost. The replica keeps running and \
          cannot know that it has missed something."
     )
 }
 
-pub fn jump(feed: &str, percent: i32) -> String {
+pub(crate) fn jump(feed: &str, percent: i32) -> String {
     let direction = if percent > 0 { "rise" } else { "fall" };
     format!("All prices on {feed} {direction} by {}% at once.", percent.unsigned_abs())
 }
@@ -419,7 +421,12 @@ pub fn jump(feed: &str, percent: i32) -> String {
 ///
 /// - `total` is (the result's total, the total at current prices), in cents.
 /// - `is_reported` is true if the result warns that its prices are older than the freshness bound.
-pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported: bool) -> String {
+pub(crate) fn old_prices(
+    feed: &str,
+    age: Span,
+    total: Option<(i64, i64)>,
+    is_reported: bool,
+) -> String {
     let age = short_duration(age);
     let mut text = format!("The prices from {feed} are {age} old, from before the sudden change.");
     text += &match total {
@@ -439,18 +446,18 @@ pub fn old_prices(feed: &str, age: Span, total: Option<(i64, i64)>, is_reported:
     text
 }
 
-pub const PRIMARY_DOWN: &str = " The feed's primary is down.";
+pub(crate) const PRIMARY_DOWN: &str = " The feed's primary is down.";
 
-pub fn unused_old_prices(feed: &str) -> String {
+pub(crate) fn unused_old_prices(feed: &str) -> String {
     format!("The prices from {feed} are from before the sudden change, but no row here uses them.")
 }
 
-pub fn new_prices(feed: &str, node: &str) -> String {
+pub(crate) fn new_prices(feed: &str, node: &str) -> String {
     format!("This result includes the sudden change on {feed}. Those prices come from {node}.")
 }
 
 /// Describes a sell order. `exchange` is the node that executes it.
-pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
+pub(crate) fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
     format!(
         "The manager trusts the result and sells {} of {symbol}, expecting {} each. The order \
          goes to the exchange, which is {exchange}.",
@@ -459,13 +466,13 @@ pub fn sells(shares: i64, symbol: &str, price: i64, exchange: &str) -> String {
     )
 }
 
-pub const NOTHING_TO_SELL: &str = "\
+pub(crate) const NOTHING_TO_SELL: &str = "\
 The manager has no result that shows a price for shares of this feed, so nothing is sold.";
 
 /// Describes the proceeds of a sale. `expected` and `paid` are the expected and the actual price
 /// per share, in cents. `bound` is the age of the stale price. The text recommends a freshness
 /// bound below that age. `None` omits this advice.
-pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> String {
+pub(crate) fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> String {
     let loss = (expected - paid) * shares;
     let (expected, paid) = (money(expected), money(paid));
     match loss {
@@ -489,7 +496,7 @@ pub fn pays(shares: i64, expected: i64, paid: i64, bound: Option<Span>) -> Strin
     }
 }
 
-pub fn catches_up(feed: &str) -> String {
+pub(crate) fn catches_up(feed: &str) -> String {
     format!(
         "A replica of {feed} receives an update again. The update has everything that the replica \
          had missed."
@@ -498,7 +505,7 @@ pub fn catches_up(feed: &str) -> String {
 
 // The freshness bound.
 
-pub fn bound(bound: Span) -> String {
+pub(crate) fn bound(bound: Span) -> String {
     let bound = short_duration(bound);
     format!(
         "The query allows data that is at most {bound} old. A replica with older data rejects its \
@@ -508,7 +515,7 @@ pub fn bound(bound: Span) -> String {
 
 /// The reason why a result has data that is older than the bound.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Aging {
+pub(crate) enum Aging {
     /// The rows come from the central copy.
     InCopy,
     /// The rows met the bound at their source.
@@ -517,7 +524,7 @@ pub enum Aging {
     Unchecked,
 }
 
-pub fn over_bound(age: Span, bound: Span, aging: Aging) -> String {
+pub(crate) fn over_bound(age: Span, bound: Span, aging: Aging) -> String {
     let cause = match aging {
         Aging::InCopy => " A bound cannot make the central copy any newer.",
         Aging::OnTheWay => " Even fresh rows get older while the query runs.",
@@ -532,7 +539,7 @@ pub fn over_bound(age: Span, bound: Span, aging: Aging) -> String {
     )
 }
 
-pub fn within_bound(bound: Span) -> String {
+pub(crate) fn within_bound(bound: Span) -> String {
     format!(
         "These prices are within the freshness bound of {}, so the result has no warning about \
          them. A bound limits the age of data, not how much it has changed.",

@@ -13,7 +13,7 @@ use sim::NodeId;
 
 /// The part of a log that is on disk.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum LogOnDisk {
+pub(crate) enum LogOnDisk {
     /// The whole log.
     Whole,
     /// The entries up to this index.
@@ -24,19 +24,19 @@ pub enum LogOnDisk {
 
 /// The state that survives a node's crash.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct OnDisk {
+pub(crate) struct OnDisk {
     /// The term on disk, if it differs from the term in memory.
-    pub old_term: Option<u32>,
+    pub(crate) old_term: Option<u32>,
     /// Whether the vote is on disk.
-    pub has_vote: bool,
+    pub(crate) has_vote: bool,
     /// The part of the log that is on disk.
-    pub log: LogOnDisk,
+    pub(crate) log: LogOnDisk,
 }
 
 /// The nodes that remain after a crash. Each variant's number counts the voters that are running
 /// and not waiting for repair.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Survivors {
+pub(crate) enum Survivors {
     /// There are no other nodes.
     None,
     /// Without replication, each of them acts alone.
@@ -92,7 +92,7 @@ fn describe_disk(OnDisk { old_term, has_vote, log }: OnDisk, is_replicated: bool
 /// Narrates the crash of `who`. `led` is the term that it was leading, if any, and `disk` is what
 /// its disk holds. `is_replicated` is false without replication, where nodes have no terms or
 /// votes.
-pub fn crash(
+pub(crate) fn crash(
     (who, led): (NodeId, Option<u32>),
     disk: OnDisk,
     is_replicated: bool,
@@ -109,7 +109,7 @@ pub fn crash(
 
 /// Whether a new leader has the entries that were committed before its election.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum InheritedEntries {
+pub(crate) enum InheritedEntries {
     /// It has every committed entry, and no uncommitted request was answered.
     Everything,
     /// It has every committed entry, but an uncommitted request may have been answered.
@@ -119,7 +119,12 @@ pub enum InheritedEntries {
 }
 
 /// Narrates a leader change. `committed` is the number of entries committed before it.
-pub fn takes_over(who: NodeId, term: u32, committed: usize, inherited: InheritedEntries) -> String {
+pub(crate) fn takes_over(
+    who: NodeId,
+    term: u32,
+    committed: usize,
+    inherited: InheritedEntries,
+) -> String {
     let all = match committed {
         0 => "No entry was committed before.".to_string(),
         1 => "Its log has the entry that was committed.".to_string(),
@@ -136,7 +141,7 @@ pub fn takes_over(who: NodeId, term: u32, committed: usize, inherited: Inherited
 
 /// Narrates a new leader's commit. `unresponsive` is the node that the client tried first, if that
 /// node never replied.
-pub fn new_leader_commits(
+pub(crate) fn new_leader_commits(
     who: NodeId,
     term: u32,
     index: u32,
@@ -156,13 +161,13 @@ pub fn new_leader_commits(
     )
 }
 
-pub fn too_few(who: NodeId, up: usize, cluster: Cluster) -> String {
+pub(crate) fn too_few(who: NodeId, up: usize, cluster: Cluster) -> String {
     format!("{} crashes, too. {}", node(who), describe_survivors(Survivors::TooFew(up), cluster))
 }
 
 /// The way in which a restarted node replays its log.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum ReplayMode {
+pub(crate) enum ReplayMode {
     /// It waits to learn what is committed.
     WhenCommitted,
     /// There are no entries to replay.
@@ -175,7 +180,7 @@ pub enum ReplayMode {
 
 /// Narrates a restart. `term` is `None` without replication, `count` is the number of entries in
 /// the log, and `base` is the last index in the snapshot, or 0.
-pub fn restart(
+pub(crate) fn restart(
     who: NodeId,
     term: Option<u32>,
     count: usize,
@@ -205,7 +210,7 @@ pub fn restart(
 
 /// The way in which a node caught up with the leader.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CaughtUp {
+pub(crate) enum CaughtUp {
     /// It received the missing entries.
     ByLog,
     /// It installed a snapshot.
@@ -214,7 +219,7 @@ pub enum CaughtUp {
 
 /// Narrates that `who` has caught up to entry `index`. `status` is the factory machine's status at
 /// that node, and `is_everywhere` says whether all running nodes have that status.
-pub fn caught_up(
+pub(crate) fn caught_up(
     who: NodeId,
     index: u32,
     how: CaughtUp,
@@ -234,7 +239,7 @@ pub fn caught_up(
     format!("{how} In its copy the machine is {status}{everywhere}.")
 }
 
-pub fn unreadable(who: NodeId, number: u32, replication: Replication) -> String {
+pub(crate) fn unreadable(who: NodeId, number: u32, replication: Replication) -> String {
     let then = match replication {
         Replication::Raft => {
             "With an empty log it could help to elect a leader that lacks committed entries, so \
@@ -249,7 +254,7 @@ pub fn unreadable(who: NodeId, number: u32, replication: Replication) -> String 
     )
 }
 
-pub fn log_restored(who: NodeId) -> String {
+pub(crate) fn log_restored(who: NodeId) -> String {
     format!(
         "{} has a new disk, and its log is now as up to date as the one that it lost. The loss no \
          longer keeps it from becoming a candidate.",
@@ -259,7 +264,7 @@ pub fn log_restored(who: NodeId) -> String {
 
 /// Narrates a violation of `guarantee`. `effects` describes the nodes' behavior for each disabled
 /// rule.
-pub fn broken_rule(guarantee: &str, why: &str, effects: &[&str]) -> String {
+pub(crate) fn broken_rule(guarantee: &str, why: &str, effects: &[&str]) -> String {
     let off = if effects.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
     format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(effects))
 }

@@ -11,7 +11,7 @@ use crate::text::{Cluster, node, timeouts};
 use sim::{NodeId, Span};
 
 /// Says what the election timeouts do differently from the usual 150 to 300 ms, if they differ.
-pub fn unusual_timeouts(raft: &Raft) -> Option<String> {
+pub(crate) fn unusual_timeouts(raft: &Raft) -> Option<String> {
     let (shortest, longest) = raft.timeout_range();
     let effect = match raft.built_in_obstacle() {
         _ if (shortest, longest) == (Span::ms(150), Span::ms(300)) => return None,
@@ -42,7 +42,7 @@ pub fn unusual_timeouts(raft: &Raft) -> Option<String> {
 
 /// The way in which a node starts its campaign.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CampaignStart {
+pub(crate) enum CampaignStart {
     /// It is the only node.
     Alone,
     /// It is the only voter.
@@ -55,7 +55,7 @@ pub enum CampaignStart {
     AfterFsync,
 }
 
-pub fn campaigns(who: NodeId, term: u32, how: CampaignStart) -> String {
+pub(crate) fn campaigns(who: NodeId, term: u32, how: CampaignStart) -> String {
     let who = node(who);
     let waited = format!("{who} has not heard from a leader for a whole election timeout.");
     match how {
@@ -76,7 +76,7 @@ pub fn campaigns(who: NodeId, term: u32, how: CampaignStart) -> String {
     }
 }
 
-pub fn leads(
+pub(crate) fn leads(
     who: NodeId,
     term: u32,
     (votes, cluster): (usize, Cluster),
@@ -96,7 +96,7 @@ pub fn leads(
 
 /// The way in which a candidacy fails.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum NoWinner {
+pub(crate) enum NoWinner {
     /// The candidate's election timeout expired.
     TimedOut,
     /// The voters that have not rejected the candidate can no longer form a majority.
@@ -105,14 +105,14 @@ pub enum NoWinner {
 
 /// The voters that have refused a candidate, by reason.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Refusals {
+pub(crate) struct Refusals {
     /// They had voted for another candidate, perhaps for themselves.
-    pub voted: Vec<NodeId>,
+    pub(crate) voted: Vec<NodeId>,
     /// They found the candidate's log not up to date.
-    pub log_behind: Vec<NodeId>,
+    pub(crate) log_behind: Vec<NodeId>,
 }
 
-pub fn no_winner(who: NodeId, term: u32, how: NoWinner, refusals: &Refusals) -> String {
+pub(crate) fn no_winner(who: NodeId, term: u32, how: NoWinner, refusals: &Refusals) -> String {
     let who = node(who);
     let mut text = match how {
         NoWinner::TimedOut => format!(
@@ -139,7 +139,7 @@ pub(super) fn names(ids: &[NodeId]) -> String {
 
 /// The reason why a voter refuses a candidate.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum RefusalReason {
+pub(crate) enum RefusalReason {
     /// The voter is in a later term.
     LaterTerm,
     /// The voter is a leader.
@@ -162,7 +162,7 @@ pub enum RefusalReason {
 }
 
 /// Narrates that `who` refuses `candidate` a vote or PreVote for `term`.
-pub fn rejected(
+pub(crate) fn rejected(
     who: NodeId,
     candidate: NodeId,
     (term, round): (u32, Round),
@@ -198,7 +198,7 @@ pub fn rejected(
 
 /// The reason why a leader steps down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum StepDownReason {
+pub(crate) enum StepDownReason {
     /// It has not heard from a majority.
     NoQuorum,
     /// Another node leads the same term.
@@ -209,7 +209,7 @@ pub enum StepDownReason {
     Removed,
 }
 
-pub fn steps_down(who: NodeId, term: u32, why: StepDownReason) -> String {
+pub(crate) fn steps_down(who: NodeId, term: u32, why: StepDownReason) -> String {
     let because = match why {
         StepDownReason::NoQuorum => {
             "no majority has answered it for an election timeout. Without a majority it cannot \
@@ -226,7 +226,7 @@ pub fn steps_down(who: NodeId, term: u32, why: StepDownReason) -> String {
     format!("{} no longer leads term {term}, because {because}.", node(who))
 }
 
-pub fn deposed(who: NodeId, term: u32, followers: usize) -> String {
+pub(crate) fn deposed(who: NodeId, term: u32, followers: usize) -> String {
     let follow = match followers {
         1 => "1 node still follows".to_string(),
         _ => format!("{followers} nodes still follow"),

@@ -7,14 +7,15 @@ use crate::text::{Cluster, because};
 use lesson::kit::words::{capitalize, pluralize};
 
 /// The clients' history is not linearizable.
-pub const IMPOSSIBLE_RESULTS: &str = "Clients got results that a single machine could not give.";
+pub(crate) const IMPOSSIBLE_RESULTS: &str =
+    "Clients got results that a single machine could not give.";
 /// Without replication, two logs differ.
-pub const DIFFERENT_REQUESTS: &str = "The nodes have applied different requests.";
+pub(crate) const DIFFERENT_REQUESTS: &str = "The nodes have applied different requests.";
 /// Without replication, a connected majority has no leader.
-pub const NEVER_A_LEADER: &str = "No node leads, because replication is off.";
+pub(crate) const NEVER_A_LEADER: &str = "No node leads, because replication is off.";
 
 /// Reports the requests without an answer, each given with its client.
-pub fn unanswered(open: &[(&str, Action)]) -> Option<String> {
+pub(crate) fn unanswered(open: &[(&str, Action)]) -> Option<String> {
     Some(match open {
         [] => return None,
         [(client, action)] => format!("{client} has no answer to “{action}”."),
@@ -31,14 +32,14 @@ pub fn unanswered(open: &[(&str, Action)]) -> Option<String> {
     })
 }
 
-pub fn dropped_changes(count: usize) -> Option<String> {
+pub(crate) fn dropped_changes(count: usize) -> Option<String> {
     let were = if count == 1 { "was" } else { "were" };
     (count > 0).then(|| format!("{} {were} dropped.", pluralize(count as u64, "membership change")))
 }
 
 /// The way in which a cluster lacks a leader.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Vacancy {
+pub(crate) enum Vacancy {
     /// No election was ever won.
     NeverElected,
     /// Every leader has crashed or stepped down.
@@ -47,7 +48,7 @@ pub enum Vacancy {
     Isolated,
 }
 
-pub fn leaderless(raft: &Raft, vacancy: Vacancy, why: Option<Obstacle>) -> String {
+pub(crate) fn leaderless(raft: &Raft, vacancy: Vacancy, why: Option<Obstacle>) -> String {
     let fact = match vacancy {
         Vacancy::NeverElected => "No leader was elected",
         Vacancy::Lost => "No node leads any longer",
@@ -57,7 +58,7 @@ pub fn leaderless(raft: &Raft, vacancy: Vacancy, why: Option<Obstacle>) -> Strin
 }
 
 /// Says how many of the working nodes have the most restrictive of their `statuses`.
-pub fn final_status(statuses: &[Status], Cluster { noun, .. }: Cluster) -> Option<String> {
+pub(crate) fn final_status(statuses: &[Status], Cluster { noun, .. }: Cluster) -> Option<String> {
     let status = statuses.iter().max()?;
     let count = statuses.iter().filter(|it| *it == status).count();
     let who = match (count, statuses.len()) {

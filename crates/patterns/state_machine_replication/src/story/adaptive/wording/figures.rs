@@ -4,14 +4,14 @@ use crate::text::{entries, node};
 use lesson::kit::words::listed;
 use sim::NodeId;
 
-pub const FIGURE_8_A: &str = "\
+pub(crate) const FIGURE_8_A: &str = "\
 Servers S1 to S5 of the figure are Nodes A to E. Node A led term 2 and crashes. Its entry 2 is on \
 two disks of five, its own and that of Node B, so it is not committed.";
-pub const FIGURE_8_B: &str = "\
+pub(crate) const FIGURE_8_B: &str = "\
 Nodes C, D and E never had that entry, so C and D could vote for E. It led term 3 and crashes, \
 too. It leaves another entry 2, of term 3, on its own disk alone.";
 
-pub fn figure_8_c(have: usize) -> String {
+pub(crate) fn figure_8_c(have: usize) -> String {
     format!(
         "Node A is back, leads term 4 and goes on sending its log. Entry 2, of term 2, is now on \
          {have} disks of five. What if A crashes at this moment? Panel (d) has the answer. And if \
@@ -19,7 +19,7 @@ pub fn figure_8_c(have: usize) -> String {
     )
 }
 
-pub fn figure_8_d(have: usize, was_committed: bool) -> String {
+pub(crate) fn figure_8_d(have: usize, was_committed: bool) -> String {
     let lost = if was_committed {
         "Node A had counted that one as committed, and it is lost."
     } else {
@@ -31,7 +31,7 @@ pub fn figure_8_d(have: usize, was_committed: bool) -> String {
     )
 }
 
-pub fn figure_8_e(have: usize) -> String {
+pub(crate) fn figure_8_e(have: usize) -> String {
     format!(
         "Entry 3, of term 4, is on {have} disks of five, and with it the old entry 2. The last \
          entry of Node E is of term 3, so none of these nodes votes for it. What they have can no \
@@ -39,7 +39,7 @@ pub fn figure_8_e(have: usize) -> String {
     )
 }
 
-pub fn figure_8_e_vote(who: NodeId, term: u32) -> String {
+pub(crate) fn figure_8_e_vote(who: NodeId, term: u32) -> String {
     format!(
         "Node E asks for votes in term {term}. {} rejects it: its own last entry is of term 4, and \
          that of Node E of term 3.",
@@ -50,7 +50,7 @@ pub fn figure_8_e_vote(who: NodeId, term: u32) -> String {
 /// Narrates a leader's crash in Figure 7. `appended` is the number of entries that the leader
 /// appended in its term. `committed` is how many of them are committed, and `alone` is how many are
 /// only on the leader's own disk.
-pub fn figure_7_crash(
+pub(crate) fn figure_7_crash(
     who: NodeId,
     term: u32,
     appended: usize,
@@ -78,18 +78,18 @@ pub fn figure_7_crash(
     )
 }
 
-pub const FIGURE_7: &str = "\
+pub(crate) const FIGURE_7: &str = "\
 Node G leads term 8. The logs (a) to (f) of the figure are those of Nodes A to F: (a) and (b) lack \
 entries that G has, (c) and (d) have entries that G lacks, and (e) and (f) both. G knows nothing \
 of that yet.";
-pub const FIGURE_7_ALL: &str = "\
+pub(crate) const FIGURE_7_ALL: &str = "\
 All seven disks have the first entry of term 8 at index 11. So they have the same entries before \
 it, too: a follower takes an entry only if it has the one before.";
 
 /// Narrates the repair of a log in Figure 7. `rejected` is the number of messages that the follower
 /// `who` has rejected. `count` and `terms` describe the entries that it now truncates. It then
 /// appends the entries at the indexes `first..=last`.
-pub fn figure_7_repair(
+pub(crate) fn figure_7_repair(
     who: NodeId,
     rejected: usize,
     (count, terms): (usize, &[u32]),

@@ -10,7 +10,7 @@ use sim::NodeId;
 /// Narrates that `who` rejects a message because it lacks the entry `at`. `hint` is the last index
 /// at which the logs may match, or 0. `is_in_flight` is true if another message is still carrying
 /// the missing entry.
-pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> String {
+pub(crate) fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> String {
     let (who, Position { term, index }) = (node(who), at);
     let but = if is_in_flight { "that entry is still on its way" } else { "it does not" };
     let then = match hint {
@@ -25,7 +25,7 @@ pub fn mismatch(who: NodeId, at: Position, hint: u32, is_in_flight: bool) -> Str
 
 /// The consequence of truncating entries.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum TruncationEffect {
+pub(crate) enum TruncationEffect {
     /// No truncated entry was committed.
     Uncommitted,
     /// No truncated entry was committed. Nodes may still have applied them, because the rule to
@@ -39,7 +39,7 @@ pub enum TruncationEffect {
 
 /// Narrates a truncation. `replaced` is `true` if the leader has other entries at the truncated
 /// indexes, and `false` if the leader's message ends before those indexes.
-pub fn truncation(
+pub(crate) fn truncation(
     who: NodeId,
     count: usize,
     from: u32,
@@ -72,7 +72,7 @@ pub fn truncation(
     )
 }
 
-pub fn old_term(
+pub(crate) fn old_term(
     who: NodeId,
     term: u32,
     entry: Position,
@@ -89,7 +89,7 @@ pub fn old_term(
     )
 }
 
-pub fn snapshot(who: NodeId, index: u32, keeps_sessions: bool) -> String {
+pub(crate) fn snapshot(who: NodeId, index: u32, keeps_sessions: bool) -> String {
     let sessions = if keeps_sessions { format!(" {WITH_SESSIONS}") } else { String::new() };
     format!(
         "{} saves a snapshot of its state and discards the log up to entry {index}.{sessions}",
@@ -97,7 +97,7 @@ pub fn snapshot(who: NodeId, index: u32, keeps_sessions: bool) -> String {
     )
 }
 
-pub fn installed(who: NodeId, index: u32) -> String {
+pub(crate) fn installed(who: NodeId, index: u32) -> String {
     format!(
         "The leader no longer has the entries that it would send next. {} installs its snapshot as \
          of entry {index} instead.",

@@ -7,7 +7,7 @@ use crate::text::node;
 use sim::NodeId;
 
 /// Narrates the start of a new node's catch-up. `last` is the leader's last log index.
-pub fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {
+pub(crate) fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {
     let (new, leader) = (node(new), node(leader));
     let extent =
         if last == 0 { "which is empty".to_string() } else { format!("up to entry {last}") };
@@ -18,7 +18,7 @@ pub fn catch_up(new: NodeId, leader: NodeId, last: u32) -> String {
 }
 
 /// Narrates that the leader has appended the configuration `voters` at `index`.
-pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
+pub(crate) fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
     let needs = match (voters.majority(), voters.count()) {
         (_, 1) => "the one node in it".to_string(),
         (needed, count) => format!("{needed} of its {count} nodes"),
@@ -32,7 +32,7 @@ pub fn voters(leader: NodeId, voters: Voters, index: u32) -> String {
 }
 
 /// Narrates that the leader has appended a configuration at `index` that lacks the `removed` nodes.
-pub fn removed(leader: NodeId, removed: &[NodeId], voters: Voters, index: u32) -> String {
+pub(crate) fn removed(leader: NodeId, removed: &[NodeId], voters: Voters, index: u32) -> String {
     let name = |id: &NodeId| if *id == leader { "itself".to_string() } else { node(*id) };
     let whom = removed.iter().map(name).collect::<Vec<_>>().join(" and ");
     let then = if removed.contains(&leader) {

@@ -14,16 +14,16 @@ mod parts;
 mod questions;
 mod requests;
 
-pub use alerts::*;
+pub(crate) use alerts::*;
 #[cfg(test)]
-pub use clauses::*;
-pub use crashes::*;
-pub use elections::*;
-pub use ending::*;
-pub use figures::*;
-pub use logs::*;
-pub use membership::*;
-pub use network::*;
-pub use parts::*;
-pub use questions::*;
-pub use requests::*;
+pub(crate) use clauses::*;
+pub(crate) use crashes::*;
+pub(crate) use elections::*;
+pub(crate) use ending::*;
+pub(crate) use figures::*;
+pub(crate) use logs::*;
+pub(crate) use membership::*;
+pub(crate) use network::*;
+pub(crate) use parts::*;
+pub(crate) use questions::*;
+pub(crate) use requests::*;

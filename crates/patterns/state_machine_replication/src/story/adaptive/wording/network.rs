@@ -8,7 +8,7 @@ use sim::NodeId;
 
 /// The cluster just after a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Partition {
+pub(crate) enum Partition {
     /// This leader reaches this many voters, including itself.
     Led(NodeId, usize, Cluster),
     /// No running node leads.
@@ -19,7 +19,7 @@ pub enum Partition {
     Unreplicated(String, usize, usize),
 }
 
-pub fn partition(effect: &Partition) -> String {
+pub(crate) fn partition(effect: &Partition) -> String {
     let effect = match effect {
         Partition::Led(who, _, cluster) if cluster.size == 1 => {
             format!("{} needs no other node to commit, but a client must reach it.", node(*who))
@@ -50,7 +50,7 @@ pub fn partition(effect: &Partition) -> String {
     format!("Messages are lost on every connection that is cut. {effect}")
 }
 
-pub fn heals(replication: Replication) -> String {
+pub(crate) fn heals(replication: Replication) -> String {
     let then = match replication {
         Replication::Raft => "A client that is still waiting keeps sending its request.",
         Replication::None => "Without replication, a node never gets the requests that it missed.",
@@ -58,7 +58,7 @@ pub fn heals(replication: Replication) -> String {
     format!("No connection is cut any longer. {then}")
 }
 
-pub fn stuck(
+pub(crate) fn stuck(
     who: NodeId,
     (action, index): (Action, u32),
     reached: usize,

@@ -5,7 +5,7 @@ use lesson::{Phrase, phrase};
 // The story's parts. Each has an id, a title, and a hint on how to trigger it. The hint is shown
 // when the part did not occur. A part with an empty hint is listed only in runs in which it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("factory", "A factory machine", ""),
     phrase("stands", "An election timer runs out", ""),
     phrase(

@@ -8,16 +8,17 @@ use crate::text::{Cluster, because, node};
 use crate::{Raft, Replication};
 use sim::NodeId;
 
-pub const ELECTION_ANSWERS: [&str; 3] = ["This node wins", "Another node wins", "No node wins"];
+pub(crate) const ELECTION_ANSWERS: [&str; 3] =
+    ["This node wins", "Another node wins", "No node wins"];
 
-pub fn election_question(who: NodeId, term: u32) -> String {
+pub(crate) fn election_question(who: NodeId, term: u32) -> String {
     format!("The timer of {} has run out. How will the election for term {term} end?", node(who))
 }
 
-pub const HEAD_START: &str =
+pub(crate) const HEAD_START: &str =
     "The node whose timer runs out first is the first to ask for votes, which is a head start.";
 
-pub fn overtaken(who: NodeId, winner: NodeId) -> String {
+pub(crate) fn overtaken(who: NodeId, winner: NodeId) -> String {
     format!(
         "{} has collected the votes of a majority, and {} has not. An early timer is only a head \
          start, because the votes decide.",
@@ -26,7 +27,7 @@ pub fn overtaken(who: NodeId, winner: NodeId) -> String {
     )
 }
 
-pub fn term_without_winner(raft: &Raft, term: u32, why: Option<Obstacle>) -> String {
+pub(crate) fn term_without_winner(raft: &Raft, term: u32, why: Option<Obstacle>) -> String {
     let why = match why {
         Some(_) => because(raft, why),
         None => ", and too few nodes still have their one vote of that term".to_string(),
@@ -34,19 +35,19 @@ pub fn term_without_winner(raft: &Raft, term: u32, why: Option<Obstacle>) -> Str
     format!("No candidate got a majority for term {term}{why}.")
 }
 
-pub const APPLY_TIME_ANSWERS: [&str; 4] = [
+pub(crate) const APPLY_TIME_ANSWERS: [&str; 4] = [
     "At once",
     "When a majority has it on disk",
     "When every node has it on disk",
     "Not in this run",
 ];
 
-pub fn apply_time_question(who: NodeId, index: u32) -> String {
+pub(crate) fn apply_time_question(who: NodeId, index: u32) -> String {
     format!("When will {} act on this entry, number {index}?", node(who))
 }
 
 /// Explains that `who` applies an entry when it knows of `copies` copies on disk.
-pub fn acts_with(who: NodeId, index: u32, copies: usize, cluster: Cluster) -> String {
+pub(crate) fn acts_with(who: NodeId, index: u32, copies: usize, cluster: Cluster) -> String {
     format!(
         "{} applies entry {index} once it knows that {} it on disk. A majority is {}.",
         node(who),
@@ -55,20 +56,20 @@ pub fn acts_with(who: NodeId, index: u32, copies: usize, cluster: Cluster) -> St
     )
 }
 
-pub fn never_acts(who: NodeId) -> String {
+pub(crate) fn never_acts(who: NodeId) -> String {
     format!("{} never learns that this entry is committed, so it may not act on it.", node(who))
 }
 
-pub const APPLIED_COUNT_ANSWERS: [&str; 3] = ["None", "Some", "All"];
+pub(crate) const APPLIED_COUNT_ANSWERS: [&str; 3] = ["None", "Some", "All"];
 
-pub fn applied_count_question(sensor: &str) -> String {
+pub(crate) fn applied_count_question(sensor: &str) -> String {
     format!(
         "{sensor} will get an answer. How many running nodes will have applied the alert by then?"
     )
 }
 
 /// Explains why `have` of the `running` nodes have applied an alert when the reply arrives.
-pub fn applied_when_answered(
+pub(crate) fn applied_when_answered(
     by: NodeId,
     (have, running): (usize, usize),
     replication: Replication,
@@ -95,17 +96,17 @@ pub fn applied_when_answered(
     }
 }
 
-pub const CATCH_UP_ANSWERS: [&str; 3] =
+pub(crate) const CATCH_UP_ANSWERS: [&str; 3] =
     ["From its log and the entries it is sent", "From a copy of the leader's state", "It will not"];
 
-pub fn catch_up_question(who: NodeId) -> String {
+pub(crate) fn catch_up_question(who: NodeId) -> String {
     format!("How will {} catch up?", node(who))
 }
 
-pub const COMPACTED: &str = "\
+pub(crate) const COMPACTED: &str = "\
 The leader had replaced old entries by a snapshot, so it could no longer send them one by one.";
 
-pub fn replays_log(who: NodeId, index: u32) -> String {
+pub(crate) fn replays_log(who: NodeId, index: u32) -> String {
     format!(
         "{} has its log up to entry {index}, from its disk or from a leader, and applies it in \
          order. So it needs no copy of the leader's state.",
@@ -115,7 +116,7 @@ pub fn replays_log(who: NodeId, index: u32) -> String {
 
 /// The state of a restarted node that never catches up.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Straggler {
+pub(crate) enum Straggler {
     /// It waits for a new disk.
     LostLog,
     /// It is down or paused.
@@ -124,7 +125,7 @@ pub enum Straggler {
     Uninformed,
 }
 
-pub fn stays_behind(who: NodeId, index: u32, why: Straggler) -> String {
+pub(crate) fn stays_behind(who: NodeId, index: u32, why: Straggler) -> String {
     let why = match why {
         Straggler::LostLog => "it has lost its log and waits for a repair",
         Straggler::Stopped => "it has crashed again or is paused",
@@ -133,15 +134,15 @@ pub fn stays_behind(who: NodeId, index: u32, why: Straggler) -> String {
     format!("{} has not applied entry {index} when the run ends, because {why}.", node(who))
 }
 
-pub const SURVIVAL_ANSWERS: [&str; 4] =
+pub(crate) const SURVIVAL_ANSWERS: [&str; 4] =
     ["All of them", "Only some of them", "None of them", "No new leader is elected"];
 
-pub fn survival_question(who: NodeId) -> String {
+pub(crate) fn survival_question(who: NodeId) -> String {
     format!("{} has crashed. Which of the committed entries will the next leader have?", node(who))
 }
 
 /// Explains that `leader` has `kept` of the `count` entries that were committed.
-pub fn inherits(raft: &Raft, leader: NodeId, (kept, count): (usize, usize)) -> String {
+pub(crate) fn inherits(raft: &Raft, leader: NodeId, (kept, count): (usize, usize)) -> String {
     let has = match kept {
         0 => "none of the committed entries".to_string(),
         _ if kept == count => "every committed entry".to_string(),
@@ -158,6 +159,6 @@ pub fn inherits(raft: &Raft, leader: NodeId, (kept, count): (usize, usize)) -> S
     format!("{} is elected with {has}.{why}", node(leader))
 }
 
-pub fn no_successor(raft: &Raft, why: Option<Obstacle>) -> String {
+pub(crate) fn no_successor(raft: &Raft, why: Option<Obstacle>) -> String {
     format!("No node wins another election in this run{}.", because(raft, why))
 }

@@ -15,7 +15,7 @@ use lesson::kit::words::{capitalize, listed};
 use sim::time::Percent;
 use sim::{LocalTime, NodeId};
 
-pub fn factory(raft: &Raft) -> String {
+pub(crate) fn factory(raft: &Raft) -> String {
     let copy = "a copy of the program that controls one factory machine";
     match (raft.nodes, raft.replication) {
         (1, _) => format!("1 node runs {copy}. It has no other node to agree with."),
@@ -45,7 +45,7 @@ pub fn factory(raft: &Raft) -> String {
 
 /// A client's behavior when a request is not answered.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum RetryPolicy {
+pub(crate) enum RetryPolicy {
     /// It retries, and the nodes detect the duplicate.
     Deduplicated,
     /// It retries, and the nodes do not detect the duplicate.
@@ -54,7 +54,12 @@ pub enum RetryPolicy {
     Never,
 }
 
-pub fn reading(sensor: &str, action: Action, number: u32, retry_policy: RetryPolicy) -> String {
+pub(crate) fn reading(
+    sensor: &str,
+    action: Action,
+    number: u32,
+    retry_policy: RetryPolicy,
+) -> String {
     let sends = format!("{sensor} sends “{action}” as its request #{number}");
     match retry_policy {
         RetryPolicy::Deduplicated => format!(
@@ -69,13 +74,13 @@ pub fn reading(sensor: &str, action: Action, number: u32, retry_policy: RetryPol
 }
 
 /// Narrates a reading of a sensor to which no node listens.
-pub fn unheard_reading(sensor: &str, action: Action) -> String {
+pub(crate) fn unheard_reading(sensor: &str, action: Action) -> String {
     format!("{sensor} measures “{action}”, but no node listens to this sensor.")
 }
 
 /// The state of an entry after the step that appends it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum AppendOutcome {
+pub(crate) enum AppendOutcome {
     /// It is waiting to be committed.
     NotApplied,
     /// The only voter has committed and applied it.
@@ -86,7 +91,7 @@ pub enum AppendOutcome {
 
 /// Narrates that the leader appends a request and sends the entry on. `others` is the number of
 /// servers besides the leader.
-pub fn appends(
+pub(crate) fn appends(
     who: NodeId,
     (action, index): (Action, u32),
     (receivers, others): (&[NodeId], usize),
@@ -105,7 +110,7 @@ pub fn appends(
     format!("{} appends “{action}” to its log as entry {index}{sent}. {then}", node(who))
 }
 
-pub fn order(
+pub(crate) fn order(
     who: NodeId,
     (first, sensor): (Action, &str),
     (action, other): (Action, &str),
@@ -121,7 +126,7 @@ pub fn order(
 
 /// The basis on which a leader commits an entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CommitBasis {
+pub(crate) enum CommitBasis {
     /// The leader is the only node.
     Alone,
     /// The leader is the only voter.
@@ -134,7 +139,7 @@ pub enum CommitBasis {
     TooEarly(usize),
 }
 
-pub fn commits(who: NodeId, index: u32, cluster: Cluster, basis: CommitBasis) -> String {
+pub(crate) fn commits(who: NodeId, index: u32, cluster: Cluster, basis: CommitBasis) -> String {
     let who = node(who);
     match basis {
         CommitBasis::Alone => {
@@ -165,7 +170,13 @@ pub fn commits(who: NodeId, index: u32, cluster: Cluster, basis: CommitBasis) ->
 
 /// Narrates that all running nodes have applied a request. `knows_commit` says whether all know
 /// that it is committed, and `same` whether all have the same state.
-pub fn applied(count: usize, client: &str, number: u32, knows_commit: bool, same: bool) -> String {
+pub(crate) fn applied(
+    count: usize,
+    client: &str,
+    number: u32,
+    knows_commit: bool,
+    same: bool,
+) -> String {
     let prefix = if knows_commit { format!("{COMMIT_IS_KNOWN} ") } else { String::new() };
     let same = if same { format!(" {SAME_STATE}") } else { String::new() };
     let all = if count == 2 { "both".to_string() } else { format!("all {count}") };
@@ -174,7 +185,7 @@ pub fn applied(count: usize, client: &str, number: u32, knows_commit: bool, same
 
 /// The recipients of a sensor's request.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Recipients {
+pub(crate) enum Recipients {
     /// The current leader.
     Leader(NodeId),
     /// A stale leader, which does not know that a later term has a leader.
@@ -185,7 +196,7 @@ pub enum Recipients {
     Listeners(Vec<NodeId>),
 }
 
-pub fn alert(sensor: &str, recipients: &Recipients, up: usize, cluster: Cluster) -> String {
+pub(crate) fn alert(sensor: &str, recipients: &Recipients, up: usize, cluster: Cluster) -> String {
     let to = match recipients {
         Recipients::Leader(who) => format!("an alert to {}, the leader.", node(*who)),
         Recipients::FormerLeader(who) => {
@@ -211,7 +222,7 @@ pub fn alert(sensor: &str, recipients: &Recipients, up: usize, cluster: Cluster)
 
 /// The reason why a node applies an alert.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum ShutdownReason {
+pub(crate) enum ShutdownReason {
     /// The alert is committed.
     Committed,
     /// The alert is in the node's log, but not known to be committed.
@@ -220,7 +231,7 @@ pub enum ShutdownReason {
     Heard,
 }
 
-pub fn stops(who: NodeId, index: u32, why: ShutdownReason) -> String {
+pub(crate) fn stops(who: NodeId, index: u32, why: ShutdownReason) -> String {
     let who = node(who);
     match why {
         ShutdownReason::Committed => format!(
@@ -239,7 +250,7 @@ pub fn stops(who: NodeId, index: u32, why: ShutdownReason) -> String {
 
 /// The way in which all nodes came to shut the machine down.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum AllStopped {
+pub(crate) enum AllStopped {
     /// They applied an alert at the same log index.
     SameIndex,
     /// They applied alerts at different log indexes.
@@ -248,7 +259,7 @@ pub enum AllStopped {
     Independently,
 }
 
-pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
+pub(crate) fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
     let all = match size {
         1 => return format!("The only {noun} has applied the alert."),
         2 => format!("Both {noun}s"),
@@ -271,7 +282,7 @@ pub fn all_stopped(Cluster { size, noun }: Cluster, how: AllStopped) -> String {
 /// Narrates that only some of the running nodes have shut the machine down. All arguments count
 /// nodes. `missed` counts those that never received the alert because they listen to other sensors.
 /// `unreached` counts those that listen to its sensor, but have not received it.
-pub fn diverged(stopped: usize, running: usize, missed: usize, unreached: usize) -> String {
+pub(crate) fn diverged(stopped: usize, running: usize, missed: usize, unreached: usize) -> String {
     let others = match missed {
         0 => String::new(),
         1 => " 1 node never heard the alert, because it listens to another sensor.".to_string(),
@@ -290,7 +301,7 @@ pub fn diverged(stopped: usize, running: usize, missed: usize, unreached: usize)
 
 /// The way in which a read was served.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum ReadMethod {
+pub(crate) enum ReadMethod {
     /// A majority confirmed the leader.
     Confirmed,
     /// The leader did not confirm its leadership.
@@ -303,7 +314,7 @@ pub enum ReadMethod {
     Unreplicated,
 }
 
-pub fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
+pub(crate) fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
     let how = match how {
         ReadMethod::Confirmed => format!(", {CONFIRMED}. That is why a read needs no log entry"),
         ReadMethod::Unconfirmed => ", without asking whether it is still the leader".to_string(),
@@ -320,15 +331,15 @@ pub fn read(status: Status, by: NodeId, how: ReadMethod) -> String {
     )
 }
 
-pub const CHANGED_SINCE: &str = " The copy changed while the answer was on its way.";
+pub(crate) const CHANGED_SINCE: &str = " The copy changed while the answer was on its way.";
 
 /// Narrates a read that misses an alert which was confirmed before it began.
-pub fn stale_read(status: Status, by: NodeId, how: ReadMethod) -> String {
+pub(crate) fn stale_read(status: Status, by: NodeId, how: ReadMethod) -> String {
     format!("{} That copy is stale: it lacks a confirmed alert.", read(status, by, how))
 }
 
 /// Narrates a new lease, which expires at `until` on the leader's clock.
-pub fn lease(who: NodeId, until: LocalTime) -> String {
+pub(crate) fn lease(who: NodeId, until: LocalTime) -> String {
     let who = node(who);
     format!(
         "A majority has just answered {who}. Nodes that hear a leader vote for no other one for a \
@@ -339,7 +350,7 @@ pub fn lease(who: NodeId, until: LocalTime) -> String {
 
 /// Narrates that a former leader answers a read under its lease. `ppm` is its clock's rate, where
 /// 1,000,000 is the true rate. `status` is the machine's status on the new leader.
-pub fn late_lease(
+pub(crate) fn late_lease(
     (who, ppm): (NodeId, u32),
     (leader, term): (NodeId, u32),
     status: Status,
@@ -358,7 +369,7 @@ pub fn late_lease(
 
 /// Narrates that a client got two conflicting replies to one request. `by` is the sender of the
 /// second reply.
-pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
+pub(crate) fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
     format!(
         "{who} asked once and got two answers. The first was “{first}”, and {} says “{then}”. \
          There is one machine, but each node knows only the requests that have reached it.",
@@ -368,7 +379,7 @@ pub fn two_answers(who: &str, first: &str, by: NodeId, then: &str) -> String {
 
 /// The relation between a published change and the commit of its entry.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum PublishTiming {
+pub(crate) enum PublishTiming {
     /// The leader has waited for the commit.
     AfterCommit,
     /// The entry happens to be committed, but the rule that makes leaders wait for the commit is
@@ -378,7 +389,7 @@ pub enum PublishTiming {
     Uncommitted,
 }
 
-pub fn published(number: u32, status: Status, how: PublishTiming) -> String {
+pub(crate) fn published(number: u32, status: Status, how: PublishTiming) -> String {
     let change = format!("the change as event {number}, “{status}”");
     match how {
         PublishTiming::AfterCommit => format!(
@@ -392,7 +403,7 @@ pub fn published(number: u32, status: Status, how: PublishTiming) -> String {
     }
 }
 
-pub fn consumed(who: &str, number: u32, item: Item) -> String {
+pub(crate) fn consumed(who: &str, number: u32, item: Item) -> String {
     format!(
         "Event {number}, “{item}”, arrives at a subscriber: {who}. A subscriber accepts events \
          only once and in order, and has no say in what the nodes decide."
@@ -410,7 +421,7 @@ pub enum Duplicate {
     Skipped(u32),
 }
 
-pub fn duplicate_request(who: NodeId, action: Action, how: Duplicate) -> String {
+pub(crate) fn duplicate_request(who: NodeId, action: Action, how: Duplicate) -> String {
     let who = node(who);
     match how {
         Duplicate::InLog => format!(

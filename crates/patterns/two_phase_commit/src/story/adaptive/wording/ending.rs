@@ -8,7 +8,7 @@ use sim::{NodeId, Span};
 
 /// The way in which a request failed.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Failure {
+pub(crate) enum Failure {
     /// The transfer was aborted.
     Aborted,
     /// With `protocol=none`: a debit was rejected.
@@ -22,7 +22,7 @@ pub enum Failure {
 }
 
 /// Reports a failed request. `why` is the reason for an abort, if it is known.
-pub fn failed(tx: &str, failure: Failure, why: Option<String>) -> String {
+pub(crate) fn failed(tx: &str, failure: Failure, why: Option<String>) -> String {
     let how = match (failure, why) {
         (Failure::Aborted, Some(why)) => format!("was aborted, because {why}"),
         (Failure::Aborted, None) => "was aborted".to_string(),
@@ -39,28 +39,28 @@ pub fn failed(tx: &str, failure: Failure, why: Option<String>) -> String {
     format!("{} {how}.", capitalize(tx))
 }
 
-pub fn many_failed(count: usize) -> String {
+pub(crate) fn many_failed(count: usize) -> String {
     format!("{count} requests failed or stayed unfinished.")
 }
 
-pub fn pointless(count: u32) -> String {
+pub(crate) fn pointless(count: u32) -> String {
     format!("The coordinator rejected {} within one account.", pluralize(count, "transfer"))
 }
 
-pub fn done(tx: &str) -> String {
+pub(crate) fn done(tx: &str) -> String {
     format!("{} was carried out in full.", capitalize(tx))
 }
 
-pub fn many_done(count: usize) -> String {
+pub(crate) fn many_done(count: usize) -> String {
     format!("{count} transfers were carried out in full.")
 }
 
-pub fn open(count: u32) -> String {
+pub(crate) fn open(count: u32) -> String {
     format!("The run stops with {} unfinished.", pluralize(count, "request"))
 }
 
 /// States the bank's money. Unlike `in_accounts`, `total` includes the changes that are still due.
-pub fn money_left(in_accounts: i64, total: i64, initial: i64) -> String {
+pub(crate) fn money_left(in_accounts: i64, total: i64, initial: i64) -> String {
     let (held, start) = (money(in_accounts), money(initial));
     let difference = money((total - initial).abs());
     let fate = if total < initial { "is gone" } else { "has appeared from nowhere" };
@@ -78,24 +78,24 @@ pub fn money_left(in_accounts: i64, total: i64, initial: i64) -> String {
     }
 }
 
-pub const NO_TRANSFER: &str = "The coordinator has begun no transfer.";
+pub(crate) const NO_TRANSFER: &str = "The coordinator has begun no transfer.";
 
-pub fn longest_doubt(span: Span) -> String {
+pub(crate) fn longest_doubt(span: Span) -> String {
     format!("A node was in doubt for {}.", duration(span))
 }
 
-pub fn disagreement(tx: &str, committed: NodeId, aborted: NodeId) -> String {
+pub(crate) fn disagreement(tx: &str, committed: NodeId, aborted: NodeId) -> String {
     format!("{} committed {tx}, but {} aborted it.", capitalize(&node(committed)), node(aborted))
 }
 
-pub fn overdraft(lowest: i64) -> String {
+pub(crate) fn overdraft(lowest: i64) -> String {
     format!("An account was overdrawn, down to {}.", money(lowest))
 }
 
-pub fn wrong_audit(sum: i64, initial: i64) -> String {
+pub(crate) fn wrong_audit(sum: i64, initial: i64) -> String {
     format!("An audit found {} instead of {}.", money(sum), money(initial))
 }
 
-pub fn blocked(all: &[NodeId]) -> String {
+pub(crate) fn blocked(all: &[NodeId]) -> String {
     format!("{} never learned the decision.", nodes(all))
 }

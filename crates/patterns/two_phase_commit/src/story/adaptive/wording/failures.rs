@@ -8,7 +8,7 @@ use lesson::live::duration;
 use sim::{NodeId, Span, Status};
 
 /// Narrates a crash. `doubt` lists the nodes that a crash of the coordinator leaves in doubt.
-pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
+pub(crate) fn crash(who: NodeId, doubt: &[NodeId]) -> String {
     let doubt = match doubt {
         [] => String::new(),
         [one] => format!(" {} has prepared and does not know the decision.", node(*one)),
@@ -20,7 +20,13 @@ pub fn crash(who: NodeId, doubt: &[NodeId]) -> String {
     )
 }
 
-pub fn doubt(who: NodeId, tx: &str, has_voted: bool, asks_all: bool, is_locked: bool) -> String {
+pub(crate) fn doubt(
+    who: NodeId,
+    tx: &str,
+    has_voted: bool,
+    asks_all: bool,
+    is_locked: bool,
+) -> String {
     format!(
         "{} has {} {tx} and does not know the decision. It may not guess, so it asks {}{}.",
         node(who),
@@ -30,7 +36,7 @@ pub fn doubt(who: NodeId, tx: &str, has_voted: bool, asks_all: bool, is_locked: 
     )
 }
 
-pub fn all_in_doubt(who: NodeId, tx: &str) -> String {
+pub(crate) fn all_in_doubt(who: NodeId, tx: &str) -> String {
     format!(
         "{0} has asked every other participant about {tx}, and each has replied that it is in \
          doubt, too. Such a reply settles nothing, so {0} has to keep waiting.",
@@ -38,7 +44,7 @@ pub fn all_in_doubt(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn back_in_doubt(who: NodeId, tx: &str) -> String {
+pub(crate) fn back_in_doubt(who: NodeId, tx: &str) -> String {
     format!(
         "{0} has asked every other participant about {tx}, and each has replied that it is in \
          doubt, too. {0} has crashed since it prepared, so it may not take over.",
@@ -46,10 +52,10 @@ pub fn back_in_doubt(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub const ASKS_PEERS_LATER: &str = " Later it may ask its peers.";
+pub(crate) const ASKS_PEERS_LATER: &str = " Later it may ask its peers.";
 
 /// Narrates a decision that comes from a peer. `doubt` is the time that `who` spent in doubt.
-pub fn peer_knows(
+pub(crate) fn peer_knows(
     peer: NodeId,
     who: NodeId,
     tx: &str,
@@ -71,7 +77,7 @@ pub fn peer_knows(
     format!("{peer} tells {who} that {tx} is {decided}.{}{then}", waited.unwrap_or_default())
 }
 
-pub fn takes_over(who: NodeId, tx: &str, coordinator: Status) -> String {
+pub(crate) fn takes_over(who: NodeId, tx: &str, coordinator: Status) -> String {
     let who = node(who);
     let why = if coordinator == Status::Up {
         format!("The coordinator is running, but {who} has waited too long and suspects a crash")
@@ -81,7 +87,7 @@ pub fn takes_over(who: NodeId, tx: &str, coordinator: Status) -> String {
     format!("{why}. It takes over {tx} and asks every other participant how far it has come.")
 }
 
-pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
+pub(crate) fn waits(who: NodeId, tx: &str, behind: &str) -> String {
     format!(
         "{} has locked account {} at {}, so {tx} has to wait until {behind} is decided.",
         capitalize(behind),
@@ -90,7 +96,7 @@ pub fn waits(who: NodeId, tx: &str, behind: &str) -> String {
     )
 }
 
-pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
+pub(crate) fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
     format!(
         "{} has waited {waited} for account {} at {}. Now the account is free, and the node \
          prepares {tx}.",
@@ -101,7 +107,7 @@ pub fn lock_free(who: NodeId, tx: &str, waited: Span) -> String {
 }
 
 /// Narrates a restart. `records` lists the records in the node's log, oldest first.
-pub fn restart(who: NodeId, records: &[String]) -> String {
+pub(crate) fn restart(who: NodeId, records: &[String]) -> String {
     const SHOWN: usize = 6;
     let who = capitalize(&node(who));
     let (earlier, last) = records.split_at(records.len().saturating_sub(SHOWN));
@@ -117,8 +123,8 @@ pub fn restart(who: NodeId, records: &[String]) -> String {
     }
 }
 
-pub const RESTARTS_UNREAD: &str =
+pub(crate) const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 
-pub const RESTARTS_WITHOUT_LOG: &str = "The coordinator restarts, but it keeps no log. So it \
+pub(crate) const RESTARTS_WITHOUT_LOG: &str = "The coordinator restarts, but it keeps no log. So it \
     remembers no transfer, and cannot finish one that it had begun.";

@@ -12,7 +12,7 @@ pub(crate) mod three_phase;
 mod transfer;
 pub(crate) mod variants;
 
-pub use failures::*;
-pub use parts::*;
-pub use skipped_rules::*;
-pub use transfer::*;
+pub(crate) use failures::*;
+pub(crate) use parts::*;
+pub(crate) use skipped_rules::*;
+pub(crate) use transfer::*;

@@ -6,7 +6,7 @@ use lesson::{Phrase, phrase};
 // Story parts: an id, a title, and a hint that is shown if the part did not occur in the run. A
 // part with an empty hint is listed only if it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("accounts", "Every node keeps an account", ""),
     phrase("order", "A customer orders a transfer", "Ask the coordinator for a transfer."),
     phrase("debit", "The money is on its way", "It takes a transfer that the account can pay."),

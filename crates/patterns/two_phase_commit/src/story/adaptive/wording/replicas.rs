@@ -6,7 +6,7 @@ use crate::text::TxName;
 use crate::text::names::node;
 use sim::NodeId;
 
-pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
+pub(crate) fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
     format!(
         "{coordinators} nodes keep the decision on {tx}, so the coordinator sends COMMIT to \
          every other one. It counts once {majority} of the {coordinators} have it on disk."
@@ -15,7 +15,7 @@ pub fn proposal(tx: &str, coordinators: u16, majority: usize) -> String {
 
 /// Narrates the commit point. `is_final` is whether all rules that make a decision final are
 /// enabled.
-pub fn commit_point(tx: &str, is_final: bool) -> String {
+pub(crate) fn commit_point(tx: &str, is_final: bool) -> String {
     let then = if is_final {
         "Any coordinator that takes over finds it, so no single crash can change that."
     } else {
@@ -24,7 +24,7 @@ pub fn commit_point(tx: &str, is_final: bool) -> String {
     format!("A majority of the coordinators has COMMIT on disk, so {tx} is committed. {then}")
 }
 
-pub fn takes_over(who: NodeId, tx: &str) -> String {
+pub(crate) fn takes_over(who: NodeId, tx: &str) -> String {
     format!(
         "A node in doubt has asked {}, which takes over {tx}. It must not guess, so it asks every \
          other coordinator what it has accepted.",
@@ -32,7 +32,12 @@ pub fn takes_over(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn backup_decides(who: NodeId, tx: TxName, decision: Decision, commits: CommittedAt) -> String {
+pub(crate) fn backup_decides(
+    who: NodeId,
+    tx: TxName,
+    decision: Decision,
+    commits: CommittedAt,
+) -> String {
     let node = node(who);
     match decision {
         Decision::Commit => format!(

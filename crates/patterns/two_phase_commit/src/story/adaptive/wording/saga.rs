@@ -9,7 +9,7 @@ use lesson::text::capitalize;
 use sim::NodeId;
 
 /// Narrates the first debit.
-pub fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> String {
+pub(crate) fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> String {
     let then = if is_coordinator_down {
         " The coordinator is down, so it sends no further step for now."
     } else {
@@ -26,7 +26,7 @@ pub fn step(who: NodeId, tx: &str, amount: i64, is_coordinator_down: bool) -> St
 
 /// Describes the `amount` that is debited but not yet credited when the coordinator crashes.
 /// `carried` is the part of it that messages in flight will still credit.
-pub fn in_transit(tx: &str, amount: i64, carried: i64) -> String {
+pub(crate) fn in_transit(tx: &str, amount: i64, carried: i64) -> String {
     let then = match carried {
         0 => "The coordinator's log says where it belongs, and no message carries it.".to_string(),
         _ => in_flight(carried),
@@ -43,7 +43,7 @@ fn in_flight(carried: i64) -> String {
 
 /// Narrates a pending credit. `compensates` is whether the coordinator undoes the steps of a failed
 /// saga.
-pub fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String {
+pub(crate) fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String {
     format!(
         "{} adds {} to {} and marks it as pending. It cannot be spent until {tx} is complete{}.",
         node(who),
@@ -55,7 +55,7 @@ pub fn pending(who: NodeId, tx: &str, amount: i64, compensates: bool) -> String 
 
 /// Narrates a completed saga. `releases` is whether credits are pending until the coordinator
 /// releases them.
-pub fn complete(tx: &str, releases: bool) -> String {
+pub(crate) fn complete(tx: &str, releases: bool) -> String {
     format!(
         "Every step of {tx} is done, and COMMIT is on the coordinator's disk. From now on no step \
          will be undone{}.",
@@ -63,7 +63,7 @@ pub fn complete(tx: &str, releases: bool) -> String {
     )
 }
 
-pub fn rollback(tx: &str, why: Why) -> String {
+pub(crate) fn rollback(tx: &str, why: Why) -> String {
     format!(
         "{} cannot be completed, because {why}. A step that is committed cannot be aborted any \
          more, so it has to be undone by a compensation.",
@@ -72,7 +72,7 @@ pub fn rollback(tx: &str, why: Why) -> String {
 }
 
 /// Narrates a rejected step. `done` is the number of other steps that are done.
-pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
+pub(crate) fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) -> String {
     let then = match done {
         0 => "It was the first step, so there is nothing to undo.".to_string(),
         1 => "1 other step is done already.".to_string(),
@@ -81,7 +81,13 @@ pub fn rejected(tx: &str, who: NodeId, refusal: Option<Refusal>, done: usize) ->
     format!("{} has rejected its step of {tx}{}. {then}", node(who), refusal_clause(who, refusal))
 }
 
-pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, reader: Option<&str>) -> String {
+pub(crate) fn undone(
+    who: NodeId,
+    tx: &str,
+    change: i64,
+    balance: i64,
+    reader: Option<&str>,
+) -> String {
     let (node, account) = (node(who), account(who));
     let (change, balance) = (signed(change), money(balance));
     let then = match reader {
@@ -95,7 +101,7 @@ pub fn undone(who: NodeId, tx: &str, change: i64, balance: i64, reader: Option<&
 
 /// The state in which the coordinator closes a saga.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum SagaEnding {
+pub(crate) enum SagaEnding {
     /// No node has anything left to do.
     Finished,
     /// The coordinator does not wait for acknowledgments, because a rule is disabled.
@@ -106,7 +112,12 @@ pub enum SagaEnding {
 
 /// Narrates the end of a saga. `sum` is the bank's current total, `initial` is its initial total,
 /// and `carried` is the part of `sum` that is in messages in flight.
-pub fn end(tx: &str, ending: SagaEnding, (sum, initial): (i64, i64), carried: i64) -> String {
+pub(crate) fn end(
+    tx: &str,
+    ending: SagaEnding,
+    (sum, initial): (i64, i64),
+    carried: i64,
+) -> String {
     let ending = match ending {
         SagaEnding::Finished => format!(
             "No node has anything left to do for {tx}, so the coordinator closes it and can forget \

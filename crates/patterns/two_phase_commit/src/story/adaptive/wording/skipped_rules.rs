@@ -5,7 +5,7 @@ use crate::text::names::{account, node};
 use sim::NodeId;
 
 /// Narrates that the node `who` skips `line` of the algorithm, because that rule is disabled.
-pub fn skipped_rule(line: Line, who: NodeId) -> String {
+pub(crate) fn skipped_rule(line: Line, who: NodeId) -> String {
     let (node, account) = (node(who), account(who));
     match line {
         Line::CheckMoney => format!(

@@ -11,7 +11,7 @@ fn have_precommit(all: &[NodeId]) -> String {
 }
 
 /// Explains the moment of the commit. `ready` lists the nodes that could commit alone.
-pub fn on_disk(ready: &[NodeId]) -> String {
+pub(crate) fn on_disk(ready: &[NodeId]) -> String {
     let rule = "The coordinator writes COMMIT only after the PRECOMMIT round.";
     if ready.is_empty() {
         return rule.to_string();
@@ -25,19 +25,24 @@ pub fn on_disk(ready: &[NodeId]) -> String {
 
 /// Returns a sentence, with a leading space, about the nodes that can commit alone after a crash of
 /// the coordinator.
-pub fn can_go_on(ready: &[NodeId], tx: &str) -> String {
+pub(crate) fn can_go_on(ready: &[NodeId], tx: &str) -> String {
     format!(" {}, so {tx} can still commit.", have_precommit(ready))
 }
 
 /// Returns the clause, after "because", that says why `who` may commit. `witness` has PRECOMMIT.
-pub fn found_precommit(who: NodeId, witness: NodeId) -> String {
+pub(crate) fn found_precommit(who: NodeId, witness: NodeId) -> String {
     let witness = if witness == who { "it".to_string() } else { node(witness) };
     format!("{witness} has PRECOMMIT")
 }
 
 /// Narrates the abort by a participant that has taken over. `ready` lists the nodes that have
 /// PRECOMMIT all the same.
-pub fn aborts(who: NodeId, tx: TxName, committed_at: CommittedAt, ready: &[NodeId]) -> String {
+pub(crate) fn aborts(
+    who: NodeId,
+    tx: TxName,
+    committed_at: CommittedAt,
+    ready: &[NodeId],
+) -> String {
     let conflict = if committed_at == CommittedAt::None && !ready.is_empty() {
         format!("But {}, which {} has not learned.", have_precommit(ready), node(who))
     } else {
@@ -51,7 +56,7 @@ pub fn aborts(who: NodeId, tx: TxName, committed_at: CommittedAt, ready: &[NodeI
 }
 
 /// Narrates the question of a restarted participant that has PRECOMMIT.
-pub fn doubts_again(who: NodeId, tx: &str) -> String {
+pub(crate) fn doubts_again(who: NodeId, tx: &str) -> String {
     format!(
         "{} has PRECOMMIT for {tx}, but the others may have decided either way while it was down. \
          So it asks the coordinator and every other participant.",
@@ -59,7 +64,7 @@ pub fn doubts_again(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn peers_in_doubt(who: NodeId) -> String {
+pub(crate) fn peers_in_doubt(who: NodeId) -> String {
     format!(
         "Every other participant has replied that it has neither PRECOMMIT nor a decision, so {} \
          has to wait.",

@@ -10,7 +10,7 @@ use crate::text::names::{Names, TxName, account, entry, node};
 use lesson::kit::words::capitalize;
 use sim::NodeId;
 
-pub fn accounts(nodes: u16, balance: i64) -> String {
+pub(crate) fn accounts(nodes: u16, balance: i64) -> String {
     let [(first, a), (last, z)] = [NodeId(1), NodeId(nodes)].map(|id| (node(id), account(id)));
     let kept = match nodes {
         2 => format!("{first} keeps account {a} and {last} keeps account {z}"),
@@ -25,7 +25,7 @@ pub fn accounts(nodes: u16, balance: i64) -> String {
 
 /// The coordinator's first action on a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum FirstAction {
+pub(crate) enum FirstAction {
     /// Asks the nodes to prepare.
     Asks,
     /// With `protocol=none`: sends the debit.
@@ -38,7 +38,7 @@ pub enum FirstAction {
     Crashes,
 }
 
-pub fn order(command: &Command, first_action: FirstAction) -> String {
+pub(crate) fn order(command: &Command, first_action: FirstAction) -> String {
     let then = match first_action {
         FirstAction::Asks => {
             "It notes BEGIN in its log, so far only in memory, and asks every node concerned to \
@@ -57,13 +57,13 @@ pub fn order(command: &Command, first_action: FirstAction) -> String {
     format!("The coordinator gets an order: {command}. {then}")
 }
 
-pub fn order_lost(command: &Command) -> String {
+pub(crate) fn order_lost(command: &Command) -> String {
     format!("The coordinator is down, so an order is lost: {command}.")
 }
 
 /// Narrates a debit with `protocol=none`. `is_known` is whether the coordinator still remembers the
 /// transfer.
-pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
+pub(crate) fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
     let where_to = if is_known {
         "only the memory of the coordinator says where it belongs"
     } else {
@@ -80,7 +80,7 @@ pub fn debit(who: NodeId, tx: &str, amount: i64, is_known: bool) -> String {
 
 /// An account's role in a transaction that it prepares.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum AccountRole {
+pub(crate) enum AccountRole {
     /// Pays, with sufficient funds.
     Pay,
     /// Pays without sufficient funds, because the rule that checks the balance is disabled.
@@ -94,7 +94,7 @@ pub enum AccountRole {
 }
 
 /// Narrates a prepare. `saves_first` is whether the node waits for its disk before it votes.
-pub fn prepare(
+pub(crate) fn prepare(
     who: NodeId,
     tx: TxName,
     role: AccountRole,
@@ -128,7 +128,7 @@ pub fn prepare(
 
 /// A participant's behavior after its yes vote.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum AfterVote {
+pub(crate) enum AfterVote {
     /// Waits for the decision.
     WaitsForDecision,
     /// Three-phase: the nodes may decide among themselves.
@@ -142,7 +142,7 @@ pub enum AfterVote {
     UnawareOfNo(NodeId),
 }
 
-pub fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
+pub(crate) fn yes(who: NodeId, tx: &str, behavior: AfterVote) -> String {
     let then = match behavior {
         AfterVote::UnawareOfNo(voter) => {
             &format!("It does not know that {} has voted no, so it is in doubt.", node(voter))
@@ -179,7 +179,7 @@ pub(super) fn refusal_clause(who: NodeId, refusal: Option<Refusal>) -> String {
 
 /// Narrates a no vote. `has_promised` is whether the node voted yes before a crash and, because of
 /// a broken rule, forgot that vote.
-pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -> String {
+pub(crate) fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -> String {
     let then = if has_promised {
         "It has forgotten that it voted yes before its crash."
     } else {
@@ -192,20 +192,20 @@ pub fn no(who: NodeId, tx: &str, refusal: Option<Refusal>, has_promised: bool) -
     )
 }
 
-pub fn debit_rejected(tx: &str) -> String {
+pub(crate) fn debit_rejected(tx: &str) -> String {
     format!(
         "The account that should pay for {tx} did not hold enough money. Its node has rejected the \
          debit, so no balance has changed for it."
     )
 }
 
-pub fn votes(tx: &str) -> String {
+pub(crate) fn votes(tx: &str) -> String {
     format!("Every node has voted yes on {tx}, but it has not changed any balance yet.")
 }
 
 /// The degree to which the coordinator's commit is final.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Finality {
+pub(crate) enum Finality {
     /// The commit is final.
     Final,
     /// The commit is sent before it is on disk, because a rule is disabled.
@@ -224,7 +224,7 @@ pub enum Finality {
     RuleOff,
 }
 
-pub fn commit_point(tx: &str, finality: Finality) -> String {
+pub(crate) fn commit_point(tx: &str, finality: Finality) -> String {
     let then = match finality {
         Finality::TooEarly => {
             return format!(
@@ -259,7 +259,12 @@ pub fn commit_point(tx: &str, finality: Finality) -> String {
 }
 
 /// Narrates a commit that the coordinator has not decided. `witness` is a node with PRECOMMIT.
-pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool, witness: Option<NodeId>) -> String {
+pub(crate) fn commits_alone(
+    who: NodeId,
+    tx: &str,
+    all_yes: bool,
+    witness: Option<NodeId>,
+) -> String {
     let commits = format!("{} commits {tx} without the coordinator", node(who));
     match witness {
         _ if !all_yes => format!("{commits}, although not every node has voted yes."),
@@ -271,7 +276,7 @@ pub fn commits_alone(who: NodeId, tx: &str, all_yes: bool, witness: Option<NodeI
     }
 }
 
-pub fn commits_in_crash(tx: &str) -> String {
+pub(crate) fn commits_in_crash(tx: &str) -> String {
     format!(
         "The coordinator crashes, but its disk has finished writing COMMIT. So {tx} is \
          committed, although the coordinator has not told any node."
@@ -280,7 +285,7 @@ pub fn commits_in_crash(tx: &str) -> String {
 
 /// The place, if any, where a transaction is already committed when a node aborts it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum CommittedAt {
+pub(crate) enum CommittedAt {
     /// Nowhere.
     None,
     /// At the given node.
@@ -291,7 +296,7 @@ pub enum CommittedAt {
     Majority,
 }
 
-pub fn commit_conflict(tx: TxName, committed_at: CommittedAt) -> String {
+pub(crate) fn commit_conflict(tx: TxName, committed_at: CommittedAt) -> String {
     match committed_at {
         CommittedAt::None => {
             format!("No node has committed {tx}, so it has not changed any balance.")
@@ -304,13 +309,13 @@ pub fn commit_conflict(tx: TxName, committed_at: CommittedAt) -> String {
     }
 }
 
-pub fn aborted(tx: TxName, why: &str, committed_at: CommittedAt) -> String {
+pub(crate) fn aborted(tx: TxName, why: &str, committed_at: CommittedAt) -> String {
     let subject = capitalize(&tx.to_string());
     format!("{subject} is aborted, because {why}. {}", commit_conflict(tx, committed_at))
 }
 
 /// Narrates a participant's abort.
-pub fn aborts(
+pub(crate) fn aborts(
     who: NodeId,
     tx: TxName,
     why: Why,
@@ -322,7 +327,7 @@ pub fn aborts(
 }
 
 /// Narrates an abort that the coordinator answered only because its log has no decision.
-pub fn aborts_presumably(
+pub(crate) fn aborts_presumably(
     who: NodeId,
     tx: TxName,
     variant: Variant,
@@ -343,7 +348,7 @@ pub fn aborts_presumably(
 
 /// Narrates that a participant applies a decision. `still_locked` lists the other participants that
 /// have yet to apply the transfer. Their accounts stay locked until they do.
-pub fn decision_applied(
+pub(crate) fn decision_applied(
     who: NodeId,
     tx: &str,
     decision: Decision,
@@ -375,7 +380,7 @@ pub fn decision_applied(
 
 /// The way in which the coordinator closes a transfer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub(crate) enum Ending {
     /// With `protocol=none`: every node has answered.
     Answered,
     /// All rules that make the decision final are enabled.
@@ -387,7 +392,7 @@ pub enum Ending {
     Kept,
 }
 
-pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
+pub(crate) fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
     let known = match ending {
         Ending::Answered => {
             format!("Every node concerned has answered about {tx}, so the coordinator forgets it.")
@@ -408,7 +413,7 @@ pub fn end(tx: &str, ending: Ending, (sum, initial): (i64, i64)) -> String {
     format!("{known} {}", total_sentence(sum, initial))
 }
 
-pub fn audit(sum: i64, initial: i64) -> String {
+pub(crate) fn audit(sum: i64, initial: i64) -> String {
     // If the sum differs from the initial total, do not call the difference lost money. With
     // `protocol=none`, some money may just have been in transit during the audit.
     let then = if sum == initial {

@@ -4,7 +4,7 @@ use crate::Variant;
 use crate::text::names::node;
 use sim::NodeId;
 
-pub fn introduction(variant: Variant) -> Option<&'static str> {
+pub(crate) fn introduction(variant: Variant) -> Option<&'static str> {
     Some(match variant {
         Variant::Basic => return None,
         Variant::None => {
@@ -32,7 +32,7 @@ pub fn introduction(variant: Variant) -> Option<&'static str> {
     })
 }
 
-pub fn cheap_abort(who: NodeId) -> String {
+pub(crate) fn cheap_abort(who: NodeId) -> String {
     format!(
         "{} logs ABORT without waiting for its disk, and sends no acknowledgement. If a crash \
          erases that record, the node can ask again and will get the same decision.",
@@ -40,7 +40,7 @@ pub fn cheap_abort(who: NodeId) -> String {
     )
 }
 
-pub fn precommit(who: NodeId, tx: &str) -> String {
+pub(crate) fn precommit(who: NodeId, tx: &str) -> String {
     format!(
         "{} receives PRECOMMIT, so it knows that every node voted yes on {tx}. It changes no \
          balance yet, but it could now commit without the coordinator.",
@@ -48,7 +48,7 @@ pub fn precommit(who: NodeId, tx: &str) -> String {
     )
 }
 
-pub fn precommit_after_restart(who: NodeId, tx: &str) -> String {
+pub(crate) fn precommit_after_restart(who: NodeId, tx: &str) -> String {
     format!(
         "{} receives PRECOMMIT, so it knows that every node voted yes on {tx}. It has crashed \
          since it prepared, so it still has to learn the decision from another node.",

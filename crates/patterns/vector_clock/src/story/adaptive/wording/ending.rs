@@ -5,7 +5,7 @@ use crate::engine::slot::server;
 use sim::NodeId;
 
 /// Describes the unlikes that found no like to remove, each given with its server and user.
-pub fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {
+pub(crate) fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {
     Some(match all {
         [] => return None,
         [(who, user)] => format!("{} had no like to remove for User {user}.", server(*who)),
@@ -15,7 +15,7 @@ pub fn ignored_unlikes(all: &[(NodeId, &str)]) -> Option<String> {
 
 /// Compares the counts of the running servers with the right one. `users` is the number of users
 /// who like the post, from which even a correct counter can differ.
-pub fn count(shown: &[i128], servers: u16, expected: i128, users: i128) -> String {
+pub(crate) fn count(shown: &[i128], servers: u16, expected: i128, users: i128) -> String {
     let Some((&least, &most)) = shown.iter().min().zip(shown.iter().max()) else {
         return "No server is running.".to_string();
     };

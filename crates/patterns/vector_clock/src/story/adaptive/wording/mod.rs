@@ -18,7 +18,7 @@ use sim::vector::row;
 // Story parts: an id, a title, and a hint on how to trigger the part. The page lists a part that
 // has no hint only if it occurs in the run.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("post", "A post with no likes yet", ""),
     phrase("like", "A user likes the post", "Ask a server to count a like."),
     phrase(
@@ -63,7 +63,7 @@ pub(crate) fn all_servers(servers: u16) -> String {
     }
 }
 
-pub fn post(author: &str, servers: u16, version: &PostClock) -> String {
+pub(crate) fn post(author: &str, servers: u16, version: &PostClock) -> String {
     format!(
         "User {author} has posted “Excited for the weekend!”, and {servers} servers keep a copy \
          each. The vector clock of the post, {version}, counts changes to its likes, with one \
@@ -72,7 +72,7 @@ pub fn post(author: &str, servers: u16, version: &PostClock) -> String {
 }
 
 /// Like `post`, while the rule `own-entry` is off.
-pub fn post_with_shared_entry(author: &str, servers: u16, version: &PostClock) -> String {
+pub(crate) fn post_with_shared_entry(author: &str, servers: u16, version: &PostClock) -> String {
     format!(
         "User {author} has posted “Excited for the weekend!”, and {servers} servers keep a copy \
          each. The vector clock of the post, {version}, counts changes to its likes, but all \
@@ -80,7 +80,7 @@ pub fn post_with_shared_entry(author: &str, servers: u16, version: &PostClock) -
     )
 }
 
-pub fn like(who: NodeId, CountedClick { user, slot, clock, .. }: &CountedClick) -> String {
+pub(crate) fn like(who: NodeId, CountedClick { user, slot, clock, .. }: &CountedClick) -> String {
     format!(
         "User {user} likes the post on {}. The server counts the like at once, without asking the \
          others, and adds one to entry {slot}. Its clock is now {clock}.",
@@ -89,11 +89,11 @@ pub fn like(who: NodeId, CountedClick { user, slot, clock, .. }: &CountedClick) 
 }
 
 /// A server, its version vector and its like count.
-pub type ServerState<'h> = (NodeId, &'h PostClock, i128);
+pub(crate) type ServerState<'h> = (NodeId, &'h PostClock, i128);
 
 /// Describes the concurrent versions of servers `a` and `b`, just after server `who` has counted a
 /// like.
-pub fn concurrent_likes(
+pub(crate) fn concurrent_likes(
     (who, CountedClick { user, .. }): (NodeId, &CountedClick),
     (a, version_a, count_a): ServerState<'_>,
     (b, version_b, count_b): ServerState<'_>,
@@ -112,7 +112,7 @@ pub fn concurrent_likes(
     )
 }
 
-pub fn sends(
+pub(crate) fn sends(
     who: NodeId,
     to: &[NodeId],
     version: &PostClock,
@@ -129,7 +129,7 @@ pub fn sends(
 
 /// Explains the vector clock that counts all events. Takes the message's clock and the receiver's
 /// clock after the arrival.
-pub fn clock(sent: &[u64], to: NodeId, after: &[u64]) -> String {
+pub(crate) fn clock(sent: &[u64], to: NodeId, after: &[u64]) -> String {
     format!(
         "Apart from the post, each message carries a classic vector clock, here {}, which counts \
          every event. {} keeps the larger of each entry and adds one to its own: {}.",
@@ -139,7 +139,7 @@ pub fn clock(sent: &[u64], to: NodeId, after: &[u64]) -> String {
     )
 }
 
-pub fn merge(who: NodeId, comparison: &Comparison) -> String {
+pub(crate) fn merge(who: NodeId, comparison: &Comparison) -> String {
     let how = match comparison.merges {
         MergeAction::Replaces => "It takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "For every server it keeps the larger count",
@@ -174,7 +174,7 @@ fn concurrent_copies(who: NodeId, comparison: &Comparison, how: &str) -> String 
 
 /// The reason why a version is considered newer.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum NewerReason {
+pub(crate) enum NewerReason {
     /// It includes all updates of the other version.
     Includes,
     /// The sum of its entries is larger. Versions are compared this way only if the `by-entry` rule
@@ -185,7 +185,7 @@ pub enum NewerReason {
     ByEntries,
 }
 
-pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason) -> String {
+pub(crate) fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason) -> String {
     let Comparison { from, merges, mine, theirs, had, count, .. } = comparison;
     let (from, who) = (server(*from), server(who));
     let why = match newer {
@@ -205,7 +205,12 @@ pub fn newer(who: NodeId, comparison: &Comparison, newer: NewerReason) -> String
     format!("{theirs} from {from} {why}. {who} {then} and shows {}.", likes(*count))
 }
 
-pub fn all_converged(version: &PostClock, shown: &[i128], expected: i128, merge: Merge) -> String {
+pub(crate) fn all_converged(
+    version: &PostClock,
+    shown: &[i128],
+    expected: i128,
+    merge: Merge,
+) -> String {
     let everybody = all_servers(shown.len() as u16);
     if shown.iter().all(|one| *one == expected) {
         let why = match merge {
@@ -236,12 +241,20 @@ pub(crate) fn range_of_likes(shown: &[i128]) -> String {
     }
 }
 
-pub fn resends_known_copy(who: NodeId, version: &PostClock, to: NodeId, had: &PostClock) -> String {
+pub(crate) fn resends_known_copy(
+    who: NodeId,
+    version: &PostClock,
+    to: NodeId,
+    had: &PostClock,
+) -> String {
     let (who, to) = (server(who), server(to));
     format!("{who} sends its copy with the clock {version} to {to}, whose own clock is {had}.")
 }
 
-pub fn nothing_new(who: NodeId, Comparison { found, mine, theirs, .. }: &Comparison) -> String {
+pub(crate) fn nothing_new(
+    who: NodeId,
+    Comparison { found, mine, theirs, .. }: &Comparison,
+) -> String {
     let why = match found {
         VersionOrder::Same if mine == theirs => format!("Both copies are at {mine}"),
         VersionOrder::Same => format!("{theirs} and {mine} have the same sum"),
@@ -251,12 +264,12 @@ pub fn nothing_new(who: NodeId, Comparison { found, mine, theirs, .. }: &Compari
     format!("{why}, so {} finds nothing new and keeps its likes as they are.", server(who))
 }
 
-pub const SPLIT: &str = "\
+pub(crate) const SPLIT: &str = "\
 Some servers cannot reach each other. A running server can still count likes, because a like \
 needs no other server.";
 
 /// Describes a restart. `has_new_slot` says whether the server now counts in a new vector entry.
-pub fn restart(
+pub(crate) fn restart(
     who: NodeId,
     slot: Slot,
     version: &PostClock,
@@ -282,10 +295,10 @@ pub fn restart(
     }
 }
 
-pub const LIKE_GONE: &str =
+pub(crate) const LIKE_GONE: &str =
     "A like is on no server any more, although its user was told that it counts.";
 
-pub fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) -> String {
+pub(crate) fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) -> String {
     format!(
         "By its clock, {version}, {} lacks no change, but it shows {} instead of {expected}.",
         server(who),
@@ -293,7 +306,7 @@ pub fn like_lost(who: NodeId, version: &PostClock, shown: i128, expected: i128) 
     )
 }
 
-pub fn like_dropped(who: NodeId, shown: i128, expected: i128) -> String {
+pub(crate) fn like_dropped(who: NodeId, shown: i128, expected: i128) -> String {
     format!(
         "Every like has reached {}, but it has not kept them all. It shows {} instead of \
          {expected}.",
@@ -302,7 +315,7 @@ pub fn like_dropped(who: NodeId, shown: i128, expected: i128) -> String {
     )
 }
 
-pub fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
+pub(crate) fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
     format!(
         "{} shows {}, but users gave only {given}. A number that already included a like was added \
          to one that included it, too.",
@@ -311,7 +324,7 @@ pub fn double_counted(who: NodeId, shown: i128, given: i128) -> String {
     )
 }
 
-pub fn comment(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
+pub(crate) fn comment(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
     format!(
         "User {author} writes “{text}” on {}. The server sends it to its neighbors, with a \
          vector of the comments that were shown there.",
@@ -319,7 +332,7 @@ pub fn comment(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
     )
 }
 
-pub fn overtakes(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
+pub(crate) fn overtakes(who: NodeId, Comment { author, text, .. }: &Comment) -> String {
     format!(
         "User {author} has read a comment on {} and replies “{text}”. The comment itself has not \
          reached every server yet.",
@@ -327,7 +340,7 @@ pub fn overtakes(who: NodeId, Comment { author, text, .. }: &Comment) -> String 
     )
 }
 
-pub fn waits(who: NodeId, comment: &Comment, missing: &[Dot<Slot>]) -> String {
+pub(crate) fn waits(who: NodeId, comment: &Comment, missing: &[Dot<Slot>]) -> String {
     format!(
         "{} arrives at {} before {}. Its vector counts a comment that the server does not show \
          yet, so the server holds it back.",
@@ -337,7 +350,7 @@ pub fn waits(who: NodeId, comment: &Comment, missing: &[Dot<Slot>]) -> String {
     )
 }
 
-pub fn too_early(who: NodeId, comment: &Comment) -> String {
+pub(crate) fn too_early(who: NodeId, comment: &Comment) -> String {
     format!(
         "{} shows {}, although the comment it answers has not arrived. Readers there cannot know \
          what it is about.",
@@ -346,6 +359,6 @@ pub fn too_early(who: NodeId, comment: &Comment) -> String {
     )
 }
 
-pub fn parent_arrives(who: NodeId, comment: &Comment, reply: &Comment) -> String {
+pub(crate) fn parent_arrives(who: NodeId, comment: &Comment, reply: &Comment) -> String {
     format!("{} now shows {}, and {} below it.", server(who), named(comment), named(reply))
 }

@@ -7,17 +7,17 @@ use crate::engine::slot::{likes, server};
 use crate::text::names::named;
 use sim::NodeId;
 
-pub fn which_is_newer(who: NodeId) -> String {
+pub(crate) fn which_is_newer(who: NodeId) -> String {
     format!("{} will compare this copy with its own. Which one will it find newer?", server(who))
 }
 
-pub const THE_RECEIVERS: &str = "The receiver's";
-pub const THE_SENDERS: &str = "The sender's";
-pub const NEITHER: &str = "Neither";
-pub const THE_SAME: &str = "They are the same";
+pub(crate) const THE_RECEIVERS: &str = "The receiver's";
+pub(crate) const THE_SENDERS: &str = "The sender's";
+pub(crate) const NEITHER: &str = "Neither";
+pub(crate) const THE_SAME: &str = "They are the same";
 
 /// Explains the result of comparing two versions.
-pub fn compared(Comparison { found, mine, theirs, .. }: &Comparison) -> String {
+pub(crate) fn compared(Comparison { found, mine, theirs, .. }: &Comparison) -> String {
     let (newer, older) = match found {
         VersionOrder::Concurrent => {
             return format!(
@@ -41,19 +41,19 @@ pub fn compared(Comparison { found, mine, theirs, .. }: &Comparison) -> String {
     }
 }
 
-pub fn how_many_likes(who: NodeId) -> String {
+pub(crate) fn how_many_likes(who: NodeId) -> String {
     format!(
         "Later, {} receives a copy that is newer than its own. How many likes will it show then?",
         server(who)
     )
 }
 
-pub const TOO_FEW: &str = "Too few: some are lost";
-pub const EACH_ONCE: &str = "All that it has heard of, each once";
-pub const TOO_MANY: &str = "Too many: some count twice";
+pub(crate) const TOO_FEW: &str = "Too few: some are lost";
+pub(crate) const EACH_ONCE: &str = "All that it has heard of, each once";
+pub(crate) const TOO_MANY: &str = "Too many: some count twice";
 
 /// Explains the count after a merge. `expected` is the right count for the merged version.
-pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
+pub(crate) fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
     let how = match it.merges {
         MergeAction::Replaces => "takes the other copy instead of its own",
         MergeAction::By(Merge::PerSlotMax) => "keeps the larger count for each server",
@@ -70,37 +70,38 @@ pub fn count(who: NodeId, it: &Comparison, expected: i128) -> String {
     )
 }
 
-pub fn what_changes(who: NodeId) -> String {
+pub(crate) fn what_changes(who: NodeId) -> String {
     format!("What will happen to the likes on {} when this copy arrives?", server(who))
 }
 
-pub const NOTHING: &str = "Nothing";
-pub const SOME_ADDED: &str = "Some are added";
-pub const SOME_LOST: &str = "Some are lost";
+pub(crate) const NOTHING: &str = "Nothing";
+pub(crate) const SOME_ADDED: &str = "Some are added";
+pub(crate) const SOME_LOST: &str = "Some are lost";
 
-pub const NOTHING_NEW: &str =
+pub(crate) const NOTHING_NEW: &str =
     "No entry of the arriving clock is larger than the receiver's, so the copy holds no new like.";
 
-pub fn changed(who: NodeId, Comparison { had, count, .. }: &Comparison) -> String {
+pub(crate) fn changed(who: NodeId, Comparison { had, count, .. }: &Comparison) -> String {
     format!("{} merges the copy anyway, and goes from {} to {count}.", server(who), likes(*had))
 }
 
-pub fn early_reply(who: NodeId) -> String {
+pub(crate) fn early_reply(who: NodeId) -> String {
     format!(
         "This reply may reach {} before the comment it answers. What will that server do?",
         server(who)
     )
 }
 
-pub const SHOWS_AT_ONCE: &str = "Show the reply at once";
-pub const HOLDS_BACK: &str = "Hold it back until the comment arrives";
-pub const COMMENT_FIRST: &str = "Nothing special: the comment arrives first";
+pub(crate) const SHOWS_AT_ONCE: &str = "Show the reply at once";
+pub(crate) const HOLDS_BACK: &str = "Hold it back until the comment arrives";
+pub(crate) const COMMENT_FIRST: &str = "Nothing special: the comment arrives first";
 
-pub const UNCHECKED: &str = "Nothing made the reply wait, and messages can overtake each other.";
+pub(crate) const UNCHECKED: &str =
+    "Nothing made the reply wait, and messages can overtake each other.";
 
-pub const CHECKED: &str =
+pub(crate) const CHECKED: &str =
     "A reply carries a vector of what its author had seen, so a server can tell what it lacks.";
 
-pub fn in_order(who: NodeId, reply: &Comment) -> String {
+pub(crate) fn in_order(who: NodeId, reply: &Comment) -> String {
     format!("The comment reached {} first, so {} does not have to wait.", server(who), named(reply))
 }

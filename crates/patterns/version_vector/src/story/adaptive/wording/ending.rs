@@ -8,11 +8,11 @@ use crate::text::names::{describe_correct_stock, shipment};
 use sim::{Dot, NodeId};
 
 /// For runs in which a warehouse may show several stocks until a person decides.
-pub const UNSETTLED: &str =
+pub(crate) const UNSETTLED: &str =
     "For a time, a warehouse knew every movement but did not show their total.";
 
 /// Describes the rejected shipments, each given with its number of items.
-pub fn rejected(all: &[(Writer, i64)]) -> Option<String> {
+pub(crate) fn rejected(all: &[(Writer, i64)]) -> Option<String> {
     Some(match all {
         [] => return None,
         [(who, asked)] => format!("{who} rejected {}.", shipment(*asked)),
@@ -22,7 +22,7 @@ pub fn rejected(all: &[(Writer, i64)]) -> Option<String> {
 }
 
 /// Describes the requests of one `kind` that got no reply. `clerks` has the sender of each.
-pub fn unanswered(clerks: &[Writer], kind: &str) -> Option<String> {
+pub(crate) fn unanswered(clerks: &[Writer], kind: &str) -> Option<String> {
     Some(match clerks {
         [] => return None,
         [who] => format!("A {kind} by {who} has had no reply."),
@@ -32,7 +32,7 @@ pub fn unanswered(clerks: &[Writer], kind: &str) -> Option<String> {
 }
 
 /// Describes the lost writes. The first is `dot`, which changed the stock by `delta`.
-pub fn overwritten(dot: Dot, delta: Option<i64>, losses: u32) -> String {
+pub(crate) fn overwritten(dot: Dot, delta: Option<i64>, losses: u32) -> String {
     let delta = delta.map_or(String::new(), |delta| format!(" ({})", signed(delta)));
     match losses {
         ..=1 => format!("Write {}{delta} was overwritten unread.", dotted(dot)),
@@ -40,12 +40,15 @@ pub fn overwritten(dot: Dot, delta: Option<i64>, losses: u32) -> String {
     }
 }
 
-pub fn deficit(who: NodeId, stock: i64) -> String {
+pub(crate) fn deficit(who: NodeId, stock: i64) -> String {
     format!("The stock at {} fell below zero, to {}.", warehouse(who), number(stock))
 }
 
 /// Names the difference between two records that show the same stock.
-pub fn different_records((a, of_a): (NodeId, &Record), (b, of_b): (NodeId, &Record)) -> String {
+pub(crate) fn different_records(
+    (a, of_a): (NodeId, &Record),
+    (b, of_b): (NodeId, &Record),
+) -> String {
     let [a, b] = [a, b].map(letter);
     let tag = |record: &Record| match record.record_tag() {
         Some(Tag::Time(time)) => format!("the timestamp {time}"),
@@ -61,7 +64,7 @@ pub fn different_records((a, of_a): (NodeId, &Record), (b, of_b): (NodeId, &Reco
 }
 
 /// Compares the stock in each warehouse's record with the correct one, if there is one.
-pub fn stock(shown: &[ShownStock], expected: Option<&ExpectedStock>) -> String {
+pub(crate) fn stock(shown: &[ShownStock], expected: Option<&ExpectedStock>) -> String {
     let all = match shown.len() {
         2 => "Both records".to_string(),
         many => format!("All {many} records"),

@@ -28,7 +28,7 @@ use sim::{Dot, NodeId, Span};
 // Story parts: a title, and a hint on how to trigger the part. A part without a hint is listed only
 // in runs in which it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("record", "Every warehouse has the same record", ""),
     phrase("write", "A warehouse changes the stock", "Ask a warehouse to receive or ship items."),
     phrase(
@@ -114,7 +114,7 @@ fn list_versions(record: &Record) -> String {
     }
 }
 
-pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
+pub(crate) fn record(lesson: &VersionVectors, vector: &Vector) -> String {
     let VersionVectors { warehouses, opening, scheme, .. } = lesson;
     let (last, stock) = (letters(&[NodeId(warehouses - 1)]), items(*opening));
     let to = if *warehouses == 2 { "and" } else { "to" };
@@ -137,7 +137,7 @@ pub fn record(lesson: &VersionVectors, vector: &Vector) -> String {
     )
 }
 
-pub fn write(at: NodeId, stored: &StoredWrite, delta: i64) -> String {
+pub(crate) fn write(at: NodeId, stored: &StoredWrite, delta: i64) -> String {
     let StoredWrite { by, dot, tag, held, .. } = stored;
     let (location, moved) = (warehouse(at), describe_movement(delta));
     let through = match by {
@@ -161,7 +161,7 @@ pub fn write(at: NodeId, stored: &StoredWrite, delta: i64) -> String {
 
 /// The reason why a write replaces the version that its author had read.
 #[derive(Copy, Clone, Debug)]
-pub enum ReplaceReason<'v> {
+pub(crate) enum ReplaceReason<'v> {
     /// The write has this vector, which covers the older version's vector.
     Vector(&'v Vector),
     /// The write's causal context covers the older version.
@@ -172,7 +172,7 @@ pub enum ReplaceReason<'v> {
 
 /// Describes how the write `new` replaces the write `old`. `kept_delta` is the change in stock that
 /// `old` recorded. It is `None` unless the new version's stock includes that change.
-pub fn builds_on(
+pub(crate) fn builds_on(
     by: Writer,
     (old, new): (Dot, Dot),
     how: ReplaceReason<'_>,
@@ -198,7 +198,7 @@ pub fn builds_on(
     format!("{by} had read {old} before making the new write, {new}. {how}{kept_delta}")
 }
 
-pub fn diverged(
+pub(crate) fn diverged(
     (a, record_a): (NodeId, &RecordSummary),
     (b, record_b): (NodeId, &RecordSummary),
 ) -> String {
@@ -213,12 +213,12 @@ pub fn diverged(
     )
 }
 
-pub fn sends(who: NodeId, to: &[NodeId], record: &Record) -> String {
+pub(crate) fn sends(who: NodeId, to: &[NodeId], record: &Record) -> String {
     format!("{} sends its record to {}: {}.", warehouse(who), warehouses(to), list_versions(record))
 }
 
 /// Describes a detected conflict. `record` is the record of `who` after the merge.
-pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String {
+pub(crate) fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String {
     let Comparison { mine, theirs, held, .. } = comparison;
     let (who, mine, theirs) =
         (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
@@ -236,7 +236,7 @@ pub fn conflict(who: NodeId, comparison: &Comparison, record: &Record) -> String
 
 /// The way in which conflicting versions are resolved into a stock.
 #[derive(Clone, Debug)]
-pub enum Resolution {
+pub(crate) enum Resolution {
     /// Apply each of these movements once.
     Merges(Vec<i64>),
     /// Take the version of the highest-priority warehouse.
@@ -251,7 +251,7 @@ pub enum Resolution {
     PrefersItsOwn,
 }
 
-pub fn stock(
+pub(crate) fn stock(
     who: NodeId,
     stocks: &[i64],
     how: Resolution,
@@ -299,7 +299,7 @@ pub fn stock(
 /// The cause of a lost update. A write is lost if it disappears from the record although no author
 /// of a surviving version had read it.
 #[derive(Copy, Clone, Debug)]
-pub enum LossCause {
+pub(crate) enum LossCause {
     /// The surviving version has a later timestamp.
     LaterTime,
     /// A write replaced all versions. This happens only if the rule `replace-what-was-read` is off.
@@ -314,7 +314,7 @@ pub enum LossCause {
     SeemsIncluded,
 }
 
-pub fn namesake_lost(who: NodeId, dot: Dot) -> String {
+pub(crate) fn namesake_lost(who: NodeId, dot: Dot) -> String {
     format!(
         "{} has used the number {} again after a restart. The vectors cannot tell those writes \
          apart, so {} drops one although it was confirmed.",
@@ -324,7 +324,7 @@ pub fn namesake_lost(who: NodeId, dot: Dot) -> String {
     )
 }
 
-pub fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String {
+pub(crate) fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String {
     let (lost, left_over) = (dotted(dot), dots(left));
     let why = match why {
         LossCause::LaterTime => format!("{left_over} counts as written later"),
@@ -346,7 +346,7 @@ pub fn write_lost(who: NodeId, dot: Dot, left: &[Dot], why: LossCause) -> String
     format!("{lost} was confirmed, but {} does not keep it: {why}. {unread}.", warehouse(who))
 }
 
-pub fn wrong_stock(
+pub(crate) fn wrong_stock(
     who: NodeId,
     movements: &[i64],
     opening: i64,
@@ -371,7 +371,7 @@ pub fn wrong_stock(
 }
 
 /// Describes a manual resolution or a stock count. Returns `None` for a movement.
-pub fn manual_resolution(who: NodeId, stored: &StoredWrite) -> Option<String> {
+pub(crate) fn manual_resolution(who: NodeId, stored: &StoredWrite) -> Option<String> {
     let StoredWrite { what, dot, gone, held, tag, .. } = stored;
     let how = match what {
         WriteKind::Movement(_) => return None,
@@ -397,7 +397,7 @@ pub fn manual_resolution(who: NodeId, stored: &StoredWrite) -> Option<String> {
     Some(format!("A person at {} {how}. {then} is {}.", warehouse(who), held.shows))
 }
 
-pub fn newer(who: NodeId, comparison: &Comparison) -> String {
+pub(crate) fn newer(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { by, mine, theirs, .. } = comparison;
     let (who, mine, theirs) =
         (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
@@ -422,13 +422,13 @@ pub fn newer(who: NodeId, comparison: &Comparison) -> String {
 }
 
 /// Like `newer`, if a rule is off without which a vector does not show what a record includes.
-pub fn looks_newer(who: NodeId, Comparison { mine, theirs, .. }: &Comparison) -> String {
+pub(crate) fn looks_newer(who: NodeId, Comparison { mine, theirs, .. }: &Comparison) -> String {
     let (who, mine, theirs) =
         (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     format!("{theirs} looks newer than {mine} of {who}, so {who} takes the new record.")
 }
 
-pub fn nothing_new(who: NodeId, comparison: &Comparison) -> String {
+pub(crate) fn nothing_new(who: NodeId, comparison: &Comparison) -> String {
     let Comparison { had, held, .. } = comparison;
     let then = if held.dots == *had {
         "so nothing changes".to_string()
@@ -440,7 +440,7 @@ pub fn nothing_new(who: NodeId, comparison: &Comparison) -> String {
 
 /// Describes converged records. `is_same_stock` says whether all warehouses show the same stock.
 /// `expected` is the correct stock, or `None` if a user has discarded siblings.
-pub fn converged(
+pub(crate) fn converged(
     warehouses: u16,
     held: &RecordSummary,
     is_same_stock: bool,
@@ -470,7 +470,7 @@ pub fn converged(
 
 /// Describes a write that replaces several siblings. `has_read` says whether its author had read
 /// all of them.
-pub fn replaces_all(stored: &StoredWrite, has_read: bool) -> String {
+pub(crate) fn replaces_all(stored: &StoredWrite, has_read: bool) -> String {
     let StoredWrite { by, gone, dot, held, read, .. } = stored;
     let all = if gone.len() == 2 { "both" } else { "them all" };
     let (dot, gone) = (dotted(*dot), short_list(gone));
@@ -492,7 +492,7 @@ pub fn replaces_all(stored: &StoredWrite, has_read: bool) -> String {
     format!("{why}, and {left}: a stock of {}{}.", held.shows, vector_suffix(&held.vector))
 }
 
-pub fn adds_sibling(dot: Dot, others: &[Dot]) -> String {
+pub(crate) fn adds_sibling(dot: Dot, others: &[Dot]) -> String {
     let (dot, other) = (dotted(dot), short_list(others));
     let (is, them) = if others.len() == 1 { ("is", "it") } else { ("are", "them") };
     format!(
@@ -504,7 +504,7 @@ pub fn adds_sibling(dot: Dot, others: &[Dot]) -> String {
 
 /// The outcome of a blind write, which does not say what its author had read.
 #[derive(Copy, Clone, Debug)]
-pub enum BlindWriteOutcome<'d> {
+pub(crate) enum BlindWriteOutcome<'d> {
     /// It became a sibling of these versions, which is correct.
     Sibling(&'d [Dot]),
     /// It was discarded immediately.
@@ -513,7 +513,7 @@ pub enum BlindWriteOutcome<'d> {
     Replaced(&'d [Dot]),
 }
 
-pub fn blind(who: NodeId, dot: Dot, outcome: BlindWriteOutcome<'_>) -> String {
+pub(crate) fn blind(who: NodeId, dot: Dot, outcome: BlindWriteOutcome<'_>) -> String {
     let dot = dotted(dot);
     let outcome = match outcome {
         BlindWriteOutcome::Sibling(others) => {
@@ -535,7 +535,12 @@ pub fn blind(who: NodeId, dot: Dot, outcome: BlindWriteOutcome<'_>) -> String {
 
 /// Describes a clerk's read. `sends_context` is whether the clerk's writes will carry the causal
 /// context.
-pub fn clerk_reads(who: Writer, from: NodeId, held: &RecordSummary, sends_context: bool) -> String {
+pub(crate) fn clerk_reads(
+    who: Writer,
+    from: NodeId,
+    held: &RecordSummary,
+    sends_context: bool,
+) -> String {
     let (shows, vector) = (&held.shows, vector_suffix(&held.vector));
     let then = match (sends_context, shows) {
         (true, ShownStock::One(_)) if !vector.is_empty() => {
@@ -546,17 +551,17 @@ pub fn clerk_reads(who: Writer, from: NodeId, held: &RecordSummary, sends_contex
     format!("{who} has read the record of {}: a stock of {shows}{vector}.{then}", warehouse(from))
 }
 
-pub fn two_clerks(read: &[Dot]) -> String {
+pub(crate) fn two_clerks(read: &[Dot]) -> String {
     let what = if read.is_empty() { "the opening stock".to_string() } else { short_list(read) };
     format!("Two clerks have read {what}. Neither knows what the other will write.")
 }
 
-pub const SPLIT: &str = "\
+pub(crate) const SPLIT: &str = "\
 Some nodes cannot reach each other. A running warehouse can still record movements, because a \
 write needs no other warehouse.";
 
 /// Describes a restart. `period` is the interval between periodic syncs, if they are enabled.
-pub fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String {
+pub(crate) fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String {
     let forgotten = period.map_or("", |_| {
         " It has forgotten which warehouses have this record, so it has to send it to them again."
     });
@@ -566,14 +571,14 @@ pub fn restart(who: NodeId, shows: &ShownStock, period: Option<Span>) -> String 
     )
 }
 
-pub fn rejected(who: Writer, asked: i64, known: i64) -> String {
+pub(crate) fn rejected(who: Writer, asked: i64, known: i64) -> String {
     format!("{who} sees a stock of {} and therefore rejects {}.", items(known), shipment(asked))
 }
 
-pub const UNHEARD_DELIVERIES: &str = " This seller has not heard of some deliveries.";
+pub(crate) const UNHEARD_DELIVERIES: &str = " This seller has not heard of some deliveries.";
 
 /// Like `rejected`, for a blind write, which is checked against the opening stock.
-pub fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {
+pub(crate) fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {
     format!(
         "{who} does not build on any version, and starts from the opening stock of {}. So it \
          rejects {}.",
@@ -584,7 +589,7 @@ pub fn rejected_blindly(who: Writer, asked: i64, opening: i64) -> String {
 
 /// Describes overselling. `was_checked` says whether every warehouse checked each shipment against
 /// its own record.
-pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
+pub(crate) fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
     let looked = if was_checked {
         " Each warehouse shipped only items that it saw in its own record. A version vector \
              makes this visible afterwards, but it cannot prevent it."
@@ -594,11 +599,11 @@ pub fn oversold(who: NodeId, shows: &ShownStock, was_checked: bool) -> String {
     format!("{} shows a stock of {shows}.{looked}", warehouse(who))
 }
 
-pub fn oversold_unnoticed(stock: i64) -> String {
+pub(crate) fn oversold_unnoticed(stock: i64) -> String {
     format!("The true stock is now {}, but no record shows a stock below zero.", number(stock))
 }
 
-pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
+pub(crate) fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
     let plural = if gone.len() == 1 { "entry" } else { "entries" };
     format!(
         "{} keeps only some entries of a vector and drops the oldest {plural}, {}. What is left, \
@@ -609,7 +614,7 @@ pub fn pruned(who: NodeId, gone: &[NodeId], vector: &Vector) -> String {
 }
 
 /// Describes a false conflict. `is_pruned` says whether pruning is the only possible cause.
-pub fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> String {
+pub(crate) fn false_conflict(who: NodeId, old: Dot, new: Dot, is_pruned: bool) -> String {
     let why = if is_pruned { ", and the entry that proved it was pruned" } else { "" };
     let (old, new) = (dotted(old), dotted(new));
     format!(

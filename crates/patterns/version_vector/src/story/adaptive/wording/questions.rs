@@ -8,20 +8,23 @@ use crate::engine::version::{Writer, dotted, warehouse};
 use crate::text::names::{describe_correct_stock, short_list, tag_label};
 use sim::{Dot, NodeId};
 
-pub fn comparison(writes: [Dot; 2]) -> String {
+pub(crate) fn comparison(writes: [Dot; 2]) -> String {
     let [a, b] = writes.map(dotted);
     format!(
         "One record has write {a}, and another has {b}. What will a warehouse find when they meet?"
     )
 }
 
-pub const ONE_IS_NEWER: &str = "One is newer and replaces the other";
-pub const A_CONFLICT: &str = "A conflict: neither is newer";
-pub const THE_LATER_TIME: &str = "The one with the later time wins";
-pub const LOOK_EQUAL: &str = "They look the same";
+pub(crate) const ONE_IS_NEWER: &str = "One is newer and replaces the other";
+pub(crate) const A_CONFLICT: &str = "A conflict: neither is newer";
+pub(crate) const THE_LATER_TIME: &str = "The one with the later time wins";
+pub(crate) const LOOK_EQUAL: &str = "They look the same";
 
 /// Explains the result of comparing two records that each have a write which the other lacks.
-pub fn compared(who: NodeId, Comparison { by, found, mine, theirs, .. }: &Comparison) -> String {
+pub(crate) fn compared(
+    who: NodeId,
+    Comparison { by, found, mine, theirs, .. }: &Comparison,
+) -> String {
     let (who, mine, theirs) =
         (warehouse(who), tag_label(mine.as_ref()), tag_label(theirs.as_ref()));
     match (by, found) {
@@ -44,19 +47,19 @@ pub fn compared(who: NodeId, Comparison { by, found, mine, theirs, .. }: &Compar
     }
 }
 
-pub fn movements(who: NodeId) -> String {
+pub(crate) fn movements(who: NodeId) -> String {
     format!(
         "When this record reaches {}, will the stock there count the movements of both records?",
         warehouse(who)
     )
 }
 
-pub const ALL_ONCE: &str = "Yes, each of them once";
-pub const NOT_ALL_OR_TWICE: &str = "No, one is missing or counts twice";
-pub const NONE_YET: &str = "Not before a person decides";
+pub(crate) const ALL_ONCE: &str = "Yes, each of them once";
+pub(crate) const NOT_ALL_OR_TWICE: &str = "No, one is missing or counts twice";
+pub(crate) const NONE_YET: &str = "Not before a person decides";
 
 /// Explains the stock after two conflicting records have met.
-pub fn stock(who: NodeId, held: &RecordSummary, expected: &ExpectedStock) -> String {
+pub(crate) fn stock(who: NodeId, held: &RecordSummary, expected: &ExpectedStock) -> String {
     let (who, shows, right) = (warehouse(who), &held.shows, describe_correct_stock(expected));
     let versions = short_list(&held.dots);
     match (shows, held.dots.len()) {
@@ -71,14 +74,14 @@ pub fn stock(who: NodeId, held: &RecordSummary, expected: &ExpectedStock) -> Str
     }
 }
 
-pub const NEXT_WRITE: &str =
+pub(crate) const NEXT_WRITE: &str =
     "The record holds several versions. What will the next write do to them?";
-pub const REPLACES_ALL: &str = "Replace them all";
-pub const ONE_MORE: &str = "Become one more version";
-pub const REPLACES_SOME: &str = "Replace some of them";
+pub(crate) const REPLACES_ALL: &str = "Replace them all";
+pub(crate) const ONE_MORE: &str = "Become one more version";
+pub(crate) const REPLACES_SOME: &str = "Replace some of them";
 
 /// Explains which siblings a write has replaced.
-pub fn written(StoredWrite { dot, read, gone, .. }: &StoredWrite) -> String {
+pub(crate) fn written(StoredWrite { dot, read, gone, .. }: &StoredWrite) -> String {
     let (dot, replaced) = (dotted(*dot), short_list(gone));
     match (read, gone.is_empty()) {
         (Read::Nothing, true) => {
@@ -95,16 +98,16 @@ pub fn written(StoredWrite { dot, read, gone, .. }: &StoredWrite) -> String {
     }
 }
 
-pub fn which_write([a, b]: [Writer; 2]) -> String {
+pub(crate) fn which_write([a, b]: [Writer; 2]) -> String {
     format!("If {a} and {b} write through the same warehouse, which write will it keep?")
 }
 
-pub const BOTH: &str = "Both";
-pub const THE_LATER: &str = "Only the later one";
-pub const THE_EARLIER: &str = "Only the earlier one";
+pub(crate) const BOTH: &str = "Both";
+pub(crate) const THE_LATER: &str = "Only the later one";
+pub(crate) const THE_EARLIER: &str = "Only the earlier one";
 
 /// Explains which of two concurrent writes survive. `kept` has the fate of each, in order.
-pub fn kept(first: Dot, second: &StoredWrite, kept: [bool; 2]) -> String {
+pub(crate) fn kept(first: Dot, second: &StoredWrite, kept: [bool; 2]) -> String {
     let (first, by, dot) = (dotted(first), second.by, dotted(second.dot));
     let fate = match (kept, &second.tag) {
         ([true, true], _) => format!("{dot} does not count as including it, so both stay"),

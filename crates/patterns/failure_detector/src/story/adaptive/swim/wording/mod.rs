@@ -14,7 +14,7 @@ use sim::{NodeId, Span};
 // Story parts: the title of each, and a hint for runs in which it does not occur. A part without a
 // hint is listed only when it occurs.
 
-pub const PARTS: &[Phrase] = &[
+pub(crate) const PARTS: &[Phrase] = &[
     phrase("group", "Members watch each other", ""),
     phrase("probe", "A member pings another one", "It takes a period in which members ping."),
     phrase("member-crash", "A member crashes", "Crash a member."),
@@ -63,7 +63,7 @@ pub const PARTS: &[Phrase] = &[
     ),
 ];
 
-pub fn group(config: &Config) -> String {
+pub(crate) fn group(config: &Config) -> String {
     let Config { members: n, period, probe, .. } = config;
     match probe {
         Order::Everybody => format!(
@@ -80,7 +80,7 @@ pub fn group(config: &Config) -> String {
     }
 }
 
-pub fn probe(who: NodeId, target: NodeId, at_random: bool) -> String {
+pub(crate) fn probe(who: NodeId, target: NodeId, at_random: bool) -> String {
     let next = if at_random {
         "It chooses at random in every period, so the same member may come again."
     } else {
@@ -90,7 +90,7 @@ pub fn probe(who: NodeId, target: NodeId, at_random: bool) -> String {
     format!("{} pings {}. {next}", member(who), member(target))
 }
 
-pub fn crash(who: NodeId, sends_heartbeats: bool) -> String {
+pub(crate) fn crash(who: NodeId, sends_heartbeats: bool) -> String {
     let who = member(who);
     if sends_heartbeats {
         format!(
@@ -104,7 +104,7 @@ pub fn crash(who: NodeId, sends_heartbeats: bool) -> String {
     }
 }
 
-pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
+pub(crate) fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
     let (who, target) = (member(who), member(target));
     let relays = match relays.len() {
         0..=2 => members(relays),
@@ -118,7 +118,7 @@ pub fn asks_others(who: NodeId, target: NodeId, relays: &[NodeId]) -> String {
 
 /// The members that will learn of a suspicion.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Audience {
+pub(crate) enum Audience {
     /// All members, through updates piggybacked on pings and acks.
     Everybody,
     /// Only the suspect.
@@ -127,7 +127,7 @@ pub enum Audience {
     Nobody,
 }
 
-pub fn suspect(
+pub(crate) fn suspect(
     config: &Config,
     (who, about): (NodeId, NodeId),
     time: Span,
@@ -147,7 +147,7 @@ pub fn suspect(
 }
 
 /// Describes a suspicion while the rule `refute` is off.
-pub fn irrefutable(who: NodeId, about: NodeId, time: Span) -> String {
+pub(crate) fn irrefutable(who: NodeId, about: NodeId, time: Span) -> String {
     format!(
         "{} got no answer from {}, so it suspects a crash. It waits {time} for a refutation, but \
          the rule that makes a suspect refute is off.",
@@ -158,7 +158,7 @@ pub fn irrefutable(who: NodeId, about: NodeId, time: Span) -> String {
 
 /// Describes a second suspicion of the same member. `by` raised it, and `who` learns of it. These
 /// two may be the same member.
-pub fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
+pub(crate) fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> String {
     let about = member(about);
     let found = if who == by {
         format!(
@@ -177,14 +177,14 @@ pub fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Span) -> S
 
 /// Whether the rule `later-wins` orders the news about a member.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum NewsOrder {
+pub(crate) enum NewsOrder {
     /// The rule is on.
     LaterWins,
     /// The rule is off.
     Unordered,
 }
 
-pub fn unrefuted(who: NodeId, about: NodeId, after: Span, order: NewsOrder) -> String {
+pub(crate) fn unrefuted(who: NodeId, about: NodeId, after: Span, order: NewsOrder) -> String {
     let finality = match order {
         NewsOrder::LaterWins => " That is final for this instance: no other news overrides it.",
         NewsOrder::Unordered => "",
@@ -197,7 +197,7 @@ pub fn unrefuted(who: NodeId, about: NodeId, after: Span, order: NewsOrder) -> S
     )
 }
 
-pub fn dead_at_once(who: NodeId, about: NodeId) -> String {
+pub(crate) fn dead_at_once(who: NodeId, about: NodeId) -> String {
     format!(
         "{} got no answer from {}, and there is no time to refute. So it declares that member dead \
          at once.",
@@ -206,7 +206,7 @@ pub fn dead_at_once(who: NodeId, about: NodeId) -> String {
     )
 }
 
-pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
+pub(crate) fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
     format!(
         "{} has heard nothing from {} for more than {periods} periods, so it declares that member \
          dead.",
@@ -217,7 +217,7 @@ pub fn missed(who: NodeId, about: NodeId, periods: u32) -> String {
 
 /// Describes the moment at which all members know of a death. `periods` is the number of periods
 /// since `about` crashed, or `None` if it is not down.
-pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
+pub(crate) fn all_know(about: NodeId, periods: Option<u64>) -> String {
     let since =
         periods.map(|periods| format!(", {} after the crash", pluralize(periods, "period")));
     format!(
@@ -229,7 +229,7 @@ pub fn all_know(about: NodeId, periods: Option<u64>) -> String {
 
 /// Describes a new instance. A member that is in the group at that moment has not restarted, but
 /// has heard of its own death.
-pub fn new_instance(who: NodeId, phase: Phase, life: u32, order: NewsOrder) -> String {
+pub(crate) fn new_instance(who: NodeId, phase: Phase, life: u32, order: NewsOrder) -> String {
     let safety = match order {
         NewsOrder::LaterWins => " News of its earlier instances cannot harm it any more.",
         NewsOrder::Unordered => "",
@@ -242,7 +242,7 @@ pub fn new_instance(who: NodeId, phase: Phase, life: u32, order: NewsOrder) -> S
     )
 }
 
-pub fn joins(who: NodeId, about: NodeId, audience: Audience, order: Order) -> String {
+pub(crate) fn joins(who: NodeId, about: NodeId, audience: Audience, order: Order) -> String {
     let dissemination = match (audience, order) {
         (Audience::Everybody, Order::RoundRobin) => {
             " The news rides on pings and acks, and a member that hears it adds it to its round."
@@ -257,7 +257,7 @@ pub fn joins(who: NodeId, about: NodeId, audience: Audience, order: Order) -> St
     )
 }
 
-pub fn pause(who: NodeId) -> String {
+pub(crate) fn pause(who: NodeId) -> String {
     format!(
         "{} is paused, as if it collected garbage. Its messages wait, and the others cannot tell \
          this from a crash.",
@@ -266,7 +266,7 @@ pub fn pause(who: NodeId) -> String {
 }
 
 /// Describes how a suspect refutes the suspicion by raising its incarnation.
-pub fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> String {
+pub(crate) fn refutes(who: NodeId, of: Incarnation, ack_clears_suspicion: bool) -> String {
     let why = if ack_clears_suspicion {
         ""
     } else {
@@ -287,7 +287,7 @@ pub(crate) fn refutes_too_late(who: NodeId, of: Incarnation) -> String {
     )
 }
 
-pub fn false_death(who: NodeId, about: NodeId) -> String {
+pub(crate) fn false_death(who: NodeId, about: NodeId) -> String {
     format!(
         "{} has declared {} dead, although it is alive. A detector can make that rare, but cannot \
          rule it out.",
@@ -296,7 +296,7 @@ pub fn false_death(who: NodeId, about: NodeId) -> String {
     )
 }
 
-pub fn was_paused(who: NodeId, late: Span) -> String {
+pub(crate) fn was_paused(who: NodeId, late: Span) -> String {
     format!(
         "By its own clock {0} is {late} late, as after a pause. An answer that it missed proves \
          nothing about the others, so {0} suspects no other member for it.",

@@ -335,7 +335,7 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     assert!(hovered.pair(s1).is_some());
     assert_eq!(here(&[Action::Beside(s1, Some(s1))]).beside, None);
     // The comparison survives a rerun and is cleared when the selection changes.
-    let rerun = concurrent.update(&catalog, Action::AddAct("pause.S3".to_string()));
+    let rerun = concurrent.update(&catalog, Action::AddIntervention("pause.S3".to_string()));
     assert_eq!(rerun.beside, Some(s2));
     for action in [
         Action::Select(Some(Target::Node(s2))),

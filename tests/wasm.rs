@@ -76,8 +76,8 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         let node = session.trace.cast[0].code.clone();
         let moved = session.update(&catalog, Action::Step(3));
         assert_eq!(moved.cursor, (session.cursor + 3).min(last));
-        let crashed = moved.update(&catalog, Action::AddAct(format!("crash.{node}")));
-        assert_eq!(crashed.link.acts.len(), 1);
+        let crashed = moved.update(&catalog, Action::AddIntervention(format!("crash.{node}")));
+        assert_eq!(crashed.link.interventions.len(), 1);
         for cursor in 0..=crashed.trace.last() {
             let stage = topology(&crashed.trace, cursor, &TopologyOptions::default());
             let diagram = spacetime(&crashed.trace, cursor, &SpacetimeOptions::default());

@@ -93,7 +93,7 @@ fn grading_growth() -> f64 {
         let id = variant_id("lost-write", &format!("s{student}"));
         let variant = catalog.exercise(&Link { exercise: Some(id), ..Link::of("quorum") });
         let mut link = variant.as_ref().and_then(reference_solution).expect("a solution");
-        link.acts.push(format!("{}ms.read.A", 500 + student));
+        link.interventions.push(format!("{}ms.read.A", 500 + student));
         format!("Student {student},s{student},\"https://lab.example.edu/#{}\"\n", link.address())
     };
     let grade = |size: u32| {

@@ -12,7 +12,7 @@
 
 use course::exercise::Goal;
 use course::exercise::goal::verdict;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source};
 use lesson::{Arg, sort_by_key};
@@ -27,7 +27,7 @@ pub(super) fn collect(session: &Session, missed: &[&Goal]) -> Vec<Evidence> {
         all.push(Evidence::new("unintended", String::new()));
     }
     all.extend(of_run(trace, &session.declared.params, &session.declared.values));
-    all.extend(trace.acts.iter().filter_map(|planned| of_intervention(session, planned)));
+    all.extend(trace.interventions.iter().filter_map(|planned| of_intervention(session, planned)));
     sort_by_key(&mut all, |it| it.event);
     all
 }
@@ -52,15 +52,16 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
     let trace = &session.trace;
     let (owner, text) = match planned.source {
         Source::Link(index) if planned.void.is_none() => {
-            ("my", session.link.acts.get(index as usize)?)
+            ("my", session.link.interventions.get(index as usize)?)
         }
         Source::Given(index) => ("given", session.link.given.get(index as usize)?),
         _ => return None,
     };
-    let (_, act) = Act::parse(&session.declared.commands, &trace.cast, text).ok()?;
-    let kind = format!("{owner}.{}", act.verb());
-    let argument = match &act {
-        Act::Message(name, _) => {
+    let (_, intervention) =
+        AnyIntervention::parse(&session.declared.commands, &trace.cast, text).ok()?;
+    let kind = format!("{owner}.{}", intervention.verb());
+    let argument = match &intervention {
+        AnyIntervention::Message(name, _) => {
             let Some(message) = trace.letters.iter().find(|it| it.name == *name) else {
                 let unsent =
                     Evidence { receiver: Some(name.to), ..Evidence::at("unsent", 0, name.from) };
@@ -68,7 +69,7 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
             };
             return Some(Evidence::message(trace, &kind, message.sent_by, message));
         }
-        Act::Command(_, _, args) => args.first(),
+        AnyIntervention::Command(_, _, args) => args.first(),
         _ => None,
     };
     let text = argument.map(|argument| match argument {

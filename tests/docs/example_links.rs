@@ -38,7 +38,7 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
     problems.extend(shared.map(|shared| format!("the digest does not match: {shared:?}")));
     let own = session
         .trace
-        .acts
+        .interventions
         .iter()
         .filter(|intervention| !matches!(intervention.source, Source::Script(_)));
     problems.extend(own.filter_map(|intervention| {

@@ -160,7 +160,7 @@ fn an_assignment_cannot_be_solved_without_an_id() {
 fn solving_a_variant_is_progress_for_its_exercise() {
     let catalog = catalog();
     let link = Link::parse("quorum?exercise=stale-read.id.ada");
-    let read = Variant::new(&catalog, &link).solution().acts.remove(0);
+    let read = Variant::new(&catalog, &link).solution().interventions.remove(0);
     let mut progress = Progress::default();
     open(&link.address()).update(&catalog, Action::Insert(read)).record_solution(&mut progress);
     assert_eq!(progress.exercises.len(), 1);

@@ -57,8 +57,11 @@ impl Grader {
 
     /// Grades the settings and interventions of `work` as the hand-in for `variant`.
     pub fn grade(&mut self, catalog: &Catalog, variant: &Variant, work: &Link) -> Row {
-        let hand_in =
-            Link { params: work.params.clone(), acts: work.acts.clone(), ..variant.link.clone() };
+        let hand_in = Link {
+            params: work.params.clone(),
+            interventions: work.interventions.clone(),
+            ..variant.link.clone()
+        };
         self.0.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
     }
 }

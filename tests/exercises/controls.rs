@@ -4,7 +4,7 @@ use super::{HAND_INS, count_like_lines};
 use course::exercise::assignment::{reference_solution, variant_id};
 use course::exercise::declared;
 use lesson::link::Link;
-use lesson::live::{Act, Target as Aim};
+use lesson::live::{AnyIntervention, Target as Aim};
 use lesson::run::trace::StretchKind;
 use lesson::{Arg, ArgKind, Value};
 use session::controls::{self, Control, Filter, Pick, WAITS_MS, slider_stops};
@@ -40,64 +40,78 @@ fn nearest(stops: Vec<i64>, wanted: i64) -> i64 {
 }
 
 /// Returns the interventions of `solved`, each with the time at which it takes effect, in order.
-fn plan(solved: &Session) -> Vec<(Time, Act)> {
+fn plan(solved: &Session) -> Vec<(Time, AnyIntervention)> {
     let trace = &solved.trace;
     let step = |text: &String| {
-        let (time, act) = Act::parse(&solved.declared.commands, &trace.cast, text).expect(text);
-        let effect = match &act {
-            Act::Message(name, _) => {
+        let (time, intervention) =
+            AnyIntervention::parse(&solved.declared.commands, &trace.cast, text).expect(text);
+        let effect = match &intervention {
+            AnyIntervention::Message(name, _) => {
                 trace.letters.iter().find(|it| it.name == *name).map(|it| it.sent)
             }
-            Act::CrashAfter(Aim::Node(node), _) => {
+            AnyIntervention::CrashAfter(Aim::Node(node), _) => {
                 let crash = trace.stretches.iter().find(|it| it.kind == StretchKind::Down(*node));
                 crash.map(|it| trace.record(it.from).time)
             }
             _ => None,
         };
-        (effect.unwrap_or(time), act)
+        (effect.unwrap_or(time), intervention)
     };
-    let mut all: Vec<_> = solved.link.acts.iter().map(step).collect();
+    let mut all: Vec<_> = solved.link.interventions.iter().map(step).collect();
     all.sort_by_key(|(time, _)| *time);
     all
 }
 
-/// Returns the intervention nearest to `act` at `time` that the controls offer at the cursor.
-fn offered(session: &Session, time: Time, act: &Act) -> Option<(Time, Act)> {
+/// Returns the intervention nearest to `intervention` at `time` that the controls offer at the
+/// cursor.
+fn offered(
+    session: &Session,
+    time: Time,
+    intervention: &AnyIntervention,
+) -> Option<(Time, AnyIntervention)> {
     let allowed = controls::allowed(session);
-    let own = allowed.iter().find(|it| it.verb() == Some(act.verb()));
+    let own = allowed.iter().find(|it| it.verb() == Some(intervention.verb()));
     let control = *own.or(allowed.iter().find(|it| **it == Control::Repair))?;
-    let filter = match act {
-        Act::Message(name, _) => Filter { from: Some(name.from), to: Some(name.to) },
+    let filter = match intervention {
+        AnyIntervention::Message(name, _) => Filter { from: Some(name.from), to: Some(name.to) },
         _ => Filter::default(),
     };
     let all = controls::picks(session, control, filter);
-    let now = session.act_time();
-    if let Some((at, act)) = all.iter().filter_map(|it| it.act.clone()).find(|it| it.1 == *act) {
+    let now = session.intervention_time();
+    if let Some((at, intervention)) =
+        all.iter().filter_map(|it| it.intervention.clone()).find(|it| it.1 == *intervention)
+    {
         let mut later = WAITS_MS.iter().map(|ms| at.after(Span(ms * 1_000)));
-        return Some((later.rfind(|it| control.can_wait() && *it <= time).unwrap_or(at), act));
+        return Some((
+            later.rfind(|it| control.can_wait() && *it <= time).unwrap_or(at),
+            intervention,
+        ));
     }
-    let has = |target| all.iter().any(|it| it.target == Some(target) && it.act.is_none());
+    let has = |target| all.iter().any(|it| it.target == Some(target) && it.intervention.is_none());
     let nodes = |side: &[Aim]| side.iter().filter_map(Aim::node).collect::<Vec<NodeId>>();
     let has_all = |side: &[Aim]| nodes(side).into_iter().all(|it| has(Target::Node(it)));
-    let made = match (control, act) {
-        (_, Act::Split(sides)) if has_all(&sides[0]) => {
+    let made = match (control, intervention) {
+        (_, AnyIntervention::Split(sides)) if has_all(&sides[0]) => {
             controls::split(session, &nodes(&sides[0]))?
         }
-        (_, Act::Cut(from, to)) if has_all(from) => {
+        (_, AnyIntervention::Cut(from, to)) if has_all(from) => {
             controls::cut(session, &nodes(from), &nodes(to))?
         }
-        (_, Act::Clock(Aim::Node(node), ..)) if has(Target::Node(*node)) => act.clone(),
-        (Control::Command(spec), Act::Command(Aim::Node(node), verb, args))
+        (_, AnyIntervention::Clock(Aim::Node(node), ..)) if has(Target::Node(*node)) => {
+            intervention.clone()
+        }
+        (Control::Command(spec), AnyIntervention::Command(Aim::Node(node), verb, args))
             if has(Target::Node(*node)) =>
         {
             let args =
                 args.iter().zip(spec.args).map(|(arg, spec)| offered_argument(arg, spec.kind));
-            Act::command(*node, verb, args.collect::<Option<Vec<Arg>>>()?)
+            AnyIntervention::command(*node, verb, args.collect::<Option<Vec<Arg>>>()?)
         }
-        (_, Act::Message(name, MessageFault::Delay(span))) => {
+        (_, AnyIntervention::Message(name, MessageFault::Delay(span))) => {
             let (id, message) = (0..).zip(&session.trace.letters).find(|it| it.1.name == *name)?;
             let ms = nearest(controls::delay_stops(), span.0 as i64 / 1_000);
-            let delay = Act::Message(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
+            let delay =
+                AnyIntervention::Message(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
             return has(Target::Letter(id)).then_some((message.sent, delay));
         }
         _ => return None,
@@ -139,17 +153,19 @@ fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
     let mut session = with_settings_of(start.clone(), &solved);
     // An intervention that is due after the end of the run moves up, and the later ones with it.
     let mut moved_us = 0;
-    for (due, act) in plan(&solved) {
+    for (due, intervention) in plan(&solved) {
         let time = Time(due.0 - moved_us);
-        let failure = |what: &str| format!("{exercise}: {} {what}", act.text(&start.trace.cast));
-        if time < start.act_time() {
+        let failure =
+            |what: &str| format!("{exercise}: {} {what}", intervention.text(&start.trace.cast));
+        if time < start.intervention_time() {
             return Err(failure("comes before the opening"));
         }
         if session.playing && !is_solved(&session) {
             return Err(failure("is not waited for"));
         }
         session = apply(&session, Action::Go(session.trace.event_at(time)));
-        let (at, made) = offered(&session, time, &act).ok_or_else(|| failure("is not offered"))?;
+        let (at, made) =
+            offered(&session, time, &intervention).ok_or_else(|| failure("is not offered"))?;
         if session.cursor == session.trace.last() {
             moved_us += time.0.saturating_sub(at.0);
         }
@@ -192,22 +208,23 @@ fn the_solutions_of_variants_can_be_entered() {
 fn a_held_message_is_not_offered_again() {
     let start = apply(&open("quorum?exercise=new-then-old"), Action::End);
     let held = apply(&insert(&start, "5ms.hold.A-B.1"), Action::End);
-    let acts = picks(&held, Control::Hold).into_iter().filter_map(|it| it.act);
-    let texts: Vec<String> = acts.map(|(_, act)| act.text(&held.trace.cast)).collect();
+    let interventions = picks(&held, Control::Hold).into_iter().filter_map(|it| it.intervention);
+    let texts: Vec<String> =
+        interventions.map(|(_, intervention)| intervention.text(&held.trace.cast)).collect();
     assert!(texts.contains(&"hold.A-C.1".into()) && !texts.contains(&"hold.A-B.1".into()));
 }
 
 #[test]
 fn an_intervention_without_effect_costs_nothing() {
-    for (link, act) in [
+    for (link, intervention) in [
         ("quorum?exercise=new-then-old&do=5ms.hold.A-B.1", "50ms.hold.A-B.1"),
         ("quorum?exercise=new-then-old", "50ms.hold.A-B.1"),
         ("quorum?exercise=lost-write&do=20ms.crash.A", "30ms.crash.A"),
         ("quorum?goal=break.fresh&may=split.2&do=1ms.split.A", "2ms.split.A"),
     ] {
         let before = open(link);
-        let after = insert(&before, act);
-        assert!(after.refused.is_some() && after.link == before.link, "{link}: {act}");
+        let after = insert(&before, intervention);
+        assert!(after.refused.is_some() && after.link == before.link, "{link}: {intervention}");
     }
 }
 
@@ -221,8 +238,11 @@ fn the_run_plays_once_the_task_needs_no_further_action() {
 #[test]
 fn a_fault_is_taken_back_with_its_repair() {
     let session = open("paxos?exercise=erase-witness&do=250ms.restart.C~200ms.crash.C");
-    assert_eq!(apply(&session, Action::RemoveAct(1)).link.acts, [""; 0]);
-    assert_eq!(apply(&session, Action::RemoveAct(0)).link.acts, ["200ms.crash.C"]);
+    assert_eq!(apply(&session, Action::RemoveIntervention(1)).link.interventions, [""; 0]);
+    assert_eq!(
+        apply(&session, Action::RemoveIntervention(0)).link.interventions,
+        ["200ms.crash.C"]
+    );
 }
 
 #[test]
@@ -238,5 +258,8 @@ fn a_fault_stays_on_its_message_when_an_earlier_one_is_added() {
     let held = open("quorum?exercise=new-then-old&do=40ms.hold.C-A.3~5ms.hold.A-B.1");
     let solved = insert(&held, "5ms.hold.A-C.1");
     assert!(is_solved(&solved) && solved.playing);
-    assert_eq!(apply(&solved, Action::RemoveAct(2)).link.acts, held.link.acts);
+    assert_eq!(
+        apply(&solved, Action::RemoveIntervention(2)).link.interventions,
+        held.link.interventions
+    );
 }

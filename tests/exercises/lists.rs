@@ -63,7 +63,7 @@ fn a_header_decides_whether_a_cell_is_a_node_or_a_grade() {
     let list =
         format!("name,link,grade\nAnn,{},B\nBo,{},C", link(SOLUTIONS[1]), link("1ms.split.A"));
     let interventions: Vec<_> =
-        rows_of(EXERCISE, &list).iter().map(|it| Link::parse(&it.link).acts).collect();
+        rows_of(EXERCISE, &list).iter().map(|it| Link::parse(&it.link).interventions).collect();
     assert_eq!(interventions, [vec!["60ms.read.B", "1ms.split.A,D,E"], vec!["1ms.split.A"]]);
 }
 

@@ -15,13 +15,13 @@ fn results(link: &str) -> Vec<String> {
 
 #[test]
 fn attempts_that_miss_the_same_goal_tell_their_own_results() {
-    for (acts, expected) in [
+    for (interventions, expected) in [
         ("115ms.pause.A~1s.resume.A", "Ana gets $30"),
         ("200ms.pause.A~400ms.resume.A", "Ana gets $40"),
         ("200ms.pause.A", "Ana gets no page"),
     ] {
-        let results = results(&format!("caching?exercise=slow-fill&do={acts}"));
-        assert!(results.iter().any(|it| it.starts_with(expected)), "{acts}: {results:?}");
+        let results = results(&format!("caching?exercise=slow-fill&do={interventions}"));
+        assert!(results.iter().any(|it| it.starts_with(expected)), "{interventions}: {results:?}");
     }
 }
 
@@ -34,7 +34,8 @@ fn near_misses() -> Vec<Link> {
             ["no", link, ..] => {
                 let exercise = exercise.as_ref().expect("hand-ins follow their exercise");
                 let mut link = Link { exercise: Some(exercise.id.clone()), ..Link::parse(link) };
-                link.acts.retain(|act| !exercise.start.given.contains(act));
+                link.interventions
+                    .retain(|intervention| !exercise.start.given.contains(intervention));
                 all.push(link);
             }
             _ => {}

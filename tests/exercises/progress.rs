@@ -45,7 +45,7 @@ fn a_solution_from_a_link_is_not_progress() {
         (solution.as_str(), vec![]),
         (&solution, vec![Action::End, Action::Explore, Action::BackToStory]),
         (&solution, vec![insert("90ms.read.A")]),
-        (&solution, vec![Action::RemoveAct(5), insert(READ)]),
+        (&solution, vec![Action::RemoveIntervention(5), insert(READ)]),
         (&solution, vec![Action::Reset, visit(&solution)]),
         (START, vec![insert("9ms.read.A"), visit(&solution)]),
     ] {
@@ -59,8 +59,11 @@ fn a_solution_from_a_link_is_not_progress() {
 #[test]
 fn own_work_is_progress_also_after_a_reload() {
     let solution = format!("{UNFINISHED}~{READ}");
-    let all: Vec<Action> =
-        Link::parse(&solution).acts.iter().map(|intervention| insert(intervention)).collect();
+    let all: Vec<Action> = Link::parse(&solution)
+        .interventions
+        .iter()
+        .map(|intervention| insert(intervention))
+        .collect();
     let again = [vec![Action::Reset], all.clone()].concat();
     for (link, actions) in [(START, all), (UNFINISHED, vec![insert(READ)]), (&solution, again)] {
         let mut progress = Progress::default();

@@ -60,11 +60,11 @@ fn every_cell_says_what_its_run_shows_at_the_level_of_its_column() {
     assert_eq!(rows.len(), 6);
     let mut complaints = Vec::new();
     for row in rows {
-        let script = Link::parse(row[1].shown[0].link).acts;
+        let script = Link::parse(row[1].shown[0].link).interventions;
         for (cell, level) in row[1..].iter().zip(LEVELS) {
             let text = cell.shown[0].link;
             assert!(text.starts_with(&format!("isolation?level={level}&")), "{text}");
-            assert_eq!(Link::parse(text).acts, script);
+            assert_eq!(Link::parse(text).interventions, script);
             let session = Session::open(&catalog(), Link::parse(text)).expect("a pattern");
             let claimed = (cell.part(0) == "possible", cell.part(1).to_string());
             assert_eq!(observed(row[0].part(1), &session), claimed, "{text}");

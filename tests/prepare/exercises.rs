@@ -26,7 +26,10 @@ fn the_authors_run_suggests_goal_and_budget() {
     assert_eq!(author.link().may.as_deref(), Some("split.1~write.1~read.1"));
     give(&mut author, &[0, 1]);
     let link = author.link();
-    assert_eq!((link.may.as_deref(), link.given.len(), link.acts.len()), (Some("read.1"), 2, 0));
+    assert_eq!(
+        (link.may.as_deref(), link.given.len(), link.interventions.len()),
+        (Some("read.1"), 2, 0)
+    );
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
     let solved = author.student().update(&catalog(), Action::Insert("40ms.read.C".to_string()));
     assert!(solved.attempt().is_some_and(|attempt| attempt.is_solved()));
@@ -79,7 +82,7 @@ fn a_reopened_exercise_gives_the_same_link() {
     assert_eq!(Author::new(&link.address()).link(), link);
     let mut author = Author::new(&format!("{}&do=40ms.read.B", link.address()));
     assert_eq!(author.link(), link, "a hand-in's solution is left out");
-    author.apply(Action::EditAct(1, "6ms.write.A.latex".to_string()));
+    author.apply(Action::EditIntervention(1, "6ms.write.A.latex".to_string()));
     assert_eq!(author.link().given[1], "6ms.write.A.latex", "an edited intervention stays given");
 }
 

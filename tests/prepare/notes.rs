@@ -87,7 +87,7 @@ fn a_note_keeps_its_moment_when_the_run_changes() {
     let read = author
         .session
         .trace
-        .acts
+        .interventions
         .iter()
         .filter_map(|intervention| intervention.event)
         .max()
@@ -97,7 +97,7 @@ fn a_note_keeps_its_moment_when_the_run_changes() {
     let event = events(&author.session)[0];
     assert_ne!(event, read);
     assert_eq!(author.session.trace.record(event).text, open(STALE).trace.record(read).text);
-    author.apply(Action::RemoveAct(3));
+    author.apply(Action::RemoveIntervention(3));
     assert_eq!(events(&author.session), [read]);
 }
 
@@ -140,7 +140,7 @@ fn a_replaced_draft_can_be_restored() {
     // The page draws once more before the address changes.
     author.settle();
     author.visit(run);
-    assert_eq!((author.texts(), author.session.link.acts.len()), (vec!["Mine"], 3));
+    assert_eq!((author.texts(), author.session.link.interventions.len()), (vec!["Mine"], 3));
     author.drafts.clear(&author.session);
     author.settle();
     assert!(author.session.notes().is_empty());

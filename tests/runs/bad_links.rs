@@ -4,7 +4,7 @@
 //! complaints.
 
 use lesson::link::Link;
-use lesson::run::limits::{ACTS_MAX, EVENTS_MAX};
+use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
 use rand_pcg::Pcg32;
 use session::{Route, Session};
 use sim::random::below;
@@ -341,12 +341,19 @@ fn a_link_over_a_limit_gets_one_complaint() {
     for session in sessions(&format!("do={}", kilobytes("1ms.heal~", 100))) {
         let complaints: Vec<_> = session.trace.complaints.iter().map(ToString::to_string).collect();
         assert!(
-            complaints.last().is_some_and(|complaints| complaints.contains(&ACTS_MAX.to_string())),
+            complaints
+                .last()
+                .is_some_and(|complaints| complaints.contains(&INTERVENTIONS_MAX.to_string())),
             "{complaints:?}"
         );
         assert!(
-            session.trace.acts.iter().filter(|intervention| intervention.time.is_some()).count()
-                <= ACTS_MAX + 100
+            session
+                .trace
+                .interventions
+                .iter()
+                .filter(|intervention| intervention.time.is_some())
+                .count()
+                <= INTERVENTIONS_MAX + 100
         );
     }
     let million = "1ms.heal~".repeat(1_000_000);

@@ -56,7 +56,7 @@ fn change_each_setting(session: &Session) {
             lesson.story()?.scripts((index, None), &next.declared.values).into_iter().next()?
         };
         if chapter.and_then(script).is_none() {
-            assert_eq!(next.link.acts, session.link.acts, "{what}");
+            assert_eq!(next.link.interventions, session.link.interventions, "{what}");
         }
         assert_eq!(open(change.undo).declared.values, declared.values, "{what}");
         for other in declared.params.applying(&declared.values) {
@@ -66,7 +66,7 @@ fn change_each_setting(session: &Session) {
             }
         }
         if session.live.is_some() {
-            assert_eq!(next.act_time(), session.act_time(), "{what}");
+            assert_eq!(next.intervention_time(), session.intervention_time(), "{what}");
         } else {
             let chapter = |it: &Session| it.chapter().map(|it| it.0);
             assert_eq!(chapter(&next), chapter(session), "{what}");
@@ -82,7 +82,7 @@ fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
         let story = story.update(&catalog(), Action::Go(story.trace.last() / 2));
         let (setup, mut live) = (lesson.play_setup(), lesson.free_play());
         if setup.traffic.is_some() {
-            live.acts.push(format!("{}.traffic.on", setup.opens_at.exact()));
+            live.interventions.push(format!("{}.traffic.on", setup.opens_at.exact()));
         }
         live.at = Some(setup.opens_at.after(setup.screen_ms(30_000)).exact().to_string());
         change_each_setting(&story);
@@ -132,9 +132,10 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
 #[test]
 fn a_fault_has_its_kind_whatever_its_caption_says() {
     use FaultKind::{Crash, Cut, Duplicate, Repair, Restart, Split};
-    let acts = "1ms.crash.E~2ms.restart.E~3ms.split.E~4ms.heal~5ms.cut.D-E~\
+    let interventions = "1ms.crash.E~2ms.restart.E~3ms.split.E~4ms.heal~5ms.cut.D-E~\
                 6ms.write.A.latex~7ms.dup.A-B.1";
-    let trace = open(Link::parse(&format!("quorum?skip=all&latency=constant&do={acts}"))).trace;
+    let trace =
+        open(Link::parse(&format!("quorum?skip=all&latency=constant&do={interventions}"))).trace;
     assert_eq!(trace.complaints, []);
     let kinds: Vec<_> = (0..=trace.last()).filter_map(|event| trace.fault_kind(event)).collect();
     assert_eq!(kinds, [Crash, Restart, Split, Repair, Cut, Duplicate]);
@@ -263,11 +264,12 @@ fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
     let chapter =
         open(Link::parse("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C"));
     let adapted = set(&chapter, "protocol", "three-phase");
-    assert_ne!(adapted.link.acts, chapter.link.acts);
+    assert_ne!(adapted.link.interventions, chapter.link.interventions);
     let change = adapted.change().unwrap();
     assert!(change.title.contains("events changed too"), "{}", change.title);
-    assert_eq!(change.undo.acts, chapter.link.acts);
-    let same_faults = open(Link { acts: adapted.link.acts.clone(), ..chapter.link.clone() });
+    assert_eq!(change.undo.interventions, chapter.link.interventions);
+    let same_faults =
+        open(Link { interventions: adapted.link.interventions.clone(), ..chapter.link.clone() });
     let fair = set(&same_faults, "protocol", "three-phase");
     let at_end = |it: &Session| own_run(&it.update(&catalog(), Action::End));
     assert_eq!(at_end(&adapted), at_end(&fair));

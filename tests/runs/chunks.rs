@@ -97,7 +97,7 @@ fn a_change_waits_for_the_outcomes_only_if_the_chapter_has_no_words_for_it() {
     };
     assert_eq!(missing_after(Action::SetParam("r", Some("2".into()))), [""; 0]);
     assert_eq!(missing_after(Action::SetParam("loss", Some("10".into()))), ["quorum-adaptive"]);
-    assert_eq!(missing_after(Action::AddAct("crash.B".into())), ["quorum-adaptive"]);
+    assert_eq!(missing_after(Action::AddIntervention("crash.B".into())), ["quorum-adaptive"]);
 }
 
 #[test]
@@ -145,7 +145,7 @@ fn a_fault_in_a_further_run_asks_for_its_narration() {
         let parts = lesson.storyboard().unwrap().chapters.iter().flat_map(|it| it.parts);
         for (link, _) in parts.filter_map(|part| part.further_run(name)) {
             let run = Session::open(&catalog, link).unwrap();
-            let pause = Action::AddAct(format!("pause.{}", run.trace.cast[0].code));
+            let pause = Action::AddIntervention(format!("pause.{}", run.trace.cast[0].code));
             let faulty = send(&catalog, &run, pause).link;
             let chunks = || Session::story_chunks_for(&catalog, &faulty);
             assert_eq!(with_only(vec![name.into()], chunks), [Session::adaptive_chunk(name)]);

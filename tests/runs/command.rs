@@ -68,7 +68,7 @@ fn story_prints_the_chapter_after_each_change_as_the_page_makes_it() {
     let text = stdout(&command(&["--story", "quorum", "--set", "n=7", "--set", "r=1"]));
     let link = Link::parse(text.lines().next().unwrap());
     assert_eq!((link.param("n"), link.param("r")), (Some("7"), Some("1")), "{text}");
-    assert!(link.origin() == Some("chapter.2") && !link.acts.is_empty(), "{text}");
+    assert!(link.origin() == Some("chapter.2") && !link.interventions.is_empty(), "{text}");
     assert_eq!(text, stdout(&command(&["--story", &link.address()])));
     assert!(text.contains("\n[three-of-five] event 0: ") && text.contains("\n  Question: "));
     assert!(stdout(&command(&["--story", "quorum?seed=1"])).contains("\n[ending] event "));

@@ -17,8 +17,8 @@ fn ending(trace: &Trace) -> String {
 }
 
 fn check_endings(pattern: &str, cases: &[(&str, &str)]) {
-    for (acts, words) in cases {
-        let link = Link::parse(&format!("{pattern}?skip=all&do={acts}"));
+    for (interventions, words) in cases {
+        let link = Link::parse(&format!("{pattern}?skip=all&do={interventions}"));
         let text = ending(&catalog().run(&link).unwrap());
         assert!(text.contains(words), "{link}: {text}");
     }

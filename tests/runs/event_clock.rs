@@ -130,8 +130,9 @@ fn every_step_has_a_clock_and_nothing_else_has() {
         for link in stories(lesson) {
             let trace = lesson.run(&link);
             for (at, record) in trace.records.iter().enumerate() {
-                let intervention =
-                    record.act.map(|intervention| &trace.acts[intervention as usize]);
+                let intervention = record
+                    .intervention
+                    .map(|intervention| &trace.interventions[intervention as usize]);
                 let is_void = intervention.is_some_and(|intervention| intervention.void.is_some());
                 let step = record.kind.is_a_step() && !is_void;
                 assert_eq!(record.clock.is_some(), step, "{link}: event {at}, {}", record.text);

@@ -35,13 +35,14 @@ fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
     };
     let with_all_rules = recorded.clone().with_param("off", None);
     let run = Scenario::parse(lesson, &link, &trace.cast);
-    for (index, text) in link.acts.iter().enumerate() {
-        if run.with_acts(vec![run.acts[index].clone()]).faults(lesson).is_empty() {
+    for (index, text) in link.interventions.iter().enumerate() {
+        if run.with_interventions(vec![run.interventions[index].clone()]).faults(lesson).is_empty()
+        {
             continue;
         }
         let breaks_without = |base: &Link| {
             let mut shorter = base.clone();
-            shorter.acts.remove(index);
+            shorter.interventions.remove(index);
             let verdicts = lesson.measure(&shorter).verdicts;
             (is_broken(&verdicts, &found.guarantee), is_promised(&verdicts))
         };

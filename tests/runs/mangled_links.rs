@@ -231,7 +231,7 @@ fn a_command_of_other_settings_is_reported_with_the_setting() {
             let Some(link) = links.iter().find(|link| !verbs(link).contains(&verb)) else {
                 continue;
             };
-            let link = Link { acts: vec![format!("1s.{verb}.Z9")], ..link.clone() };
+            let link = Link { interventions: vec![format!("1s.{verb}.Z9")], ..link.clone() };
             let trace = lesson.run_within(&link, 1);
             let names_setting = |why: &str| why.contains(" with ") && why.contains('=');
             // `join` is also a synonym of `heal`, which takes no node.
@@ -249,7 +249,7 @@ fn free_text_is_never_reinterpreted() {
     for word in ["Rh+", "PENICILLIN", "a; b", "50% & more", "x~y", "“quoted”", "a  b", "(x)", "5\""]
     {
         let write = format!("6ms.write.A.{word}");
-        let link = Link { acts: vec![write], ..Link::of("quorum") };
+        let link = Link { interventions: vec![write], ..Link::of("quorum") };
         for text in [link.to_string(), link.address()] {
             assert_eq!(Link::parse(&text), link, "{text}");
             let trace = open(&text).trace.clone();

@@ -27,8 +27,8 @@ fn crash_each_step(lesson: &dyn AnyLesson) -> usize {
             }
             for sends in 0..=record.sent.len().min(5) {
                 let (mut link, time) = (story.clone(), record.time.0 - 1);
-                link.acts.push(format!("{time}us.crash.{}.{sends}", node.code));
-                link.acts.push(format!("{}us.restart.{}", time + 200_000, node.code));
+                link.interventions.push(format!("{time}us.crash.{}.{sends}", node.code));
+                link.interventions.push(format!("{}us.restart.{}", time + 200_000, node.code));
                 let trace = lesson.run_within(&link, at + EVENTS);
                 if trace.algorithm.off == Lines::NONE {
                     assert_eq!(violated_guarantee(&trace), None, "{link}");

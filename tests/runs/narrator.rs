@@ -129,7 +129,7 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
             for message in sent.into_iter().step_by(step) {
                 let at_sending = start.update(&catalog, Action::Go(message.sent_by));
                 for fault in faults_against(&start.trace, message) {
-                    let changed = at_sending.update(&catalog, Action::AddAct(fault));
+                    let changed = at_sending.update(&catalog, Action::AddIntervention(fault));
                     assert_eq!(changed.trace.complaints, [], "{}", changed.link);
                     let Some(omitted) = omissions(&start, &changed) else { continue };
                     untold.extend(omitted);
@@ -241,7 +241,7 @@ fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks
         for experiment in lesson.experiments() {
             // A repair without a fault changes only the link, which then has no declared stops.
             let mut link = experiment.opening(lesson.about().name);
-            link.acts.insert(0, "0.heal".to_string());
+            link.interventions.insert(0, "0.heal".to_string());
             let session = Session::open(&catalog(), link).unwrap();
             for verdict in session.trace.verdicts.iter().filter(|it| it.when == "always") {
                 let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };

@@ -24,7 +24,7 @@ use testing::support::{
 /// Random experiments per pattern and kind of check, at full effort.
 const DRAWS: u64 = 240;
 /// Maximum number of interventions per experiment.
-const ACTS: u64 = 14;
+const INTERVENTIONS: u64 = 14;
 /// Number of events compared to decide whether two links give the same run.
 const COMPARED_EVENTS: u32 = 600;
 
@@ -44,7 +44,7 @@ fn random_runs(lesson: &dyn AnyLesson, rules: Rules, number: u64) -> RandomRuns 
     let (mut rng, events_max) = (seeded_rng(0xd2a3, number), event_limit(number));
     let base = random_link(lesson, rules, &mut rng);
     let before = lesson.run_within(&base, events_max);
-    let faulty = with_random_interventions(lesson, &base, &before, ACTS, &mut rng);
+    let faulty = with_random_interventions(lesson, &base, &before, INTERVENTIONS, &mut rng);
     let after = lesson.run_within(&faulty, events_max);
     RandomRuns { base, before, faulty, after, events_max }
 }
@@ -136,7 +136,7 @@ fn an_intervention_changes_nothing_before_it() {
                 testing::support::random_intervention(&commands, &before, &mut rng)
             );
             let mut modified = link.clone();
-            modified.acts.push(intervention.clone());
+            modified.interventions.push(intervention.clone());
             let after = lesson.run_within(&modified, drawn.events_max);
             let (at, _) =
                 lesson::link::intervention::split_time(&intervention).expect("it has a time");
@@ -232,7 +232,8 @@ fn links_round_trip_through_text() {
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             // Interventions need a run from which to draw their nodes and messages.
             let prefix = lesson.run_within(&base, 200);
-            let mut link = with_random_interventions(lesson, &base, &prefix, ACTS, &mut rng);
+            let mut link =
+                with_random_interventions(lesson, &base, &prefix, INTERVENTIONS, &mut rng);
             link.at = (number % 2 == 0).then(|| number.to_string());
             link.select = (number % 3 == 0).then(|| format!("event.{number}"));
             link.run = (number % 5 == 0).then(|| "3-aZ_-09".to_string());

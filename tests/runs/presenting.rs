@@ -2,7 +2,7 @@
 //! moves on and back, and how the diagram's window fits such a run.
 
 use lesson::link::Link;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use session::{Action, Session};
 use sim::fault::MessageFault;
 use sim::{NodeId, Time};
@@ -19,21 +19,22 @@ fn presented(link: Link) -> Session {
 }
 
 fn acted(slide: &Session, intervention: &str) -> Session {
-    after(slide, Action::Open(Box::new(slide.branch(slide.act_time(), intervention))))
+    after(slide, Action::Open(Box::new(slide.branch(slide.intervention_time(), intervention))))
 }
 
 /// Lets a minute pass on the clock.
 fn waited(session: &Session) -> Session {
-    after(session, Action::Advance(Time(session.act_time().0 + 60_000_000)))
+    after(session, Action::Advance(Time(session.intervention_time().0 + 60_000_000)))
 }
 
 /// Returns the interventions that crash the first and the last node, and that drop a message.
 fn interventions(slide: &Session) -> Vec<String> {
     let cast = &slide.trace.cast;
-    let crashes = [0, cast.len() as u16 - 1].map(|node| Act::crash(NodeId(node)));
+    let crashes = [0, cast.len() as u16 - 1].map(|node| AnyIntervention::crash(NodeId(node)));
     let message = slide.trace.in_flight(slide.cursor).next();
-    let drop = message.map(|(_, message)| Act::Message(message.name, MessageFault::Drop));
-    crashes.into_iter().chain(drop).map(|act| act.text(cast)).collect()
+    let drop =
+        message.map(|(_, message)| AnyIntervention::Message(message.name, MessageFault::Drop));
+    crashes.into_iter().chain(drop).map(|intervention| intervention.text(cast)).collect()
 }
 
 #[test]
@@ -46,31 +47,47 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
             let slide = presented(chapter.part_link(lesson.about().name, placed / 2));
             for intervention in interventions(&slide) {
                 let branch = acted(&slide, &intervention);
-                let (stop, start) = (waited(&branch), slide.act_time());
+                let (stop, start) = (waited(&branch), slide.intervention_time());
                 let link = stop.share();
                 assert!(!stop.playing, "{link}");
                 let has_news = stop.news().is_some() || !stop.feed(1)[0].outcomes.is_empty();
-                assert!(has_news || stop.act_time() == start, "{link}");
-                later += usize::from(stop.act_time() > start);
+                assert!(has_news || stop.intervention_time() == start, "{link}");
+                later += usize::from(stop.intervention_time() > start);
                 let opened = Session::open(&catalog(), link.clone()).expect("a pattern");
-                assert_eq!((opened.act_time(), opened.news()), (stop.act_time(), stop.news()));
+                assert_eq!(
+                    (opened.intervention_time(), opened.news()),
+                    (stop.intervention_time(), stop.news())
+                );
 
                 let running = after(&stop, Action::Onward);
                 let next = waited(&running);
                 assert!(running.playing && !next.playing, "{link}");
-                assert!(next.act_time() > stop.act_time(), "{link}");
-                assert_eq!(after(&running, Action::Onward).act_time(), next.act_time(), "{link}");
+                assert!(next.intervention_time() > stop.intervention_time(), "{link}");
+                assert_eq!(
+                    after(&running, Action::Onward).intervention_time(),
+                    next.intervention_time(),
+                    "{link}"
+                );
 
                 let mut back = after(&next, Action::Beat(1));
-                let mut times = vec![start, stop.act_time(), next.act_time(), back.act_time()];
+                let mut times = vec![
+                    start,
+                    stop.intervention_time(),
+                    next.intervention_time(),
+                    back.intervention_time(),
+                ];
                 times.dedup();
                 for time in times.iter().rev().skip(1) {
                     assert_eq!(back.previous_stop(), Some(*time), "{link}");
                     back = after(&back, Action::Beat(-1));
-                    assert_eq!(back.act_time(), *time, "{link}");
+                    assert_eq!(back.intervention_time(), *time, "{link}");
                 }
                 assert_eq!(back.previous_stop(), None, "{link}");
-                assert_eq!(waited(&after(&back, Action::Onward)).act_time(), times[1], "{link}");
+                assert_eq!(
+                    waited(&after(&back, Action::Onward)).intervention_time(),
+                    times[1],
+                    "{link}"
+                );
                 assert_eq!(after(&back, Action::BackToStory).link, slide.link, "{link}");
             }
         }
@@ -86,7 +103,9 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
     assert_eq!(stop.news().as_deref(), Some("Node A stopped using the lease."));
     let played = waited(&after(&stop, Action::TogglePlay));
     assert!(played.playing && played.runs_freely());
-    for action in [Action::AddAct("restart.L".into()), Action::SetParam("seed", Some("2".into()))] {
+    for action in
+        [Action::AddIntervention("restart.L".into()), Action::SetParam("seed", Some("2".into()))]
+    {
         assert!(!waited(&after(&played, action)).playing, "it stops again");
     }
     let left = after(&after(&stop, Action::Onward), Action::Present(false));
@@ -110,7 +129,11 @@ fn news_that_would_come_anyway_is_no_consequence() {
     let slide = presented(Link::parse("version-vector?at=4"));
     let drop = interventions(&slide).pop().expect("a message");
     let stop = waited(&acted(&slide, &drop));
-    assert!(stop.act_time() > Time(500_000), "the other copy arrives at 47 ms: {}", stop.link);
+    assert!(
+        stop.intervention_time() > Time(500_000),
+        "the other copy arrives at 47 ms: {}",
+        stop.link
+    );
 }
 
 #[test]

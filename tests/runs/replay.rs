@@ -5,7 +5,7 @@
 //! every step.
 
 use lesson::link::Link;
-use lesson::run::limits::{ACTS_MAX, EVENTS_MAX, limits_within};
+use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX, limits_within};
 use lesson::story::{Cue, Moment};
 use lesson::{AnyLesson, Lesson, intervention};
 use sim::random::{Random, Tag, below};
@@ -113,7 +113,7 @@ fn run_live<L: Lesson>(
 /// Schedules the interventions that have a fixed time, and returns those that wait for a trigger.
 fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) -> Vec<Cue<L>> {
     let cast = lesson::run::recorder::cast(lesson);
-    for text in link.acts.iter().take(ACTS_MAX) {
+    for text in link.interventions.iter().take(INTERVENTIONS_MAX) {
         let (time, intervention) =
             intervention::parse(lesson, &cast, text).expect("only good interventions are drawn");
         simulation.post((time, Priority::Person), intervention, 0, None);
@@ -161,7 +161,7 @@ fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
             14 => format!("disk.{a}.normal"),
             _ => format!("drop.{a}-{b}.{k}"),
         };
-        link.acts.push(format!("{time}us.{intervention}"));
+        link.interventions.push(format!("{time}us.{intervention}"));
     }
     link
 }

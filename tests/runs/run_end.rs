@@ -28,7 +28,7 @@ fn repaired_by_waiting(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Ve
     let mut repaired = Vec::new();
     for time in [end + 1, end * 4 + 1_000_000] {
         let mut longer = link.clone();
-        longer.acts.push(format!("{time}us.drop.{code}-{code}.60000"));
+        longer.interventions.push(format!("{time}us.drop.{code}-{code}.60000"));
         for (before, after) in trace.verdicts.iter().zip(lesson.measure(&longer).verdicts) {
             if is_broken_at_end(before) && after.standing == PropertyStatus::Held {
                 repaired.push(format!("{} holds only in {longer}", before.name));
@@ -49,7 +49,11 @@ fn random_run(lesson: &dyn AnyLesson, number: u64) -> Link {
     if !sample.letters.is_empty() && below(rng, 2) == 0 {
         let name = pick(rng, &sample.letters).name;
         let [from, to] = [name.from, name.to].map(|id| &sample.cast[id.index()].code);
-        link.acts.push(format!("0.delay.{from}-{to}.{}.{}s", name.ordinal, 1 + below(rng, 9)));
+        link.interventions.push(format!(
+            "0.delay.{from}-{to}.{}.{}s",
+            name.ordinal,
+            1 + below(rng, 9)
+        ));
     }
     link
 }
@@ -118,7 +122,7 @@ fn no_default_run_reaches_a_limit_because_one_node_stays_down() {
             for (node, verb) in trace.cast.iter().flat_map(|a| verbs.iter().map(move |b| (a, b))) {
                 for time in [0, end_us(&trace) / 4] {
                     let mut link = base.clone();
-                    link.acts.push(format!("{time}us.{verb}.{}", node.code));
+                    link.interventions.push(format!("{time}us.{verb}.{}", node.code));
                     if matches!(lesson.measure(&link).end, End::Events | End::Messages | End::Time)
                     {
                         endless.push(link.to_string());
@@ -181,7 +185,7 @@ fn stalled_run(lesson: &dyn AnyLesson, number: u64) -> Link {
             [message.name.from, message.name.to].map(|id| &sample.cast[id.index()].code);
         let hold = format!("0.hold.{from}-{to}.{}", message.name.ordinal);
         let pause = format!("{}us.pause.{to}", message.sent.0);
-        link.acts.push(pick(rng, &[hold, pause]).clone());
+        link.interventions.push(pick(rng, &[hold, pause]).clone());
     }
     link
 }
@@ -235,7 +239,7 @@ fn a_run_outlasts_a_delayed_message_in_every_pattern() {
             let name = message.name;
             let [from, to] = [name.from, name.to].map(|id| &trace.cast[id.index()].code);
             let mut link = base.clone();
-            link.acts.push(format!("0.delay.{from}-{to}.{}.{delay_us}us", name.ordinal));
+            link.interventions.push(format!("0.delay.{from}-{to}.{}.{delay_us}us", name.ordinal));
             let delayed = lesson.run(&link);
             let message = delayed.letters.iter().find(|it| it.name == name).expect("it was sent");
             assert!(matches!(message.ending, Ending::Arrived(_) | Ending::Lost(..)), "{link}");

@@ -57,7 +57,7 @@ fn every_picture_names_partitions_and_stopped_nodes() {
 
 #[test]
 fn a_description_follows_cuts_and_repairs() {
-    let after = |acts| summary(&open(&format!("{LIVE_QUORUM}&do={acts}&at=5ms")));
+    let after = |interventions| summary(&open(&format!("{LIVE_QUORUM}&do={interventions}&at=5ms")));
     assert_says(&after("1ms.cut.A-C"), "Messages from Clinic A to Clinic C are lost.");
     assert_says(&after("1ms.cut.A-C~2ms.cut.C-A"), "is cut: Clinic A cannot reach Clinic C.");
     assert_says(&after("1ms.split.A.B.C.D.E"), "More connections are cut.");
@@ -104,8 +104,8 @@ impl Listener {
         self.announcements.poll(&self.session, 1_000)
     }
 
-    fn act(&mut self, act: &str) -> String {
-        self.send(Action::AddAct(act.into())).expect("an announcement")
+    fn act(&mut self, intervention: &str) -> String {
+        self.send(Action::AddIntervention(intervention.into())).expect("an announcement")
     }
 
     /// Returns the announcements of the next `seconds` on the screen, each with its second.
@@ -113,7 +113,7 @@ impl Listener {
         let step = self.session.trace.live().expect("a live run").setup.screen_ms(1_000);
         self.session.playing = true;
         let advance = |second| {
-            let time = self.session.act_time().after(step);
+            let time = self.session.intervention_time().after(step);
             Some((second, self.send(Action::Advance(time))?))
         };
         (0..seconds).filter_map(advance).collect()

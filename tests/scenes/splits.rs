@@ -6,15 +6,15 @@ use lesson::link::Link;
 use test_catalog::catalog;
 use view::stage;
 
-fn last_scene(acts: &str, room: Room) -> Scene {
-    let link = Link::parse(&format!("quorum?n=7&r=2&w=2&skip=all&do={acts}"));
+fn last_scene(interventions: &str, room: Room) -> Scene {
+    let link = Link::parse(&format!("quorum?n=7&r=2&w=2&skip=all&do={interventions}"));
     let trace = catalog().run(&link).unwrap();
     stage::scene(&trace, trace.last(), room, &Direction::default()).unwrap()
 }
 
 #[test]
 fn a_crack_has_whole_sides_to_its_left_and_right() {
-    for (acts, expected) in [
+    for (interventions, expected) in [
         ("1ms.split.A,B", 1),
         ("1ms.split.A~2ms.split.F,G", 2),
         ("1ms.split.A,C", 0),
@@ -22,10 +22,10 @@ fn a_crack_has_whole_sides_to_its_left_and_right() {
         ("1ms.cut.A-B", 0),
     ] {
         for room in Room::ALL {
-            let scene = last_scene(acts, room);
+            let scene = last_scene(interventions, room);
             let cracks = scene.items.iter().filter(|item| item.key.starts_with("cut-crack"));
-            assert_eq!(cracks.count(), expected, "{acts}");
-            assert_eq!(scene.layout_problems(), [""; 0], "{acts} in {room:?}");
+            assert_eq!(cracks.count(), expected, "{interventions}");
+            assert_eq!(scene.layout_problems(), [""; 0], "{interventions} in {room:?}");
         }
     }
 }

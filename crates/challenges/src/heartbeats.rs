@@ -65,8 +65,8 @@ mod tests {
         script::native::install_from_checkout().unwrap();
         let source = include_str!("../tests/solutions/failure-detector/reference.js");
         let link = opening_link(Challenge::FailureDetector, source);
-        let acts = ["250ms.delay.A-B.1.90ms", "610ms.crash.C"].map(String::from).into();
-        let trace = lesson().run(&Link { acts, at: Some("2s".to_string()), ..link });
+        let interventions = ["250ms.delay.A-B.1.90ms", "610ms.crash.C"].map(String::from).into();
+        let trace = lesson().run(&Link { interventions, at: Some("2s".to_string()), ..link });
         let ms = |event: u32| trace.record(event).time.0 / 1_000;
         let notable = notable_events(&trace).into_iter().filter(|event| ms(*event) > 1);
         let notable: Vec<_> = notable.map(|it| (ms(it), handled(&trace, it).is_some())).collect();

@@ -5,7 +5,7 @@
 
 use crate::challenge::Challenge;
 use crate::protocol::Command;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::{Arg, ArgKind, ArgSpec, CommandSpec};
 use serde_json::Value;
 use sim::NodeId;
@@ -45,7 +45,7 @@ impl RequestKind {
 
     /// Returns a request from a client to a server. Its values are readable, and are the
     /// `serial`-th of their kind, counted from 0. Keys, texts, prices and entries never repeat.
-    pub(crate) fn act(&self, (client, server): (NodeId, NodeId), serial: usize) -> Act {
+    pub(crate) fn act(&self, (client, server): (NodeId, NodeId), serial: usize) -> AnyIntervention {
         let value = |arg: &Field| match (arg.label, arg.kind) {
             ("payer", _) => Arg::Node(NodeId((serial % 2) as u16)),
             ("key", _) => Arg::Word(format!("k{}", serial + 1)),
@@ -57,7 +57,7 @@ impl RequestKind {
             (_, ArgKind::Number(_, _, usual)) => Arg::Number(usual),
             (_, ArgKind::Node(_) | ArgKind::Row(..)) => Arg::Node(server),
         };
-        Act::command(client, self.verb, self.args.iter().map(value).collect::<Vec<_>>())
+        AnyIntervention::command(client, self.verb, self.args.iter().map(value).collect::<Vec<_>>())
     }
 
     pub(crate) fn command_spec(&self) -> CommandSpec {

@@ -61,13 +61,15 @@ pub fn check_excuses<L: Tested>(all: &[Rule], runs: u64) {
         let base = link(lesson, rule.run).with_param("off", Some(rule.line));
         let mut rng = seeded_rng(0xca05e, number);
         let mut faulty = with_random_interventions(lesson, &base, &lesson.run(&base), 8, &mut rng);
-        let added = faulty.acts.split_off(base.acts.len());
+        let added = faulty.interventions.split_off(base.interventions.len());
         // With the rule's own fault that makes three, of which the recorder tries every subset.
-        faulty.acts.extend(added.into_iter().filter(|act| is_fault(act)).take(2));
-        let mut milder = vec![Link { acts: base.acts.clone(), ..faulty.clone() }];
-        for index in base.acts.len()..faulty.acts.len() {
+        faulty
+            .interventions
+            .extend(added.into_iter().filter(|intervention| is_fault(intervention)).take(2));
+        let mut milder = vec![Link { interventions: base.interventions.clone(), ..faulty.clone() }];
+        for index in base.interventions.len()..faulty.interventions.len() {
             let mut without = faulty.clone();
-            without.acts.remove(index);
+            without.interventions.remove(index);
             milder.push(without);
         }
         let settings = lesson.guarantees(&lesson.params().resolve(&base.params).0);
@@ -89,10 +91,10 @@ pub fn check_excuses<L: Tested>(all: &[Rule], runs: u64) {
     assert!(excuses >= least, "only {excuses} violations were excused");
 }
 
-fn is_fault(act: &str) -> bool {
+fn is_fault(intervention: &str) -> bool {
     const VERBS: [&str; 9] =
         ["crash", "pause", "cut", "split", "clock", "drop", "dup", "hold", "delay"];
-    act.split('.').any(|word| VERBS.contains(&word))
+    intervention.split('.').any(|word| VERBS.contains(&word))
 }
 
 fn is_broken(verdict: &Verdict) -> bool {

@@ -3,7 +3,7 @@
 use super::scenario::Scenario;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::live::MODE;
 use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus;
@@ -57,12 +57,12 @@ impl Finding {
 
     /// Returns a key that is lower for a run that is easier to follow.
     pub(super) fn size(&self) -> (usize, usize) {
-        (self.link.acts.len() + 2 * self.faults, self.faults)
+        (self.link.interventions.len() + 2 * self.faults, self.faults)
     }
 
     /// Whether the run is so short that looking for a simpler one is not worth the wait.
     pub(super) fn is_simple(&self) -> bool {
-        self.faults <= 1 && self.link.acts.len() <= 3
+        self.faults <= 1 && self.link.interventions.len() <= 3
     }
 }
 
@@ -71,7 +71,7 @@ pub(super) fn live_at(run: &Scenario, breach: &Breach) -> Scenario {
     let mut run = run.clone();
     run.base = run.base.with_param(MODE.0, Some(MODE.1));
     // A later intervention only kept the run going, which free play does anyway.
-    run.acts.retain(|(time, _)| *time <= breach.time);
+    run.interventions.retain(|(time, _)| *time <= breach.time);
     run.base.at = Some(breach.time.max(Time(1)).exact().to_string());
     (run.base.notes, run.base.origin) = (notes(breach), None);
     run
@@ -80,7 +80,11 @@ pub(super) fn live_at(run: &Scenario, breach: &Breach) -> Scenario {
 /// Moves each fault of a message that is not yet sent to the time of sending, where it takes
 /// effect. Returns `run` itself if that would change the violation.
 fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
-    if !run.acts.iter().any(|(_, act)| matches!(act, Act::Message(..))) {
+    if !run
+        .interventions
+        .iter()
+        .any(|(_, intervention)| matches!(intervention, AnyIntervention::Message(..)))
+    {
         return run;
     }
     let trace = lesson.run(&run.link());

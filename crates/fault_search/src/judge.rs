@@ -10,7 +10,7 @@ use super::targets::{Target, Targets};
 use super::work::Work;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{Act, OptionalCommand};
+use lesson::link::intervention::{AnyIntervention, OptionalCommand};
 use lesson::run::trace::PropertyStatus;
 use lesson::run::trial::{Breach, Observation, Trial};
 use sim::fault::MessageFault;
@@ -214,7 +214,7 @@ impl<'l> Judge<'l> {
         let mut tolerated = None;
         self.lesson.with_trial(settings, EVENTS, &mut |trial| {
             let same = run.under(settings, trial.cast());
-            let is_valid = same.acts.len() == run.acts.len() && same.start(trial);
+            let is_valid = same.interventions.len() == run.interventions.len() && same.start(trial);
             let others = paces.iter().map(|pace| at_pace(&same, *pace));
             let mut runs = std::iter::once(same.clone()).chain(others);
             if is_valid
@@ -235,25 +235,28 @@ impl<'l> Judge<'l> {
 /// Returns `run` with the times of its interventions scaled to `percent`. Faults of messages move
 /// to the start, where they wait for their message.
 fn at_pace(run: &Scenario, percent: u64) -> Scenario {
-    let scaled = |(time, act): &(Time, Act)| {
-        let waits = matches!(act, Act::Message(_, fault) if *fault != MessageFault::Deliver);
-        (Time(if waits { 0 } else { time.0.saturating_mul(percent) / 100 }), act.clone())
+    let scaled = |(time, intervention): &(Time, AnyIntervention)| {
+        let waits = matches!(intervention, AnyIntervention::Message(_, fault) if *fault != MessageFault::Deliver);
+        (Time(if waits { 0 } else { time.0.saturating_mul(percent) / 100 }), intervention.clone())
     };
-    run.with_acts(run.acts.iter().map(scaled).collect())
+    run.with_interventions(run.interventions.iter().map(scaled).collect())
 }
 
 /// Whether `target` is judged at the end, and an outage of `run` may last until then. No setting
 /// lets a cluster finish its work while a node that it needs stays unreachable.
 fn is_stuck(run: &Scenario, target: &Target) -> bool {
     let mut missing_repairs = Vec::new();
-    for (_, act) in &run.acts {
-        match act {
+    for (_, intervention) in &run.interventions {
+        match intervention {
             // A crash in mid-step waits for that step, which may come after the restart.
-            Act::CrashAfter(..) => return target.is_final,
-            Act::Crash(_) | Act::Pause(_) | Act::Split(_) | Act::Cut(..) => {
-                missing_repairs.push(act.undo());
+            AnyIntervention::CrashAfter(..) => return target.is_final,
+            AnyIntervention::Crash(_)
+            | AnyIntervention::Pause(_)
+            | AnyIntervention::Split(_)
+            | AnyIntervention::Cut(..) => {
+                missing_repairs.push(intervention.undo());
             }
-            _ => missing_repairs.retain(|repair| repair != act),
+            _ => missing_repairs.retain(|repair| repair != intervention),
         }
     }
     target.is_final && !missing_repairs.is_empty()

@@ -77,5 +77,7 @@ fn differences(link: &Link, other: &Link) -> usize {
 }
 
 fn has_wrong_clock(link: &Link) -> bool {
-    link.acts.iter().any(|act| split_time(act).is_some_and(|(_, verb)| verb.starts_with("clock.")))
+    link.interventions.iter().any(|intervention| {
+        split_time(intervention).is_some_and(|(_, verb)| verb.starts_with("clock."))
+    })
 }

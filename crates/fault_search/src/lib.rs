@@ -180,8 +180,8 @@ impl<'l> Search<'l> {
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
         let story = Link { skips: Vec::new(), ..base.clone() };
-        let acts = link.given.iter().chain(&link.acts).cloned().collect();
-        let own = Link { acts, skips: link.skips.clone(), ..base.clone() };
+        let interventions = link.given.iter().chain(&link.interventions).cloned().collect();
+        let own = Link { interventions, skips: link.skips.clone(), ..base.clone() };
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
         let is_wanted = |option: &OptionalCommand| guarantees == [option.guarantee];
         let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));

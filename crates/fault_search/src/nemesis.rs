@@ -12,7 +12,7 @@ use super::scenario::Scenario;
 use super::targets::used_option;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{Act, CommandSpec, OptionalCommand};
+use lesson::link::intervention::{AnyIntervention, CommandSpec, OptionalCommand};
 use lesson::live::Dice;
 use lesson::run::trace::Actor;
 use lesson::run::trial::{Observation, Sent, Trial};
@@ -68,10 +68,11 @@ impl Nemesis {
         let length = self.scales.duration(&mut dice) * dice.between(1, 5);
         let mut run = Run::start(self, trial, base, (start, start + length), dice);
         run.plan();
-        let (mut seen, most) = (Observation::default(), run.acts.len() + REACTIONS_MAX);
+        let (mut seen, most) = (Observation::default(), run.interventions.len() + REACTIONS_MAX);
         while run.trial.step(&mut seen) {
             run.release(&seen);
-            if (run.period.0..run.period.1).contains(&seen.time.0) && run.acts.len() < most {
+            if (run.period.0..run.period.1).contains(&seen.time.0) && run.interventions.len() < most
+            {
                 run.react(&seen);
             }
         }
@@ -138,15 +139,15 @@ fn one_of(all: &[u64], dice: &mut Dice) -> u64 {
 }
 
 /// Returns the intervention that lets the clock of `node` run at `percent` of the true rate.
-fn drift(node: NodeId, percent: u64) -> Act {
-    Act::Clock(node.into(), 0, percent as u32 * (TRUE_RATE_PPM / 100))
+fn drift(node: NodeId, percent: u64) -> AnyIntervention {
+    AnyIntervention::Clock(node.into(), 0, percent as u32 * (TRUE_RATE_PPM / 100))
 }
 
 /// A run under construction. Times are in microseconds.
 struct Run<'r> {
     nemesis: &'r Nemesis,
     trial: &'r mut dyn Trial,
-    acts: Vec<(Time, Act)>,
+    interventions: Vec<(Time, AnyIntervention)>,
     dice: Dice,
     requests: Requests<'r>,
     /// The start and the end of the time in which faults begin.
@@ -171,7 +172,7 @@ impl<'r> Run<'r> {
         Run {
             nemesis,
             trial,
-            acts: Vec::new(),
+            interventions: Vec::new(),
             requests: Requests::new(&nemesis.commands, &nemesis.cast, &mut dice),
             period,
             mix: Mix::draw(&mut dice),
@@ -183,14 +184,19 @@ impl<'r> Run<'r> {
     }
 
     fn into_scenario(mut self, base: &Link) -> Scenario {
-        sim::sorted::sort_by_key(&mut self.acts, |(time, _)| *time);
-        Scenario { base: base.clone(), cast: self.nemesis.cast.clone(), acts: self.acts }
+        sim::sorted::sort_by_key(&mut self.interventions, |(time, _)| *time);
+        Scenario {
+            base: base.clone(),
+            cast: self.nemesis.cast.clone(),
+            interventions: self.interventions,
+        }
     }
 
-    /// Adds `act` to the run, unless the pattern refuses a request with these random arguments.
-    fn add(&mut self, time: u64, act: Act) {
-        if self.trial.post(Time(time), &act) {
-            self.acts.push((Time(time), act));
+    /// Adds `intervention` to the run, unless the pattern refuses a request with these random
+    /// arguments.
+    fn add(&mut self, time: u64, intervention: AnyIntervention) {
+        if self.trial.post(Time(time), &intervention) {
+            self.interventions.push((Time(time), intervention));
         }
     }
 
@@ -252,8 +258,8 @@ impl<'r> Run<'r> {
 
     fn slow_disk(&mut self) {
         let (time, node, latency) = (self.moment(), self.any_node(), self.duration());
-        self.add(time, Act::Disk(node.into(), Some(Span(latency))));
-        self.add(time.max(self.period.1) + latency, Act::Disk(node.into(), None));
+        self.add(time, AnyIntervention::Disk(node.into(), Some(Span(latency))));
+        self.add(time.max(self.period.1) + latency, AnyIntervention::Disk(node.into(), None));
     }
 
     /// Makes a clock drift, or sets a clock that tells the time of day. A pattern excuses the
@@ -263,7 +269,7 @@ impl<'r> Run<'r> {
         let time = if self.dice.one_in(2) { 0 } else { self.moment() };
         let change = if self.trial.keeps_time(node) && self.dice.one_in(2) {
             let sign = if self.dice.one_in(2) { -1 } else { 1 };
-            Act::Clock(node.into(), sign * self.duration().cast_signed(), TRUE_RATE_PPM)
+            AnyIntervention::Clock(node.into(), sign * self.duration().cast_signed(), TRUE_RATE_PPM)
         } else {
             drift(node, one_of(&[50, 70, 90, 95, 99, 101, 105, 110], &mut self.dice))
         };
@@ -300,20 +306,20 @@ impl<'r> Run<'r> {
     fn tamper(&mut self, now: u64, Sent { name, kind }: Sent) {
         let Rates { loss, delay, copy, .. } = self.rates(kind);
         if self.happens(loss) {
-            return self.add(now, Act::Message(name, MessageFault::Drop));
+            return self.add(now, AnyIntervention::Message(name, MessageFault::Drop));
         }
         if self.happens(copy) {
-            self.add(now, Act::Message(name, MessageFault::Duplicate));
+            self.add(now, AnyIntervention::Message(name, MessageFault::Duplicate));
         }
         if !self.happens(delay) {
             return;
         }
         if self.mix.release > 0 && self.dice.one_in(2) {
             self.held.push(name);
-            self.add(now, Act::Message(name, MessageFault::Hold));
+            self.add(now, AnyIntervention::Message(name, MessageFault::Hold));
         } else {
             let delay = Span(self.duration());
-            self.add(now, Act::Message(name, MessageFault::Delay(delay)));
+            self.add(now, AnyIntervention::Message(name, MessageFault::Delay(delay)));
         }
     }
 
@@ -324,7 +330,7 @@ impl<'r> Run<'r> {
         let is_news = seen.has_note || seen.arrived.is_some();
         for name in std::mem::take(&mut self.held) {
             if is_over || is_news && seen.node == Some(name.to) && self.happens(self.mix.release) {
-                self.add(seen.time.0, Act::Message(name, MessageFault::Deliver));
+                self.add(seen.time.0, AnyIntervention::Message(name, MessageFault::Deliver));
             } else {
                 self.held.push(name);
             }
@@ -340,10 +346,10 @@ impl<'r> Run<'r> {
         }
         let fault = match kind {
             Outage::Crash if self.dice.one_in(5) => {
-                Act::CrashAfter(node.into(), self.dice.between(0, 3) as u32)
+                AnyIntervention::CrashAfter(node.into(), self.dice.between(0, 3) as u32)
             }
-            Outage::Crash => Act::crash(node),
-            Outage::Pause => Act::pause(node),
+            Outage::Crash => AnyIntervention::crash(node),
+            Outage::Pause => AnyIntervention::pause(node),
             Outage::Partition => self.partition(node),
         };
         let scales = &self.nemesis.scales;
@@ -365,7 +371,7 @@ impl<'r> Run<'r> {
 
     /// Returns a partition that separates `node` and some others from the rest, in one direction
     /// or in both.
-    fn partition(&mut self, node: NodeId) -> Act {
+    fn partition(&mut self, node: NodeId) -> AnyIntervention {
         let (victim, share) =
             (&self.nemesis.cast[node.index()], one_of(&[0, 25, 50], &mut self.dice));
         let (mut near, mut far) = (Vec::new(), Vec::new());
@@ -374,10 +380,10 @@ impl<'r> Run<'r> {
             if stays || other == node { &mut near } else { &mut far }.push(other);
         }
         match self.dice.between(0, 5) {
-            _ if far.is_empty() => Act::split([node]),
-            0 => Act::cut(near, far),
-            1 => Act::cut(far, near),
-            _ => Act::split(near),
+            _ if far.is_empty() => AnyIntervention::split([node]),
+            0 => AnyIntervention::cut(near, far),
+            1 => AnyIntervention::cut(far, near),
+            _ => AnyIntervention::split(near),
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Draws requests from the declarations of a pattern's commands.
 
-use lesson::link::intervention::{Act, Arg, ArgKind, CommandSpec};
+use lesson::link::intervention::{AnyIntervention, Arg, ArgKind, CommandSpec};
 use lesson::live::Dice;
 use lesson::run::trace::Actor;
 use sim::time::NodeId;
@@ -26,7 +26,7 @@ impl<'n> Requests<'n> {
     }
 
     /// Returns a request, or `None` if this run has no commands.
-    pub(super) fn draw(&mut self, dice: &mut Dice) -> Option<Act> {
+    pub(super) fn draw(&mut self, dice: &mut Dice) -> Option<AnyIntervention> {
         let spec = *dice.pick(&self.commands)?;
         self.count += 1;
         let (to, mut args) = (self.node(spec.to, dice)?, Vec::new());
@@ -42,7 +42,7 @@ impl<'n> Requests<'n> {
                 ArgKind::Row(_, sample) => word(sample),
             });
         }
-        Some(Act::command(to, spec.verb, args))
+        Some(AnyIntervention::command(to, spec.verb, args))
     }
 
     fn node(&self, kind: &str, dice: &mut Dice) -> Option<NodeId> {
@@ -63,21 +63,27 @@ impl<'n> Requests<'n> {
 
 /// Returns `request` with the first command that is listed before its own and takes the same
 /// arguments, such as a like instead of its removal.
-pub(super) fn with_earlier_verb(request: &Act, commands: &[CommandSpec]) -> Option<Act> {
-    let Act::Command(to, verb, args) = request else { return None };
+pub(super) fn with_earlier_verb(
+    request: &AnyIntervention,
+    commands: &[CommandSpec],
+) -> Option<AnyIntervention> {
+    let AnyIntervention::Command(to, verb, args) = request else { return None };
     let own = commands.iter().find(|spec| spec.verb == *verb)?;
     let first = commands.iter().find(|spec| (spec.to, spec.args) == (own.to, own.args))?;
-    (first.verb != *verb).then(|| Act::command(to.clone(), first.verb, args.clone()))
+    (first.verb != *verb).then(|| AnyIntervention::command(to.clone(), first.verb, args.clone()))
 }
 
 /// Returns `request` with the default of its first number.
-pub(super) fn with_usual_number(request: &Act, commands: &[CommandSpec]) -> Option<Act> {
-    let Act::Command(to, verb, mut args) = request.clone() else { return None };
+pub(super) fn with_usual_number(
+    request: &AnyIntervention,
+    commands: &[CommandSpec],
+) -> Option<AnyIntervention> {
+    let AnyIntervention::Command(to, verb, mut args) = request.clone() else { return None };
     let spec = commands.iter().find(|spec| spec.verb == verb)?;
     let (arg, usual) = args.iter_mut().zip(spec.args).find_map(|(arg, spec)| match spec.kind {
         ArgKind::Number(_, _, usual) => Some((arg, usual)),
         _ => None,
     })?;
     *arg = Arg::Number(usual);
-    Some(Act::Command(to, verb, args)).filter(|plainer| plainer != request)
+    Some(AnyIntervention::Command(to, verb, args)).filter(|plainer| plainer != request)
 }

@@ -3,9 +3,9 @@
 
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{Act, Target};
+use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::live::FaultName;
-use lesson::run::limits::ACTS_MAX;
+use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trace::Actor;
 use lesson::run::trial::Trial;
 use sim::fault::{MessageFault, MessageName};
@@ -15,12 +15,12 @@ use sim::time::{NodeId, Time};
 /// The settings and interventions of a run.
 #[derive(Clone, Debug)]
 pub struct Scenario {
-    /// The run without `acts`.
+    /// The run without `interventions`.
     pub base: Link,
     /// The nodes under the settings of `base`.
     pub cast: Vec<Actor>,
     /// The interventions.
-    pub acts: Vec<(Time, Act)>,
+    pub interventions: Vec<(Time, AnyIntervention)>,
 }
 
 impl Scenario {
@@ -28,47 +28,63 @@ impl Scenario {
     /// whose trace has a complaint about it.
     pub fn parse(lesson: &dyn AnyLesson, link: &Link, cast: &[Actor]) -> Scenario {
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
-        let parse = |text: &String| Act::parse_live(&commands, cast, text).ok();
-        let acts = link.acts.iter().take(ACTS_MAX).filter_map(parse).collect();
-        Scenario { base: Link { acts: Vec::new(), ..link.clone() }, cast: cast.to_vec(), acts }
+        let parse = |text: &String| AnyIntervention::parse_live(&commands, cast, text).ok();
+        let interventions =
+            link.interventions.iter().take(INTERVENTIONS_MAX).filter_map(parse).collect();
+        Scenario {
+            base: Link { interventions: Vec::new(), ..link.clone() },
+            cast: cast.to_vec(),
+            interventions,
+        }
     }
 
     /// Returns the link of the run.
     pub fn link(&self) -> Link {
         let mut link = self.base.clone();
-        link.acts.extend(self.acts.iter().map(|(time, act)| act.text_at(*time, &self.cast)));
+        link.interventions.extend(
+            self.interventions
+                .iter()
+                .map(|(time, intervention)| intervention.text_at(*time, &self.cast)),
+        );
         link
     }
 
     /// Returns the same settings with other interventions.
-    pub fn with_acts(&self, acts: Vec<(Time, Act)>) -> Scenario {
-        Scenario { base: self.base.clone(), cast: self.cast.clone(), acts }
+    pub fn with_interventions(&self, interventions: Vec<(Time, AnyIntervention)>) -> Scenario {
+        Scenario { base: self.base.clone(), cast: self.cast.clone(), interventions }
     }
 
     /// Moves each fault that waits for its message to the time at which that message is `sent`.
     /// This can change the run, so the caller has to check the result.
     pub fn with_faults_at_sending(&self, sent: impl Fn(MessageName) -> Option<Time>) -> Scenario {
         let mut moved = self.clone();
-        for (time, act) in &mut moved.acts {
-            if let Act::Message(name, _) = act
+        for (time, intervention) in &mut moved.interventions {
+            if let AnyIntervention::Message(name, _) = intervention
                 && let Some(sent) = sent(*name)
             {
                 *time = sent.max(*time);
             }
         }
-        sort_by_key(&mut moved.acts, |(time, _)| *time);
+        sort_by_key(&mut moved.interventions, |(time, _)| *time);
         moved
     }
 
     /// Starts the run in `trial`. Returns false if the pattern refuses one of the interventions.
     pub fn start(&self, trial: &mut dyn Trial) -> bool {
         trial.restart(&self.base);
-        self.acts.iter().filter(|(time, act)| !trial.post(*time, act)).count() == 0
+        self.interventions
+            .iter()
+            .filter(|(time, intervention)| !trial.post(*time, intervention))
+            .count()
+            == 0
     }
 
     /// Returns the kind of each fault. Requests and repairs are left out.
     pub fn faults(&self, lesson: &dyn AnyLesson) -> Vec<FaultName> {
-        self.acts.iter().filter_map(|(_, act)| fault_name(lesson, act)).collect()
+        self.interventions
+            .iter()
+            .filter_map(|(_, intervention)| fault_name(lesson, intervention))
+            .collect()
     }
 
     /// Returns the run with the parameters of `settings`, whose nodes are `cast`. It lacks the
@@ -78,32 +94,34 @@ impl Scenario {
             let code = &self.cast[target.node()?.index()].code;
             cast.iter().position(|it| it.code == *code).map(|index| NodeId(index as u16).into())
         };
-        let translate = |(time, act): &(Time, Act)| {
+        let translate = |(time, intervention): &(Time, AnyIntervention)| {
             // A partition that has lost some of its nodes would be another fault.
-            let shared = act.map_targets(&|it| namesake(it).map(|_| it.clone()))?;
-            Some((*time, act.map_targets(&namesake).filter(|_| shared == *act)?))
+            let shared = intervention.map_targets(&|it| namesake(it).map(|_| it.clone()))?;
+            Some((*time, intervention.map_targets(&namesake).filter(|_| shared == *intervention)?))
         };
         Scenario {
             base: Link { params: settings.params.clone(), ..self.base.clone() },
             cast: cast.to_vec(),
-            acts: self.acts.iter().filter_map(translate).collect(),
+            interventions: self.interventions.iter().filter_map(translate).collect(),
         }
     }
 }
 
-fn fault_name(lesson: &dyn AnyLesson, act: &Act) -> Option<FaultName> {
+fn fault_name(lesson: &dyn AnyLesson, intervention: &AnyIntervention) -> Option<FaultName> {
     use MessageFault::{Delay, Drop, Duplicate, Hold};
-    Some(match act {
-        Act::Crash(_) | Act::CrashAfter(..) => ("crash", "crashes"),
-        Act::Pause(_) => ("pause", "pauses"),
-        Act::Split(_) => ("split of the network", "splits of the network"),
-        Act::Cut(..) => ("one-way cut", "one-way cuts"),
-        Act::Clock(..) => ("wrong clock", "wrong clocks"),
-        Act::Disk(_, Some(_)) => ("slow disk", "slow disks"),
-        Act::Message(_, Drop) => ("lost message", "lost messages"),
-        Act::Message(_, Duplicate) => ("repeated message", "repeated messages"),
-        Act::Message(_, Hold | Delay(_)) => ("late message", "late messages"),
-        Act::Command(_, verb, _) => lesson.fault_commands().iter().find(|(it, _)| it == verb)?.1,
+    Some(match intervention {
+        AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => ("crash", "crashes"),
+        AnyIntervention::Pause(_) => ("pause", "pauses"),
+        AnyIntervention::Split(_) => ("split of the network", "splits of the network"),
+        AnyIntervention::Cut(..) => ("one-way cut", "one-way cuts"),
+        AnyIntervention::Clock(..) => ("wrong clock", "wrong clocks"),
+        AnyIntervention::Disk(_, Some(_)) => ("slow disk", "slow disks"),
+        AnyIntervention::Message(_, Drop) => ("lost message", "lost messages"),
+        AnyIntervention::Message(_, Duplicate) => ("repeated message", "repeated messages"),
+        AnyIntervention::Message(_, Hold | Delay(_)) => ("late message", "late messages"),
+        AnyIntervention::Command(_, verb, _) => {
+            lesson.fault_commands().iter().find(|(it, _)| it == verb)?.1
+        }
         _ => return None,
     })
 }

@@ -6,7 +6,7 @@ use super::judge::{Failure, Judge};
 use super::requests::{with_earlier_verb, with_usual_number};
 use super::scenario::Scenario;
 use lesson::AnyLesson;
-use lesson::link::intervention::{Act, CommandSpec};
+use lesson::link::intervention::{AnyIntervention, CommandSpec};
 use lesson::run::trial::Trial;
 use sim::fault::{MessageFault, MessageName};
 use sim::time::Time;
@@ -55,7 +55,7 @@ pub(super) struct Shrinker {
 impl Shrinker {
     pub(super) fn new(lesson: &dyn AnyLesson, run: Scenario, failure: Failure) -> Shrinker {
         Shrinker {
-            pass: Pass::Remove(run.acts.len().div_ceil(2).max(1)),
+            pass: Pass::Remove(run.interventions.len().div_ceil(2).max(1)),
             position: 0,
             has_changed: false,
             gap_rounds: 0,
@@ -77,7 +77,8 @@ impl Shrinker {
         if self.position >= self.positions() {
             return self.next_pass();
         }
-        let simpler = self.candidate().map(|acts| self.run.with_acts(acts));
+        let simpler =
+            self.candidate().map(|interventions| self.run.with_interventions(interventions));
         let failure = simpler.and_then(|run| {
             let breach = judge.repeats(trial, &run, &self.failure, self.deadline())?;
             Some((run, breach))
@@ -94,13 +95,14 @@ impl Shrinker {
     /// Returns the time by which a simpler run must fail. Most attempts do not fail at all, and
     /// would go on for long. The last removals wait for the end, so that the result is minimal.
     fn deadline(&self) -> Time {
-        let is_last = matches!(self.pass, Pass::Remove(1)) && self.run.acts.len() <= PAIRS_UP_TO;
+        let is_last =
+            matches!(self.pass, Pass::Remove(1)) && self.run.interventions.len() <= PAIRS_UP_TO;
         let time = self.failure.breach.time.0;
         Time(if is_last || self.failure.breach.is_final { u64::MAX } else { time + time / 4 })
     }
 
     fn positions(&self) -> usize {
-        let count = self.run.acts.len();
+        let count = self.run.interventions.len();
         match self.pass {
             Pass::RemovePair if count > PAIRS_UP_TO => 0,
             Pass::RemovePair => count * count,
@@ -130,69 +132,81 @@ impl Shrinker {
     }
 
     /// Returns the interventions of the next run to try, or `None` if this position has none.
-    fn candidate(&self) -> Option<Vec<(Time, Act)>> {
-        let (mut acts, at) = (self.run.acts.clone(), self.position);
-        let count = acts.len();
+    fn candidate(&self) -> Option<Vec<(Time, AnyIntervention)>> {
+        let (mut interventions, at) = (self.run.interventions.clone(), self.position);
+        let count = interventions.len();
         match self.pass {
-            Pass::Remove(group) => drop(acts.drain(at..count.min(at + group))),
+            Pass::Remove(group) => drop(interventions.drain(at..count.min(at + group))),
             Pass::RemovePair if at / count >= at % count => return None,
             Pass::RemovePair => {
-                acts.remove(at % count);
-                acts.remove(at / count);
+                interventions.remove(at % count);
+                interventions.remove(at / count);
             }
             Pass::RemoveAndAim => {
-                acts.remove(at / 2);
-                let later = acts[at / 2..].iter_mut();
-                let aimed = later.filter_map(|(_, act)| aim_earlier(act, 1 + at as u32 % 2));
+                interventions.remove(at / 2);
+                let later = interventions[at / 2..].iter_mut();
+                let aimed = later
+                    .filter_map(|(_, intervention)| aim_earlier(intervention, 1 + at as u32 % 2));
                 if aimed.count() == 0 {
                     return None;
                 }
             }
             Pass::Simplify => {
-                let (_, act) = &mut acts[at / 2];
-                *act = match at % 2 {
-                    0 => plainer_fault(act).or_else(|| with_earlier_verb(act, &self.commands)),
-                    _ => with_usual_number(act, &self.commands),
+                let (_, intervention) = &mut interventions[at / 2];
+                *intervention = match at % 2 {
+                    0 => plainer_fault(intervention)
+                        .or_else(|| with_earlier_verb(intervention, &self.commands)),
+                    _ => with_usual_number(intervention, &self.commands),
                 }?;
             }
-            Pass::Narrow => remove_node(&mut acts[at / self.group_max].1, at % self.group_max)?,
-            Pass::CloseGap => close_gap(&mut acts, at, self.ready)?,
+            Pass::Narrow => {
+                remove_node(&mut interventions[at / self.group_max].1, at % self.group_max)?
+            }
+            Pass::CloseGap => close_gap(&mut interventions, at, self.ready)?,
         }
-        Some(acts)
+        Some(interventions)
     }
 }
 
 /// Removes the node at `index` from the first group of a partition, if others remain.
-fn remove_node(act: &mut Act, index: usize) -> Option<()> {
-    let Act::Split(groups) = act else { return None };
+fn remove_node(intervention: &mut AnyIntervention, index: usize) -> Option<()> {
+    let AnyIntervention::Split(groups) = intervention else { return None };
     let nodes = groups.first_mut()?;
     (index < nodes.len() && nodes.len() > 1).then(|| drop(nodes.remove(index)))
 }
 
 /// Aims a message fault at the message `by` places earlier on the same connection.
-fn aim_earlier(act: &mut Act, by: u32) -> Option<()> {
-    let Act::Message(MessageName { ordinal, .. }, _) = act else { return None };
+fn aim_earlier(intervention: &mut AnyIntervention, by: u32) -> Option<()> {
+    let AnyIntervention::Message(MessageName { ordinal, .. }, _) = intervention else {
+        return None;
+    };
     (*ordinal > by).then(|| *ordinal -= by)
 }
 
-/// Returns a fault that is easier to follow than `act`, and may have the same effect.
-fn plainer_fault(act: &Act) -> Option<Act> {
-    Some(match act {
-        Act::Message(name, MessageFault::Hold | MessageFault::Delay(_)) => {
-            Act::Message(*name, MessageFault::Drop)
+/// Returns a fault that is easier to follow than `intervention`, and may have the same effect.
+fn plainer_fault(intervention: &AnyIntervention) -> Option<AnyIntervention> {
+    Some(match intervention {
+        AnyIntervention::Message(name, MessageFault::Hold | MessageFault::Delay(_)) => {
+            AnyIntervention::Message(*name, MessageFault::Drop)
         }
-        Act::CrashAfter(node, _) | Act::Pause(node) => Act::Crash(node.clone()),
-        Act::Cut(from, _) => Act::split(from.clone()),
+        AnyIntervention::CrashAfter(node, _) | AnyIntervention::Pause(node) => {
+            AnyIntervention::Crash(node.clone())
+        }
+        AnyIntervention::Cut(from, _) => AnyIntervention::split(from.clone()),
         _ => return None,
     })
 }
 
 /// Moves the interventions from `first` on earlier, by half of the wait before them.
-fn close_gap(acts: &mut [(Time, Act)], first: usize, ready: Time) -> Option<()> {
-    let before = acts[..first].last().map_or(ready, |(time, _)| *time);
-    let gap = acts[first].0.0.checked_sub(before.0)?;
+fn close_gap(
+    interventions: &mut [(Time, AnyIntervention)],
+    first: usize,
+    ready: Time,
+) -> Option<()> {
+    let before = interventions[..first].last().map_or(ready, |(time, _)| *time);
+    let gap = interventions[first].0.0.checked_sub(before.0)?;
     let by = (gap >= GAP_MIN * 2).then_some(gap / 2 / 1_000 * 1_000)?;
-    for (time, _) in &mut acts[first..] {
+    for (time, _) in &mut interventions[first..] {
         *time = Time(time.0.checked_sub(by)?);
     }
     Some(())

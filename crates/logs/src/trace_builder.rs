@@ -214,7 +214,7 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         notes: Vec::new(),
         chip: None,
         clock: None,
-        act: None,
+        intervention: None,
         lines: Lines::NONE,
         breaks: Vec::new(),
         chain: 0,

@@ -80,7 +80,7 @@ pub struct Step<P: Protocol> {
     /// triggered the intervention.
     pub cause: Option<u32>,
     /// For an intervention, the identifying `number` that was passed to [`Simulation::post`].
-    pub act: Option<u32>,
+    pub intervention: Option<u32>,
     /// The step's effects and outcome.
     pub applied: Applied<P>,
     /// The indices of the messages that the step sent, in order, including duplicates.
@@ -264,8 +264,8 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Schedules `intervention` at `time`, with `priority` among simultaneous events. A time in the
-    /// past means now. `number` is reported back in [`Step::act`]. `cause` is the step that
-    /// triggered the intervention.
+    /// past means now. `number` is reported back in [`Step::intervention`]. `cause` is the step
+    /// that triggered the intervention.
     pub fn post(
         &mut self,
         (time, priority): (Time, Priority),
@@ -465,7 +465,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             fate: None,
             flight: message_id,
             cause,
-            act: intervention,
+            intervention,
             applied,
             sent,
         }

@@ -7,7 +7,7 @@
 use crate::support::violated_guarantee;
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::Link;
-use lesson::live::{Act, Button, Click, LiveRun, Outcome, Style};
+use lesson::live::{AnyIntervention, Button, Click, LiveRun, Outcome, Style};
 use lesson::run::Trace;
 use lesson::{AnyLesson, setting_change};
 use sim::Time;
@@ -62,18 +62,18 @@ impl Game {
 
     /// Makes an intervention now.
     pub fn act(&mut self, action: &str) -> &mut Game {
-        self.link.acts.push(format!("{}.{action}", self.now.exact()));
+        self.link.interventions.push(format!("{}.{action}", self.now.exact()));
         self.update()
     }
 
-    fn apply(&mut self, act: &Act) -> &mut Game {
-        let text = act.text(&self.trace.cast);
+    fn apply(&mut self, intervention: &AnyIntervention) -> &mut Game {
+        let text = intervention.text(&self.trace.cast);
         self.act(&text)
     }
 
     /// Turns Traffic on, as its switch does.
     pub fn start_traffic(&mut self) -> &mut Game {
-        self.apply(&Act::Traffic(Some(self.live().traffic_version)))
+        self.apply(&AnyIntervention::Traffic(Some(self.live().traffic_version)))
     }
 
     /// Changes a setting as its control does, which replays the run.
@@ -103,7 +103,7 @@ impl Game {
     pub fn click(&mut self, key: &str) -> &mut Game {
         let clicks = self.clicks(Room::Wide);
         match clicks.iter().find(|(item, _)| item == key) {
-            Some((_, Click::Act(_, action))) => self.apply(action),
+            Some((_, Click::Intervention(_, action))) => self.apply(action),
             Some((_, Click::Set(_, name, value))) => self.set(name, value),
             _ => panic!("a click on {key} does not act: {clicks:?}"),
         }
@@ -247,7 +247,7 @@ pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
     let first = Game::open(lesson, settings);
     let buttons = first.buttons().into_iter().filter_map(|button| button.action);
     let clicks = first.clicks(Room::Wide).into_iter().filter_map(|(_, click)| match click {
-        Click::Act(_, action) => Some(action),
+        Click::Intervention(_, action) => Some(action),
         _ => None,
     });
     for action in buttons.chain(clicks) {

@@ -52,7 +52,7 @@ pub fn no_rule_is_excused_by<L: Tested>(rules: &[Rule], harmless: &str) {
     for Rule { line, breaks, run: query, .. } in rules {
         let plain = link::<L>(&format!("{query}&off={line}"));
         let mut faulty = plain.clone();
-        faulty.acts.extend(harmless.split('~').map(String::from));
+        faulty.interventions.extend(harmless.split('~').map(String::from));
         let faulty = L::erased().run(&faulty);
         let is_broken = matches!(property_status(&faulty, breaks), PropertyStatus::Broken(..));
         // Some rules belong to a variant of the pattern that lacks the nodes of `harmless`.

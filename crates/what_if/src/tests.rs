@@ -97,7 +97,10 @@ fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
     let faulty = link("do=0.crash.A");
     let requests = Requests::of(lesson(), Some(CHAPTER), &faulty, &Baselines::default());
     let kept = requests.keep(lesson(), faulty.clone(), Time(0));
-    assert!(kept.acts.len() > 1 && kept.skips.len() == kept.acts.len() - 1, "{kept}");
+    assert!(
+        kept.interventions.len() > 1 && kept.skips.len() == kept.interventions.len() - 1,
+        "{kept}"
+    );
     let trace = lesson().run(&kept);
     let edits = Edits::find(lesson(), CHAPTER, &kept, &trace, &Baselines::default());
     assert_eq!(edits.expect("a chapter").additions().count(), 1);

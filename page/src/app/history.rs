@@ -123,7 +123,7 @@ impl App {
             }
             return true;
         }
-        let is_acting = matches!(action, Action::AddAct(_)) && !next.is_presented();
+        let is_acting = matches!(action, Action::AddIntervention(_)) && !next.is_presented();
         if self.play.is_waiting && is_acting && !reduced_motion() {
             next.playing = !next.is_full();
         }

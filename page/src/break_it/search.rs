@@ -174,6 +174,6 @@ pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
     let Some(lesson) = catalog().get(&session.link.pattern) else { return html! {} };
     let link = link_to_search(lesson, &session.link);
     let settings = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
-    let key = format!("{settings} {}", link.acts.is_empty());
+    let key = format!("{settings} {}", link.interventions.is_empty());
     html! { <><BreakIt {key} {link} {guarantees} shown={session.link.experiment()} /></> }
 }

@@ -79,7 +79,7 @@ pub struct Props {
 pub fn SideButtons(Props { view, side }: &Props) -> Html {
     let history = use_context::<History>().filter(|history| history.back);
     let link = &view.panel.session.link;
-    let undo = history.filter(|_| !link.acts.is_empty());
+    let undo = history.filter(|_| !link.interventions.is_empty());
     let undo = undo.map(|history| history.go_history.reform(|_: MouseEvent| -1));
     let content = match (&view.outcome, side) {
         (Outcome::Passed { .. }, _) => next(view.challenge),

@@ -79,7 +79,9 @@ impl Outcome {
                 Some((Verdict::Passed { runs, costs }, tried)) => {
                     Outcome::Passed { runs, tried, costs }
                 }
-                _ if is_case(&session.link) && !session.link.acts.is_empty() => Outcome::CasePasses,
+                _ if is_case(&session.link) && !session.link.interventions.is_empty() => {
+                    Outcome::CasePasses
+                }
                 _ => Outcome::None,
             },
         }
@@ -94,7 +96,7 @@ fn finding(
 ) -> Option<Finding> {
     let tested = testing.filter(|testing| *testing.source == *sources.running);
     let failed = tested.and_then(|testing| testing.test.failure());
-    let failed = failed.filter(|failed| failed.link.acts == session.link.acts);
+    let failed = failed.filter(|failed| failed.link.interventions == session.link.interventions);
     let violation = failure.map(|failure| &failure.violation);
     let (id, title, exhibits, text) = match (failed, violation) {
         (Some(it), _) => (&*it.guarantee, &it.title, &it.exhibits, &it.text),

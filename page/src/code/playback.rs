@@ -72,7 +72,7 @@ pub fn with_aftermath(link: Link) -> Link {
     if !is_case(&link) {
         return link;
     }
-    let times = link.acts.iter().filter_map(|text| Some(split_time(text)?.0));
+    let times = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0));
     let end = times.max().unwrap_or_default().after(AFTERMATH);
     Link { at: Some(time_text(end.max(shown_time(&link).unwrap_or_default()))), ..link }
 }
@@ -164,7 +164,7 @@ impl Latest {
         }
         // Servers without clients act only every few hundred ms.
         let speed = if challenge_of(&session.link).is_watched() { 400 } else { 100 };
-        let speed = session.link.acts.is_empty().then_some(Action::Speed(speed));
+        let speed = session.link.interventions.is_empty().then_some(Action::Speed(speed));
         let stays = session.playing || context.is_waiting || reduced_motion();
         let play = (!stays).then_some(Action::TogglePlay);
         speed.into_iter().chain(play).collect()
@@ -199,7 +199,7 @@ pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>, repeat: &Option<Re
     let send = use_callback((run.send.clone(), clock.clone()), {
         let (latest, is_acting) = (latest.clone(), is_acting.clone());
         move |action, (send, clock)| {
-            *is_acting.borrow_mut() |= matches!(action, Action::AddAct(_));
+            *is_acting.borrow_mut() |= matches!(action, Action::AddIntervention(_));
             let action = match action {
                 Action::Advance(time) => latest.borrow().advance(time),
                 action => return clock.send_in_time(send, action),

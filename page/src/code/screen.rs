@@ -166,9 +166,10 @@ impl Controls {
                 self.tester.start(view.challenge, text.clone());
             }
             Command::NewRun(action) => {
-                let acts = action.iter().map(|text| format!("{FIRST_ACTION}.{text}")).collect();
+                let interventions =
+                    action.iter().map(|text| format!("{FIRST_ACTION}.{text}")).collect();
                 let at = Some(FIRST_ACTION.to_string());
-                start(Link { acts, at, ..opening_link(view.challenge, text) });
+                start(Link { interventions, at, ..opening_link(view.challenge, text) });
                 self.show(Tab::Run);
             }
             Command::RunCase => {
@@ -221,7 +222,7 @@ pub fn Screen(run: &Run) -> Html {
         use_callback(
             (playback.send, command.clone()),
             move |action, (send, command)| match action {
-                Action::AddAct(text) if current().is_some_and(|view| view.is_edited()) => {
+                Action::AddIntervention(text) if current().is_some_and(|view| view.is_edited()) => {
                     command.emit(Command::NewRun(Some(text)));
                 }
                 action => send.emit(action),

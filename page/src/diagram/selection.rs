@@ -151,7 +151,7 @@ fn crash_menu(panel: &Panel, event: u32) -> Html {
             data-test="crash-here" {onchange}>
             <option value="" selected={true} disabled={true}>{ format!("Crash {name} …") }</option>
             { for points.iter().map(|point| html! {
-                <option value={point.act.clone()}>{ &point.words }</option>
+                <option value={point.intervention.clone()}>{ &point.words }</option>
             }) }
         </select>
     }

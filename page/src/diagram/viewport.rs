@@ -272,7 +272,7 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
     let has_begun = session.cursor > session.trace.opening;
     let can_zoom = has_begun && !is_studied(session) && session.trace.charts.is_empty();
     // A reader who has seen all of a prepared run gets an overview.
-    let has_own_faults = !session.is_prepared() && !session.link.acts.is_empty();
+    let has_own_faults = !session.is_prepared() && !session.link.interventions.is_empty();
     let is_reading = session.until().is_some() || session.is_changed() || has_own_faults;
     // The ending sums up the whole run.
     let has_ended = session.cursor == session.trace.last();
@@ -281,7 +281,7 @@ fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
 
 /// Returns the event of a presenter's latest action, while it can be shown with its consequences.
 fn recent_action(session: &Session) -> Option<u32> {
-    let events = session.trace.acts.iter().filter_map(|act| act.event);
+    let events = session.trace.interventions.iter().filter_map(|intervention| intervention.event);
     let latest = events.filter(|event| *event <= session.cursor).max()?;
     (session.is_presented() && session.cursor - latest <= 2 * PAGE_EVENTS).then_some(latest)
 }

@@ -70,7 +70,7 @@ pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
     let copy_state = use_copy(&link);
     // Check the link's interventions too, because `spent` omits those that the exercise allows
     // without a limit.
-    let is_begun = !link.acts.is_empty()
+    let is_begun = !link.interventions.is_empty()
         || panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your teacher.")

@@ -3,7 +3,7 @@
 use super::icons::{glyph, tone};
 use crate::code;
 use crate::panel::Panel;
-use lesson::live::{Act, Button, Style};
+use lesson::live::{AnyIntervention, Button, Style};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn action_bar(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    html! { <Bar panel={panel.clone()} switches={run.journal.switches_at(session.act_time())} /> }
+    html! { <Bar panel={panel.clone()} switches={run.journal.switches_at(session.intervention_time())} /> }
 }
 
 #[derive(Properties)]
@@ -43,8 +43,8 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
         repair.label = "Repair".into();
     }
-    let flip_traffic = Act::Traffic((!traffic).then_some(run.traffic_version));
-    let flip_chaos = if chaos { Act::ChaosOff } else { Act::ChaosOn };
+    let flip_traffic = AnyIntervention::Traffic((!traffic).then_some(run.traffic_version));
+    let flip_chaos = if chaos { AnyIntervention::ChaosOff } else { AnyIntervention::ChaosOn };
     let (in_rows, others) = buttons.split_at(buttons.partition_point(|it| it.row.is_some()));
     let has_rows = !in_rows.is_empty();
     let class =
@@ -83,7 +83,11 @@ fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
 
 fn button(panel: &Panel, button: &Button) -> Html {
     let action = button.action.as_ref().filter(|_| !panel.session.is_full());
-    action_button(button, action.map(|act| panel.on(panel.session.add(act))), None)
+    action_button(
+        button,
+        action.map(|intervention| panel.on(panel.session.add(intervention))),
+        None,
+    )
 }
 
 /// A button of the bar. One that opens a list says whether that `is_open`. One without `onclick`
@@ -106,7 +110,7 @@ fn switch(
     panel: &Panel,
     (id, label): (&'static str, &'static str),
     is_on: bool,
-    flip: &Act,
+    flip: &AnyIntervention,
 ) -> Html {
     let action = panel.session.add(flip);
     html! {

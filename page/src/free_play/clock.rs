@@ -37,7 +37,7 @@ impl Clock {
 
     /// Takes the session's time, unless the session is only following this clock.
     pub fn follow(&self, session: &Session) {
-        let now = session.act_time();
+        let now = session.intervention_time();
         if now != self.sent.replace(now) || !session.playing {
             self.now_us.set(now.0 as f64);
         }

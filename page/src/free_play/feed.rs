@@ -27,7 +27,7 @@ const HINT: &str =
 pub fn column(panel: &Panel, ticks: &[bool]) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    let (items, now) = (session.feed(ENTRIES_MAX), session.act_time());
+    let (items, now) = (session.feed(ENTRIES_MAX), session.intervention_time());
     let is_fresh = items.len() <= 1;
     let now = if items.iter().any(is_pending) { now } else { Time(0) };
     html! {
@@ -91,7 +91,7 @@ pub fn headline(session: &Session) -> Html {
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>
-            { for news.as_ref().or(item.outcomes.last()).map(|it| outcome(it, session.act_time())) }
+            { for news.as_ref().or(item.outcomes.last()).map(|it| outcome(it, session.intervention_time())) }
         </div>
     }
 }

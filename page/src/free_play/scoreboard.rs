@@ -43,7 +43,7 @@ pub fn more_scores(session: &Session) -> Html {
 fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
     let before = session.scores_before();
     let figure = move |(index, (name, score)): (usize, (ScoreName, Score))| {
-        let (value, remark) = score.text(session.act_time());
+        let (value, remark) = score.text(session.intervention_time());
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
         let tone = match score.tone {

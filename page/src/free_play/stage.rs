@@ -123,12 +123,12 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         Gestures { pick: pick.clone(), hover: Callback::noop(), drag, pinch: Callback::noop() };
     let handlers = use_handlers(&root, frame.width, gestures);
     let effect = Effect::InPlace;
-    let Acting { handles, act } = match &scene {
+    let Acting { handles, intervene } = match &scene {
         Some(it) => acting(&panel, effect, it, clicks),
-        None => Acting { handles: Rc::default(), act: Callback::from(|_| false) },
+        None => Acting { handles: Rc::default(), intervene: Callback::from(|_| false) },
     };
     let handles = framing.map_or_else(|| handles.clone(), |it| it.named(session, &handles));
-    let listeners = use_listeners(&handlers, &pick, &act);
+    let listeners = use_listeners(&handlers, &pick, &intervene);
     let motion = html! {
         <Motion session={session.clone()} send={run.send.clone()} clock={clock.clone()}
             scene={fitted.as_ref().map(|it| it.scene.clone())} set_held={set_held.clone()}

@@ -29,7 +29,7 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
 pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
     let (all, completed) = (run.setup.tasks, session.completed_tasks());
     let mut open = all.iter().zip(ticks).filter(|(_, is_done)| !**is_done).peekable();
-    let [_, chaos] = run.journal.switches_at(session.act_time());
+    let [_, chaos] = run.journal.switches_at(session.intervention_time());
     let note = if chaos && open.peek().is_some() {
         Some(CHAOS)
     } else {

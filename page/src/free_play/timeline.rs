@@ -78,7 +78,8 @@ fn usual_sentence(session: &Session) -> Html {
 fn stepped_event(session: &Session) -> Option<&str> {
     let record = session.trace.record(session.cursor);
     let is_action = matches!(record.kind, RecordKind::Command | RecordKind::Fault);
-    let is_reached = record.time == session.act_time() && record.time > session.live_start();
+    let is_reached =
+        record.time == session.intervention_time() && record.time > session.live_start();
     (!session.playing && is_reached && !is_action).then_some(record.text.as_str())
 }
 

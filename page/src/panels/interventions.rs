@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub fn Interventions(panel: &Panel) -> Html {
     let session = &panel.session;
     let edited = use_state(|| None::<u32>);
-    let mut interventions: Vec<&PlannedIntervention> = session.trace.acts.iter().collect();
+    let mut interventions: Vec<&PlannedIntervention> = session.trace.interventions.iter().collect();
     sort_by_key(&mut interventions, |planned| {
         (planned.skipped, planned.time.is_none(), planned.time, planned.event)
     });
@@ -69,7 +69,7 @@ fn item(
             ("act skipped", Action::Unskip(line), "Restore", "undo")
         }
         Source::Script(line) => ("act script", Action::Skip(line), "Remove", "cross"),
-        Source::Link(index) => ("act own", Action::RemoveAct(index), "Remove", "cross"),
+        Source::Link(index) => ("act own", Action::RemoveIntervention(index), "Remove", "cross"),
         Source::Given(_) => ("act given", Action::Settle, "", ""),
     };
     let is_given = matches!(planned.source, Source::Given(_));
@@ -144,7 +144,7 @@ struct EditorProps {
 #[component]
 fn Editor(props: &EditorProps) -> Html {
     let (time, what) = (use_node_ref(), use_node_ref());
-    let interventions = &props.panel.session.link.acts;
+    let interventions = &props.panel.session.link.interventions;
     let text = interventions.get(props.index as usize).cloned().unwrap_or_default();
     let (old_time, old_what) = match split_time(&text) {
         Some((_, rest)) => (text[..text.len() - rest.len() - 1].to_string(), rest.to_string()),
@@ -174,7 +174,7 @@ fn Editor(props: &EditorProps) -> Html {
             let (time, what) = (value(&time), value(&what));
             let parts = [time.trim(), what.trim()];
             let parts: Vec<&str> = parts.into_iter().filter(|part| !part.is_empty()).collect();
-            props.panel.send.emit(Action::EditAct(props.index, parts.join(".")));
+            props.panel.send.emit(Action::EditIntervention(props.index, parts.join(".")));
             props.close.emit(());
         })
     };

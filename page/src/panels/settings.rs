@@ -97,7 +97,7 @@ fn Faults(panel: &Panel) -> Html {
             drawer.dispatch(Change::Show(place));
         }
     };
-    let count = panel.session.trace.acts.iter().filter(|it| !it.skipped).count();
+    let count = panel.session.trace.interventions.iter().filter(|it| !it.skipped).count();
     html! {
         <details class="panel-fold" data-test="faults" {open} {ontoggle}>
             { summary("Requests and faults", (count > 0).then(|| count.to_string())) }

@@ -3,7 +3,7 @@
 //! `crates/session/src/teaching/exercise/mod.rs`.
 
 use crate::widgets::node_picker::node_select;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::Trace;
 use lesson::{Arg, ArgKind, ArgSpec, CommandSpec, Row};
 use session::Session;
@@ -14,16 +14,17 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 thread_local! {
-    static CLICKED: Cell<Option<Act>> = const { Cell::new(None) };
+    static CLICKED: Cell<Option<AnyIntervention>> = const { Cell::new(None) };
 }
 
-/// Makes the next form for the command `act` begin with its word, such as a clicked phone's user.
-pub fn suggest_word_of(act: Act) {
-    CLICKED.set(Some(act));
+/// Makes the next form for the command `intervention` begin with its word, such as a clicked
+/// phone's user.
+pub fn suggest_word_of(intervention: AnyIntervention) {
+    CLICKED.set(Some(intervention));
 }
 
 fn take_clicked_word(spec: &CommandSpec, to: NodeId) -> Option<String> {
-    let Act::Command(target, verb, args) = CLICKED.take()? else { return None };
+    let AnyIntervention::Command(target, verb, args) = CLICKED.take()? else { return None };
     let Arg::Word(word) = args.into_iter().next()? else { return None };
     (verb == spec.verb && target.node() == Some(to)).then_some(word)
 }
@@ -32,7 +33,7 @@ fn take_clicked_word(spec: &CommandSpec, to: NodeId) -> Option<String> {
 pub struct Arguments {
     pub all: Vec<Argument>,
     /// The command, if every argument can be read.
-    pub act: Option<Act>,
+    pub intervention: Option<AnyIntervention>,
 }
 
 pub struct Argument {
@@ -90,7 +91,7 @@ pub fn use_arguments(
     let all: Vec<Argument> = spec.args.iter().enumerate().map(argument).collect();
     let args: Option<Vec<Arg>> =
         all.iter().map(|it| read(&session.trace, &it.spec, &it.text)).collect();
-    Arguments { all, act: args.map(|args| Act::command(to, spec.verb, args)) }
+    Arguments { all, intervention: args.map(|args| AnyIntervention::command(to, spec.verb, args)) }
 }
 
 impl Arguments {
@@ -99,11 +100,11 @@ impl Arguments {
         self.all.iter().any(|it| matches!(it.spec.kind, ArgKind::Row(..)) && it.options.is_empty())
     }
 
-    pub fn on_submit(&self, send: &Callback<Act>) -> Callback<SubmitEvent> {
-        let (send, act) = (send.clone(), self.act.clone());
+    pub fn on_submit(&self, send: &Callback<AnyIntervention>) -> Callback<SubmitEvent> {
+        let (send, intervention) = (send.clone(), self.intervention.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            act.iter().for_each(|act| send.emit(act.clone()));
+            intervention.iter().for_each(|intervention| send.emit(intervention.clone()));
         })
     }
 }
@@ -193,8 +194,8 @@ fn options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<ListOption> {
 
 /// Returns the first of `words` that no intervention ends with, or else the first of all.
 fn unused_word(session: &Session, words: &[&'static str]) -> &'static str {
-    let acts = session.link.acts.iter().chain(&session.link.given);
-    let used: Vec<&str> = acts.filter_map(|text| text.rsplit('.').next()).collect();
+    let interventions = session.link.interventions.iter().chain(&session.link.given);
+    let used: Vec<&str> = interventions.filter_map(|text| text.rsplit('.').next()).collect();
     words.iter().find(|word| !used.contains(word)).or(words.first()).copied().unwrap_or("")
 }
 

@@ -4,7 +4,7 @@
 use crate::app::navigate;
 use crate::panel::Panel;
 use lesson::CommandSpec;
-use lesson::live::{Act, Style, duration};
+use lesson::live::{AnyIntervention, Style, duration};
 use lesson::run::trace::Message;
 use session::controls::can_affect;
 use session::{Action, Session};
@@ -22,28 +22,30 @@ pub struct Choice {
     pub label: String,
     pub style: Style,
     pub test_id: String,
-    pub act: Act,
+    pub intervention: AnyIntervention,
     /// Its time, if that is earlier than the current one.
     pub time: Option<Time>,
 }
 
 impl Choice {
-    fn new(label: &str, style: Style, act: Act) -> Choice {
-        let test_id = act.verb().to_string();
-        Choice { label: label.to_string(), style, test_id, act, time: None }
+    fn new(label: &str, style: Style, intervention: AnyIntervention) -> Choice {
+        let test_id = intervention.verb().to_string();
+        Choice { label: label.to_string(), style, test_id, intervention, time: None }
     }
 
     /// Returns the choice of a command, without its arguments.
     pub fn command(node: NodeId, spec: &CommandSpec) -> Choice {
-        let choice = Choice::new(spec.label, Style::Request, Act::command(node, spec.verb, []));
+        let choice =
+            Choice::new(spec.label, Style::Request, AnyIntervention::command(node, spec.verb, []));
         Choice { test_id: format!("do-{}", spec.verb), ..choice }
     }
 
     /// Returns the name for a screen reader, such as "Crash Node A". It begins with the label.
     pub fn spoken(&self, subject: &str) -> String {
-        match self.act {
-            Act::Heal => self.label.clone(),
-            Act::Command(..) | Act::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
+        match self.intervention {
+            AnyIntervention::Heal => self.label.clone(),
+            AnyIntervention::Command(..)
+            | AnyIntervention::Message(_, MessageFault::Delay(_) | MessageFault::Deliver) => {
                 format!("{}: {subject}", self.label)
             }
             _ => format!("{} {subject}", self.label),
@@ -52,7 +54,7 @@ impl Choice {
 
     /// The choice as a button of a panel.
     pub fn button(self, panel: &Panel, subject: &str) -> Html {
-        let onclick = panel.on(action(&panel.session, &self.act, self.time));
+        let onclick = panel.on(action(&panel.session, &self.intervention, self.time));
         let spoken = self.spoken(subject);
         html! {
             <button class="button small" aria-label={spoken} data-test={self.test_id} {onclick}>
@@ -61,11 +63,11 @@ impl Choice {
     }
 }
 
-/// Returns the action that adds `act` to the run, at `time` or else at the current moment.
-pub fn action(session: &Session, act: &Act, time: Option<Time>) -> Action {
+/// Returns the action that adds `intervention` to the run, at `time` or else at the current moment.
+pub fn action(session: &Session, intervention: &AnyIntervention, time: Option<Time>) -> Action {
     match time {
-        Some(time) => Action::Insert(act.text_at(time, &session.trace.cast)),
-        None => session.add(act),
+        Some(time) => Action::Insert(intervention.text_at(time, &session.trace.cast)),
+        None => session.add(intervention),
     }
 }
 
@@ -79,23 +81,23 @@ pub enum Effect {
 }
 
 impl Effect {
-    /// Returns where `act` takes effect. A fault stays in its chapter.
-    pub fn of(self, session: &Session, act: &Act) -> Effect {
-        if session.keeps(act) { Effect::InPlace } else { self }
+    /// Returns where `intervention` takes effect. A fault stays in its chapter.
+    pub fn of(self, session: &Session, intervention: &AnyIntervention) -> Effect {
+        if session.keeps(intervention) { Effect::InPlace } else { self }
     }
 }
 
-/// Closes the menu and carries out `act`, at `time` or else at the current moment.
-pub fn perform(panel: &Panel, effect: Effect, act: &Act, time: Option<Time>) {
+/// Closes the menu and carries out `intervention`, at `time` or else at the current moment.
+pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, time: Option<Time>) {
     let session = &panel.session;
     // Closing the menu resumes the playback, which must not move an exercise's intervention.
-    let time = time.or_else(|| session.exercise.as_ref().map(|_| session.act_time()));
+    let time = time.or_else(|| session.exercise.as_ref().map(|_| session.intervention_time()));
     panel.send.emit(Action::Select(None));
-    match effect.of(session, act) {
-        Effect::InPlace => panel.send.emit(action(session, act, time)),
+    match effect.of(session, intervention) {
+        Effect::InPlace => panel.send.emit(action(session, intervention, time)),
         Effect::Branch => {
-            let time = time.unwrap_or_else(|| session.act_time());
-            let link = session.branch(time, &act.text(&session.trace.cast));
+            let time = time.unwrap_or_else(|| session.intervention_time());
+            let link = session.branch(time, &intervention.text(&session.trace.cast));
             // Going through the address loads the code of free play.
             navigate(&link);
         }
@@ -108,13 +110,15 @@ pub fn status(session: &Session, node: NodeId) -> Status {
 
 /// Returns the choices that apply to the node's status: crash, pause, resume or restart.
 fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
-    let crash = Choice::new("Crash", Style::Crash, Act::crash(node));
+    let crash = Choice::new("Crash", Style::Crash, AnyIntervention::crash(node));
     let mut all = match status(session, node) {
-        Status::Up => vec![crash, Choice::new("Pause", Style::Pause, Act::pause(node))],
-        Status::Paused => vec![crash, Choice::new("Resume", Style::Repair, Act::resume(node))],
-        Status::Down => vec![Choice::new("Restart", Style::Repair, Act::restart(node))],
+        Status::Up => vec![crash, Choice::new("Pause", Style::Pause, AnyIntervention::pause(node))],
+        Status::Paused => {
+            vec![crash, Choice::new("Resume", Style::Repair, AnyIntervention::resume(node))]
+        }
+        Status::Down => vec![Choice::new("Restart", Style::Repair, AnyIntervention::restart(node))],
     };
-    all.retain(|choice| session.accepts(&choice.act));
+    all.retain(|choice| session.accepts(&choice.intervention));
     all
 }
 
@@ -123,11 +127,14 @@ pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
     let (cast, cuts) = (&session.trace.cast, session.trace.stage().cuts(session.cursor));
     let is_connected = cuts.iter().filter(|(from, _)| *from == node).count() + 1 < cast.len();
     let network = [
-        is_connected.then(|| Choice::new("Cut off", Style::Split, Act::split([node]))),
-        (!cuts.is_empty()).then(|| Choice::new("Heal the network", Style::Repair, Act::Heal)),
+        is_connected.then(|| Choice::new("Cut off", Style::Split, AnyIntervention::split([node]))),
+        (!cuts.is_empty())
+            .then(|| Choice::new("Heal the network", Style::Repair, AnyIntervention::Heal)),
     ];
     let mut all = status_choices(session, node);
-    all.extend(network.into_iter().flatten().filter(|choice| session.accepts(&choice.act)));
+    all.extend(
+        network.into_iter().flatten().filter(|choice| session.accepts(&choice.intervention)),
+    );
     all
 }
 
@@ -153,7 +160,7 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
     let time = session.fault_time(id, message).filter(|_| session.live.is_none());
     let fault = |label: &str, style, fault| Choice {
         time,
-        ..Choice::new(label, style, Act::Message(message.name, fault))
+        ..Choice::new(label, style, AnyIntervention::Message(message.name, fault))
     };
     let delay = suggested_delay(session, message).map(|span| {
         fault(&format!("Delay by {}", duration(span)), Style::Pause, MessageFault::Delay(span))
@@ -166,10 +173,10 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         delay,
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
-    let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.act));
-    let is_futile = |act: &Act| matches!(act, Act::Message(_, it) if !can_affect(message, *it));
+    let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.intervention));
+    let is_futile = |intervention: &AnyIntervention| matches!(intervention, AnyIntervention::Message(_, it) if !can_affect(message, *it));
     allowed
-        .filter(|choice| session.exercise.is_none() || !is_futile(&choice.act))
+        .filter(|choice| session.exercise.is_none() || !is_futile(&choice.intervention))
         .map(|choice| Choice { test_id: format!("letter-{}", choice.test_id), ..choice })
         .collect()
 }

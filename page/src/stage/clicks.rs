@@ -16,7 +16,7 @@ pub struct Acting {
     /// The handles of these items, and those of all nodes and messages.
     pub handles: Rc<[Handle]>,
     /// Applies the effect of the item with this key or part name. Returns false if it has none.
-    pub act: Callback<String, bool>,
+    pub intervene: Callback<String, bool>,
 }
 
 /// The listeners of a scene's root element.
@@ -27,20 +27,20 @@ pub struct Listeners {
     pub down: Callback<PointerEvent>,
 }
 
-/// Returns the listeners that try `act` first, and otherwise pass an event on to `handlers`.
+/// Returns the listeners that try `intervene` first, and otherwise pass an event on to `handlers`.
 #[hook]
 pub fn use_listeners(
     handlers: &Handlers,
     pick: &Callback<Pick>,
-    act: &Callback<String, bool>,
+    intervene: &Callback<String, bool>,
 ) -> Listeners {
     let was_message = use_memo((), |()| Cell::new(false));
     let select =
         pick.reform(|target| Pick { target: Some(target), at: Point::default(), extends: false });
-    let act = {
-        let act = act.clone();
+    let intervene = {
+        let intervene = intervene.clone();
         move |event: &Event| {
-            let has_acted = item_key(event).is_some_and(|key| act.emit(key));
+            let has_acted = item_key(event).is_some_and(|key| intervene.emit(key));
             if has_acted {
                 event.prevent_default();
             }
@@ -48,19 +48,20 @@ pub fn use_listeners(
         }
     };
     let click = {
-        let (act, otherwise, was_message) = (act.clone(), handlers.click(), was_message.clone());
+        let (intervene, otherwise, was_message) =
+            (intervene.clone(), handlers.click(), was_message.clone());
         move |event: MouseEvent| {
             // The press has already selected a message, wherever the click ends. A Shift-click
             // compares two nodes.
-            if !was_message.replace(false) && (event.shift_key() || !act(&event)) {
+            if !was_message.replace(false) && (event.shift_key() || !intervene(&event)) {
                 otherwise.emit(event);
             }
         }
     };
     let key = {
-        let (act, otherwise) = (act.clone(), handlers.key());
+        let (intervene, otherwise) = (intervene.clone(), handlers.key());
         move |event: KeyboardEvent| {
-            if !matches!(event.key().as_str(), " " | "Enter") || !act(&event) {
+            if !matches!(event.key().as_str(), " " | "Enter") || !intervene(&event) {
                 otherwise.emit(event);
             }
         }
@@ -73,7 +74,7 @@ pub fn use_listeners(
                 event.prevent_default();
                 select.emit(target);
             }
-            None => _ = act(&event),
+            None => _ = intervene(&event),
         }
     };
     // A message would move on before the click ends, so a press already selects it.

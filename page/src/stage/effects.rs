@@ -14,7 +14,7 @@ use crate::browser::find;
 use crate::chunks::Wait;
 use crate::panel::Panel;
 use lesson::draw::{Item, Scene, Subject};
-use lesson::live::{Act, Click, Target as Aim};
+use lesson::live::{AnyIntervention, Click, Target as Aim};
 use lesson::run::Trace;
 use lesson::run::trace::Source;
 use patternscope::patterns::catalog;
@@ -72,7 +72,7 @@ fn effects(twin: Trace) -> Effects {
         let is_twin = twin.record(event).chain == session.trace.record(event).chain;
         let mut clicks = if is_twin { clicks_in(&twin, event, &scene) } else { Vec::new() };
         clicks.retain(|(_, click)| match click {
-            Click::Act(_, act) => session.offers(act.verb()),
+            Click::Intervention(_, intervention) => session.offers(intervention.verb()),
             Click::Set(..) => session.exercise.is_none(),
             Click::Menu(_) => true,
             // In a story, these parts of a node open its menu.
@@ -108,11 +108,11 @@ pub fn acting(
     clicks: Vec<(String, Click)>,
 ) -> Acting {
     let (handles, panel) = (all_handles(&panel.session, scene, &clicks), panel.clone());
-    let act = Callback::from(move |key: String| {
+    let intervene = Callback::from(move |key: String| {
         let click = clicks.iter().find(|(item, _)| *item == key);
         click.map(|(_, click)| apply(&panel, effect, click)).is_some()
     });
-    Acting { handles, act }
+    Acting { handles, intervene }
 }
 
 /// Carries out `click`.
@@ -120,21 +120,21 @@ pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
     let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
     let session = &panel.session;
     match click {
-        Click::Act(_, act)
-            if effect.of(session, act) == Effect::Branch || session.live.is_some() =>
+        Click::Intervention(_, intervention)
+            if effect.of(session, intervention) == Effect::Branch || session.live.is_some() =>
         {
-            perform(panel, effect, act, None);
+            perform(panel, effect, intervention, None);
         }
-        Click::Act(_, act) => {
-            let act = without_role(session, act);
+        Click::Intervention(_, intervention) => {
+            let intervention = without_role(session, intervention);
             // A preset argument could waste one of an exercise's few interventions.
-            let has_choice = session.exercise.is_some() && has_arguments(&act);
-            match aim(&act).and_then(Aim::node) {
-                Some(node) if has_choice || !session.accepts(&act) => {
-                    suggest_word_of(act);
+            let has_choice = session.exercise.is_some() && has_arguments(&intervention);
+            match aim(&intervention).and_then(Aim::node) {
+                Some(node) if has_choice || !session.accepts(&intervention) => {
+                    suggest_word_of(intervention);
                     open_menu(node);
                 }
-                _ => perform(panel, effect, &act, None),
+                _ => perform(panel, effect, &intervention, None),
             }
         }
         Click::Set(_, name, value) => {
@@ -161,38 +161,52 @@ fn focus_setting(name: &str) {
     }
 }
 
-/// Returns the single node or role that `act` is aimed at.
-fn aim(act: &Act) -> Option<&Aim> {
-    match act {
-        Act::Command(it, ..) | Act::CrashAfter(it, _) | Act::Clock(it, ..) | Act::Disk(it, _) => {
-            Some(it)
-        }
-        Act::Crash(it) | Act::Restart(it) | Act::Pause(it) | Act::Resume(it) => Some(it),
-        Act::Split(groups) => groups.first().filter(|it| it.len() == 1)?.first(),
+/// Returns the single node or role that `intervention` is aimed at.
+fn aim(intervention: &AnyIntervention) -> Option<&Aim> {
+    match intervention {
+        AnyIntervention::Command(it, ..)
+        | AnyIntervention::CrashAfter(it, _)
+        | AnyIntervention::Clock(it, ..)
+        | AnyIntervention::Disk(it, _) => Some(it),
+        AnyIntervention::Crash(it)
+        | AnyIntervention::Restart(it)
+        | AnyIntervention::Pause(it)
+        | AnyIntervention::Resume(it) => Some(it),
+        AnyIntervention::Split(groups) => groups.first().filter(|it| it.len() == 1)?.first(),
         _ => None,
     }
 }
 
-/// Whether `act` has a value besides its target.
-fn has_arguments(act: &Act) -> bool {
-    match act {
-        Act::Command(.., args) => !args.is_empty(),
-        Act::Split(groups) => groups.len() > 1,
-        _ => matches!(act, Act::CrashAfter(..) | Act::Clock(..) | Act::Disk(..)),
+/// Whether `intervention` has a value besides its target.
+fn has_arguments(intervention: &AnyIntervention) -> bool {
+    match intervention {
+        AnyIntervention::Command(.., args) => !args.is_empty(),
+        AnyIntervention::Split(groups) => groups.len() > 1,
+        _ => matches!(
+            intervention,
+            AnyIntervention::CrashAfter(..)
+                | AnyIntervention::Clock(..)
+                | AnyIntervention::Disk(..)
+        ),
     }
 }
 
-/// Returns `act` with a node in place of a role such as `@leader`. Only a live run resolves roles,
-/// so one is tried out.
-fn without_role(session: &Session, act: &Act) -> Act {
+/// Returns `intervention` with a node in place of a role such as `@leader`. Only a live run
+/// resolves roles, so one is tried out.
+fn without_role(session: &Session, intervention: &AnyIntervention) -> AnyIntervention {
     let resolve = |role: &Aim| {
-        let link = session.branch(session.act_time(), &act.text(&session.trace.cast));
+        let link =
+            session.branch(session.intervention_time(), &intervention.text(&session.trace.cast));
         let trace = catalog().get(&link.pattern)?.run(&link);
-        let source = Source::Link(link.acts.len() as u32 - 1);
-        let node = trace.record(trace.acts.iter().find(|it| it.source == source)?.event?).node?;
-        act.map_targets(&|it| Some(if it == role { node.into() } else { it.clone() }))
+        let source = Source::Link(link.interventions.len() as u32 - 1);
+        let node =
+            trace.record(trace.interventions.iter().find(|it| it.source == source)?.event?).node?;
+        intervention.map_targets(&|it| Some(if it == role { node.into() } else { it.clone() }))
     };
-    aim(act).filter(|it| it.node().is_none()).and_then(resolve).unwrap_or_else(|| act.clone())
+    aim(intervention)
+        .filter(|it| it.node().is_none())
+        .and_then(resolve)
+        .unwrap_or_else(|| intervention.clone())
 }
 
 /// Returns the handles of the items that act, and those of the nodes and messages.

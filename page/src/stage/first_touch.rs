@@ -54,14 +54,14 @@ pub fn use_first_touch(panel: &Panel, effect: Effect, scene: Option<&Rc<Scene>>)
                 early_tap.replace((!has_menu).then_some((key, cursor)));
                 false
             };
-            Acting { handles: handles(session, scene), act: remember.into() }
+            Acting { handles: handles(session, scene), intervene: remember.into() }
         }
     });
     let loaded = acting.clone().filter(|_| effects.is_some());
     use_effect_with(loaded.is_some(), move |_| {
         let tap = early_tap.take().filter(|(_, event)| *event == cursor);
         if let Some((acting, (key, _))) = loaded.zip(tap) {
-            acting.act.emit(key);
+            acting.intervene.emit(key);
         }
     });
     let loader = html! {

@@ -94,7 +94,7 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
     let root = use_node_ref();
     let Fitted { scene, frame, .. } = fitted;
     let handlers = use_handlers(&root, frame.width, gestures.clone());
-    let listeners = use_listeners(&handlers, &gestures.pick, &acting.act);
+    let listeners = use_listeners(&handlers, &gestures.pick, &acting.intervene);
     let view_box = fitted.view_box();
     let before = use_mut_ref(|| session.clone()).replace(session.clone());
     let duration_ms = duration_ms(&before, session);

@@ -193,9 +193,9 @@ fn group<'s>(item: &'s Item, fate: &Fate, handle: Option<&'s Handle>) -> Element
         Subject::Node(node) | Subject::PartOf(node) => Target::Node(node),
         Subject::Message(id) => Target::Letter(id),
     });
-    let acts = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
+    let interventions = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
     let is_message = handle.is_some() && matches!(subject, Some(Subject::Message(_)));
-    let is_button = acts || is_message || matches!(subject, Some(Subject::Node(_)));
+    let is_button = interventions || is_message || matches!(subject, Some(Subject::Node(_)));
     let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
     let is_repeat = !is_button && handle.is_some_and(|it| matches!(it.of, Handled::Repeat(_)));
     let is_hidden = is_leaving || is_repeat;

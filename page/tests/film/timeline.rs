@@ -352,8 +352,9 @@ fn a_slides_diagram_has_the_way_to_its_part_and_the_latest_request() {
             let session = session.still(&catalog(), None).session;
             let (trace, cursor) = (&session.trace, session.cursor);
             let (axis, (from, to)) = diagram_window(trace, explained_events(&session), 730.0);
-            let acts = trace.acts.iter().filter_map(|act| act.event);
-            let recent = acts.filter(|event| *event <= cursor && cursor < event + 40);
+            let interventions =
+                trace.interventions.iter().filter_map(|intervention| intervention.event);
+            let recent = interventions.filter(|event| *event <= cursor && cursor < event + 40);
             for event in recent.filter(|event| *event > trace.opening).chain([cursor]) {
                 let share = share_of(trace, axis, event);
                 assert!(from <= share && share <= to + 1e-9, "{}: event {event}", session.link);

@@ -29,7 +29,7 @@ struct Screen {
 impl Screen {
     fn open(link: Link) -> Screen {
         let session = Session::open(&catalog(), link).expect("a pattern");
-        let now_us = session.act_time().0 as f64;
+        let now_us = session.intervention_time().0 as f64;
         let mut screen =
             Screen { session, picture: LivePicture::default(), now_us, frames: vec![] };
         screen.send(Action::TogglePlay);
@@ -66,9 +66,9 @@ impl Screen {
     fn after_first_request(lesson: &dyn AnyLesson) -> Screen {
         let mut screen = Screen::open(lesson.free_play());
         let Session { trace, cursor, .. } = &screen.session;
-        let act = trace.live_buttons(*cursor).into_iter().find_map(|it| it.action);
-        let text = act.expect("a button").text(&trace.cast);
-        screen.send(Action::AddAct(text));
+        let intervention = trace.live_buttons(*cursor).into_iter().find_map(|it| it.action);
+        let text = intervention.expect("a button").text(&trace.cast);
+        screen.send(Action::AddIntervention(text));
         screen.play(9.0);
         screen
     }
@@ -171,9 +171,9 @@ fn the_first_request_of_every_pattern_can_be_followed() {
 fn an_election_and_very_short_flights_can_be_followed() {
     let raft = catalog().get("state-machine-replication").expect("a pattern").free_play();
     let quorum = Link::parse("quorum?live=on&skip=all&delay=100us&latency=exponential");
-    for (link, act) in [(raft, "crash.@leader"), (quorum, "write.A.latex")] {
+    for (link, intervention) in [(raft, "crash.@leader"), (quorum, "write.A.latex")] {
         let mut screen = Screen::open(link);
-        screen.send(Action::AddAct(act.to_string()));
+        screen.send(Action::AddIntervention(intervention.to_string()));
         screen.play(12.0);
         assert!(screen.messages().count() >= 6, "{}", screen.session.link);
         check_flights(&screen);
@@ -199,10 +199,12 @@ fn heartbeats_get_no_halo_and_do_not_slow_the_clock() {
 #[test]
 fn under_traffic_and_at_higher_speeds_the_clock_keeps_its_pace() {
     let quorum = catalog().get("quorum").expect("a pattern");
-    for (action, times) in [(Action::AddAct("traffic.on".into()), 1), (Action::Speed(200), 2)] {
+    for (action, times) in
+        [(Action::AddIntervention("traffic.on".into()), 1), (Action::Speed(200), 2)]
+    {
         let mut screen = Screen::open(quorum.free_play());
         screen.send(action);
-        screen.send(Action::AddAct("write.A.latex".into()));
+        screen.send(Action::AddIntervention("write.A.latex".into()));
         screen.play(4.0);
         assert_eq!(screen.now_us, quorum.play_setup().screen_ms(4_000 * times).0 as f64);
     }

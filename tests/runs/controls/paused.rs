@@ -16,10 +16,11 @@ fn after(session: &Session, action: Action) -> Session {
 
 /// Returns the session after each button that can be pressed.
 fn pressed(session: &Session) -> impl Iterator<Item = Session> {
-    let acts = session.trace.live_buttons(session.cursor).into_iter().filter_map(|it| it.action);
-    acts.map(|act| {
-        let timed = act.text_at(session.act_time(), &session.trace.cast);
-        open(Link { acts: vec![timed], ..session.link.clone() })
+    let interventions =
+        session.trace.live_buttons(session.cursor).into_iter().filter_map(|it| it.action);
+    interventions.map(|intervention| {
+        let timed = intervention.text_at(session.intervention_time(), &session.trace.cast);
+        open(Link { interventions: vec![timed], ..session.link.clone() })
     })
 }
 
@@ -36,11 +37,14 @@ fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
         for _ in 0..20 {
             let next = after(&session, Action::Step(1));
             assert!(!next.playing && next.cursor <= session.cursor + 1, "{}", next.link);
-            assert!((next.act_time(), next.cursor) > (session.act_time(), session.cursor));
+            assert!(
+                (next.intervention_time(), next.cursor)
+                    > (session.intervention_time(), session.cursor)
+            );
             session = next;
         }
         let start = (0..40).fold(session, |session, _| after(&session, Action::Step(-1)));
-        assert_eq!(start.act_time(), lesson.play_setup().opens_at, "{}", start.link);
+        assert_eq!(start.intervention_time(), lesson.play_setup().opens_at, "{}", start.link);
         assert!(!start.can_step_back() && start.can_step_forward());
     }
 }
@@ -52,7 +56,10 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
         let mut events = Vec::new();
         for _ in 0..8 {
             let next = after(&session, Action::Step(1));
-            assert!((next.act_time(), next.cursor) > (session.act_time(), session.cursor));
+            assert!(
+                (next.intervention_time(), next.cursor)
+                    > (session.intervention_time(), session.cursor)
+            );
             if !next.is_stepped() {
                 break;
             }
@@ -147,7 +154,8 @@ fn a_branch_says_that_it_left_the_story() {
         let start = open(Link::of(lesson.about().name));
         for story in [after(&start, Action::End), start] {
             let crash = format!("crash.{}", story.trace.cast[0].code);
-            let branch = after(&story, Action::Open(story.branch(story.act_time(), &crash).into()));
+            let branch =
+                after(&story, Action::Open(story.branch(story.intervention_time(), &crash).into()));
             let feed = after(&branch, Action::Step(1)).feed(99);
             assert!(feed.iter().any(|it| it.title.contains("took over from")), "{}", branch.link);
         }

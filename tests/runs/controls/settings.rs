@@ -96,7 +96,7 @@ fn a_chosen_majority_stays_when_n_changes() {
 fn actions_on_a_removed_node_are_dropped_and_named() {
     let played = open("quorum?live=on&skip=all&do=1ms.crash.E~2ms.split.B,E~3ms.crash.A&at=5ms");
     let session = set(played, &[("n", "3")]);
-    assert_eq!(session.link.acts, ["2ms.split.B", "3ms.crash.A"]);
+    assert_eq!(session.link.interventions, ["2ms.split.B", "3ms.crash.A"]);
     assert!(session.change().expect("a change").title.contains("Clinic E"));
 }
 
@@ -104,7 +104,10 @@ fn actions_on_a_removed_node_are_dropped_and_named() {
 fn a_mistyped_link_keeps_its_text_when_another_setting_changes() {
     let change = Action::SetParam("w", Some("2".to_string()));
     let link = open("quorum?r=99&do=1ms.crash.Z").update(&catalog(), change).link;
-    assert_eq!((link.param("r"), &link.acts[..]), (Some("99"), &["1ms.crash.Z".to_string()][..]));
+    assert_eq!(
+        (link.param("r"), &link.interventions[..]),
+        (Some("99"), &["1ms.crash.Z".to_string()][..])
+    );
 }
 
 #[test]
@@ -141,10 +144,11 @@ fn a_setting_that_was_put_back_does_not_follow() {
 
 #[test]
 fn a_switch_names_the_actions_that_it_removes() {
-    let story =
-        switch(&switch(&open("quorum")).update(&catalog(), Action::AddAct("crash.E".into())));
+    let story = switch(
+        &switch(&open("quorum")).update(&catalog(), Action::AddIntervention("crash.E".into())),
+    );
     let live = switch(&set(story, &[("n", "3")]));
-    assert!(live.link.acts.is_empty());
+    assert!(live.link.interventions.is_empty());
     assert!(live.change().expect("a change").title.contains("Clinic E"));
 }
 

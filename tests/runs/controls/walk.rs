@@ -3,7 +3,7 @@
 use super::board::Board;
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::live::{Act, Dice};
+use lesson::live::{AnyIntervention, Dice};
 use lesson::{AnyLesson, Kind, Param, Value};
 use session::{Action, Session};
 use sim::NodeId;
@@ -74,13 +74,14 @@ impl Walk {
     }
 
     /// Makes an intervention as the page does: in a story, it branches off into free play.
-    fn act(&mut self, act: &Act) {
+    fn act(&mut self, intervention: &AnyIntervention) {
         let session = &self.session;
-        let branch = || session.branch(session.act_time(), &act.text(&session.trace.cast));
+        let branch =
+            || session.branch(session.intervention_time(), &intervention.text(&session.trace.cast));
         self.edit(if session.can_branch() {
             Action::Open(branch().into())
         } else {
-            session.add(act)
+            session.add(intervention)
         });
     }
 
@@ -90,23 +91,24 @@ impl Walk {
             Some(_) => trace.live_buttons(*cursor),
             None => self.lesson.buttons(trace, *cursor),
         };
-        let acts: Vec<Act> = buttons.into_iter().filter_map(|it| it.action).collect();
-        if let Some(act) = self.dice.pick(&acts) {
-            self.act(act);
+        let interventions: Vec<AnyIntervention> =
+            buttons.into_iter().filter_map(|it| it.action).collect();
+        if let Some(intervention) = self.dice.pick(&interventions) {
+            self.act(intervention);
         }
     }
 
     fn flip_switch(&mut self) {
         let Some(run) = self.session.trace.live() else { return };
-        let [traffic, chaos] = run.journal.switches_at(self.session.act_time());
-        let act = if run.setup.traffic.is_some() && !self.dice.one_in(3) {
-            Act::Traffic((!traffic).then_some(run.traffic_version))
+        let [traffic, chaos] = run.journal.switches_at(self.session.intervention_time());
+        let intervention = if run.setup.traffic.is_some() && !self.dice.one_in(3) {
+            AnyIntervention::Traffic((!traffic).then_some(run.traffic_version))
         } else if chaos {
-            Act::ChaosOff
+            AnyIntervention::ChaosOff
         } else {
-            Act::ChaosOn
+            AnyIntervention::ChaosOn
         };
-        self.act(&act);
+        self.act(&intervention);
     }
 
     /// Disturbs the latest message, or selects a node and perhaps stops it.
@@ -115,8 +117,10 @@ impl Walk {
         let node = NodeId(self.dice.between(0, trace.cast.len() as u64 - 1) as u16);
         let latest = trace.letters.iter().rfind(|it| it.sent_by <= cursor);
         match (self.dice.between(0, 3), latest) {
-            (0, Some(message)) => self.act(&Act::Message(message.name, MessageFault::Hold)),
-            (1, _) => self.act(&Act::crash(node)),
+            (0, Some(message)) => {
+                self.act(&AnyIntervention::Message(message.name, MessageFault::Hold))
+            }
+            (1, _) => self.act(&AnyIntervention::crash(node)),
             _ => self.apply(Action::Select(Some(Target::Node(node)))),
         }
     }
@@ -144,7 +148,10 @@ impl Walk {
             let event = self.dice.between(0, self.session.trace.last().into());
             return self.apply(Action::Go(event as u32));
         };
-        let time = self.session.act_time().after(run.setup.screen_ms(self.dice.between(0, 4_000)));
+        let time = self
+            .session
+            .intervention_time()
+            .after(run.setup.screen_ms(self.dice.between(0, 4_000)));
         if !self.session.playing {
             self.apply(Action::TogglePlay);
         }
@@ -153,7 +160,7 @@ impl Walk {
 
     fn reopen(&self) {
         let view = |session: &Session| {
-            let (event, now) = (session.cursor, session.act_time());
+            let (event, now) = (session.cursor, session.intervention_time());
             let live = session.trace.live().map(|run| {
                 (run.scores_at(event).collect::<Vec<_>>(), run.journal.feed_at(event, now, 99))
             });

@@ -80,9 +80,10 @@ fn a_stale_hit_is_blamed_on_what_kept_the_delete_away() {
 
 #[test]
 fn a_rule_that_the_failure_does_not_need_is_not_blamed() {
-    let acts = "do=3ms.split.A~5ms.write.A.penicillin~21ms.read.E&skip=all&note=breaks.fresh";
+    let interventions =
+        "do=3ms.split.A~5ms.write.A.penicillin~21ms.read.E&skip=all&note=breaks.fresh";
     let texts = |off: &str| {
-        let session = open(&format!("quorum?r=1&w=1{off}&{acts}"));
+        let session = open(&format!("quorum?r=1&w=1{off}&{interventions}"));
         session.trace.beats.iter().map(|part| part.text.clone()).collect::<Vec<_>>()
     };
     assert_eq!(texts("&off=count-once"), texts(""));

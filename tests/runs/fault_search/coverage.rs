@@ -3,7 +3,7 @@
 
 use fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
 use lesson::link::Link;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{PropertyStatus, Verdict};
 use lesson::{AnyLesson, Kind};
 use std::collections::BTreeSet;
@@ -95,8 +95,8 @@ fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
                 return;
             }
             let run = nemesis.run(trial, &base, number);
-            for (_, act) in &run.acts {
-                unused.retain(|it| !matches!(act, Act::Command(_, verb, _) if *verb == it.verb));
+            for (_, intervention) in &run.interventions {
+                unused.retain(|it| !matches!(intervention, AnyIntervention::Command(_, verb, _) if *verb == it.verb));
             }
             if !unjudged.is_empty() {
                 let mut verdicts = lesson.run_within(&run.link(), EVENTS).verdicts;

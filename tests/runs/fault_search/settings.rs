@@ -45,7 +45,7 @@ fn a_fault_that_the_defaults_tolerate_counts_against_the_setting() {
 #[test]
 fn one_attempt_fails_without_a_rush() {
     let link = found("idempotency?attempts=1").link;
-    assert!(link.acts.iter().all(|act| !act.contains("rush")), "{link}");
+    assert!(link.interventions.iter().all(|intervention| !intervention.contains("rush")), "{link}");
 }
 
 #[test]
@@ -56,7 +56,11 @@ fn a_saga_gives_up_isolation_and_an_audit_shows_it() {
     for query in ["", "&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms"] {
         let found = found(&format!("two-phase-commit?protocol=saga{query}"));
         assert_eq!((found.guarantee.as_str(), found.faults), ("isolated", 0), "{}", found.link);
-        assert!(found.link.acts.iter().any(|act| act.ends_with("audit.C")), "{}", found.link);
+        assert!(
+            found.link.interventions.iter().any(|intervention| intervention.ends_with("audit.C")),
+            "{}",
+            found.link
+        );
     }
 }
 
@@ -80,7 +84,7 @@ fn a_setting_that_only_shifts_the_timing_is_not_blamed() {
 fn the_story_is_tried_if_no_random_run_fails() {
     let (lesson, link) = parse("idempotency?keys=off");
     let found = search(&link, 0).unwrap();
-    assert!(found.link.skips.is_empty() && found.link.acts.is_empty(), "{}", found.link);
+    assert!(found.link.skips.is_empty() && found.link.interventions.is_empty(), "{}", found.link);
     let session = Session::open(&catalog(), found.link).unwrap();
     assert_eq!(session.found_run(lesson).unwrap().title, "The story breaks it");
 }
@@ -124,7 +128,7 @@ fn a_lost_entry_is_found_for_a_link_with_an_add_or_on_request() {
     {
         let found = Search::new(lesson, &link, &wanted, 500).finish().found.expect("a lost entry");
         assert_eq!(found.guarantee, "complete");
-        assert_eq!(found.link.acts.iter().filter(|it| it.contains(".add.")).count(), 2);
+        assert_eq!(found.link.interventions.iter().filter(|it| it.contains(".add.")).count(), 2);
     }
 }
 
@@ -132,7 +136,7 @@ fn a_lost_entry_is_found_for_a_link_with_an_add_or_on_request() {
 fn a_found_run_has_few_interventions() {
     for (text, most) in [("raft?check_quorum=off", 1), ("quorum?n=9&r=4&w=5", 3)] {
         let link = found(text).link;
-        assert!(link.acts.len() <= most, "{link}");
+        assert!(link.interventions.len() <= most, "{link}");
     }
 }
 

@@ -78,7 +78,7 @@ impl Search<'_> {
             let (time, code) = (record.time.0.saturating_sub(1), &trace.cast[node.index()].code);
             for sends in 0..record.sent.len().min(2) {
                 let mut link = link.clone();
-                link.acts.insert(0, format!("{time}us.crash.{code}.{sends}"));
+                link.interventions.insert(0, format!("{time}us.crash.{code}.{sends}"));
                 self.check(&link, text.at + 2);
             }
         }
@@ -109,7 +109,7 @@ fn random_run(lesson: &dyn AnyLesson, number: u64) -> Link {
         let time = pick(&mut rng, &trace.records).time.0;
         let [a, b, c] = [(); 3].map(|()| &pick(&mut rng, &trace.cast).code);
         let later = time + pick(&mut rng, &[1_000, 100_000, 2_000_000]);
-        let mut add = |time: u64, it: String| link.acts.push(format!("{time}us.{it}"));
+        let mut add = |time: u64, it: String| link.interventions.push(format!("{time}us.{it}"));
         if let Some(command) = commands.first() {
             (0..2).for_each(|gap| add(time + gap, random_command(command, &trace, &mut rng)));
         }

@@ -35,7 +35,8 @@ fn crashed_halfway(start: &Session) -> Session {
     let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
     let cast = &start.trace.cast;
     let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
-    let crash = |code: &str| send(&catalog(), &before, Action::AddAct(format!("crash.{code}")));
+    let crash =
+        |code: &str| send(&catalog(), &before, Action::AddIntervention(format!("crash.{code}")));
     let mut all = acting.into_iter().chain(cast).map(|actor| crash(&actor.code));
     all.find(Session::has_what_if).unwrap()
 }
@@ -166,7 +167,7 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
             let stops = start.stops();
             let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
             for actor in &start.trace.cast {
-                let crash = Action::AddAct(format!("crash.{}", actor.code));
+                let crash = Action::AddIntervention(format!("crash.{}", actor.code));
                 let crashed = send(&catalog(), &before, crash);
                 for stop in crashed.stops().iter().filter(|it| it.at > before.cursor) {
                     let session = crashed.update(&catalog(), Action::Go(stop.at));

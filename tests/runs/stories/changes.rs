@@ -132,24 +132,32 @@ fn the_script_follows_the_settings_beside_the_readers_own_faults() {
     let fault = "1s.crash.B".to_string();
     let own = at(&format!("quorum?do={fault}&note=chapter.2"));
     let unsafe_run = set(&own, "r", "1");
-    let delays = set(&at("quorum"), "r", "1").link.acts;
+    let delays = set(&at("quorum"), "r", "1").link.interventions;
     assert!(!delays.is_empty());
-    assert_eq!(unsafe_run.link.acts, [delays, vec![fault.clone()]].concat());
-    assert_eq!(set(&unsafe_run, "r", "3").link.acts, [fault]);
+    assert_eq!(unsafe_run.link.interventions, [delays, vec![fault.clone()]].concat());
+    assert_eq!(set(&unsafe_run, "r", "3").link.interventions, [fault]);
 }
 
 /// Returns the chapter with this number, with `faults` after its script.
 pub(super) fn with_faults(pattern: &str, number: usize, faults: &[&str]) -> Session {
     let chapters = catalog().get(pattern).unwrap().storyboard().unwrap().chapters;
     let mut link = chapters[number - 1].link(pattern);
-    link.acts.extend(faults.iter().map(|fault| fault.to_string()));
+    link.interventions.extend(faults.iter().map(|fault| fault.to_string()));
     open(link.with_origin(Some(format!("chapter.{number}"))))
 }
 
 #[test]
 fn an_adapted_line_of_the_script_does_not_become_the_readers() {
     let likes = set(&with_faults("vector-clock", 1, &["0.dup.S1-S2.1"]), "users", "2");
-    assert_eq!(likes.link.acts.iter().filter(|act| act.contains(".like.")).count(), 1);
+    assert_eq!(
+        likes
+            .link
+            .interventions
+            .iter()
+            .filter(|intervention| intervention.contains(".like."))
+            .count(),
+        1
+    );
     assert!(
         likes.what_if().is_none_or(|card| card.headings.len() == 1),
         "{}",
@@ -160,7 +168,7 @@ fn an_adapted_line_of_the_script_does_not_become_the_readers() {
     let adapted = vec!["1s.pause.M1".to_string(), "1.1s.resume.M1".to_string()];
     let swim =
         |faults: &[&str]| set(&with_faults("failure-detector", 3, faults), "detector", "swim");
-    assert_eq!(swim(&pause).link.acts, [swim(&[]).link.acts, adapted].concat());
+    assert_eq!(swim(&pause).link.interventions, [swim(&[]).link.interventions, adapted].concat());
 }
 
 #[test]
@@ -180,12 +188,12 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
             for action in effort::sample(200, actions) {
                 let expected = plain.leads_to(&action).unwrap();
                 let mut link = faulty.leads_to(&action).unwrap();
-                link.acts.retain(|act| !act.starts_with("777ms."));
+                link.interventions.retain(|intervention| !intervention.starts_with("777ms."));
                 // The fault may stall requests, which the link then makes last.
                 let added = link.skips.split_off(expected.skips.len());
                 // A kept fault is only a skip with a time.
                 let kept = added.iter().filter(|skip| !skip.ends_with('s')).count();
-                link.acts.truncate(link.acts.len() - kept);
+                link.interventions.truncate(link.interventions.len() - kept);
                 assert!(link.same_experiment(&expected), "{link} is not {expected}");
             }
         }
@@ -195,9 +203,9 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
 #[test]
 fn a_stored_link_keeps_its_script_until_a_setting_changes() {
     let stored = at("quorum?w=2&note=chapter.2");
-    assert!(stored.link.acts.is_empty() && stored.chapter().unwrap().1.fits);
+    assert!(stored.link.interventions.is_empty() && stored.chapter().unwrap().1.fits);
     assert_eq!(stored.trace.digest(), at("quorum?w=2").trace.digest());
-    assert!(!set(&stored, "w", "1").link.acts.is_empty());
+    assert!(!set(&stored, "w", "1").link.interventions.is_empty());
 }
 
 #[test]

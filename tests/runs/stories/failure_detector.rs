@@ -248,7 +248,10 @@ fn the_first_and_last_chapter_make_their_point_with_swim() {
             assert!(swim.trace.complaints.is_empty(), "{}", swim.link);
             let adaptive = super::without_chapter(swim.clone());
             assert!(!told(&adaptive.trace, point).is_empty(), "{}", swim.link);
-            assert_eq!(set(swim, "detector", "phi").link.acts, open(chapter.query).link.acts);
+            assert_eq!(
+                set(swim, "detector", "phi").link.interventions,
+                open(chapter.query).link.interventions
+            );
         }
     }
 }

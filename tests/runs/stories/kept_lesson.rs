@@ -16,7 +16,7 @@ fn after(session: &Session, action: Action) -> Session {
 }
 
 fn with(session: &Session, fault: &str) -> Session {
-    after(session, Action::AddAct(fault.to_string()))
+    after(session, Action::AddIntervention(fault.to_string()))
 }
 
 fn closing_parts(session: &Session) -> Vec<&'static str> {
@@ -121,8 +121,11 @@ fn the_leader_still_crashes_while_a_majority_remains() {
 
 #[test]
 fn a_stored_link_keeps_its_run_without_the_later_fault() {
-    let acts = "234.328ms.crash.B~1.165083s.reading.S1.temperature.64";
-    assert_eq!(crashes(&at(&format!("raft?do={acts}&skip=12&note=chapter.2"))), ["B", "E"]);
+    let interventions = "234.328ms.crash.B~1.165083s.reading.S1.temperature.64";
+    assert_eq!(
+        crashes(&at(&format!("raft?do={interventions}&skip=12&note=chapter.2"))),
+        ["B", "E"]
+    );
 }
 
 #[test]

@@ -126,7 +126,8 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
                 for (option, _) in options.iter().filter(|_| param.applies(values)) {
                     let changed = set(&start, option.to_string());
                     let back = set(&changed, param.text(values.get(param.name)));
-                    let script = |it: &Session| (it.link.acts.clone(), it.link.skips.clone());
+                    let script =
+                        |it: &Session| (it.link.interventions.clone(), it.link.skips.clone());
                     assert_eq!(script(&back), script(&start), "{}", changed.link);
                 }
             }

@@ -18,7 +18,7 @@ fn at(link: &str) -> Session {
 
 /// Adds a fault as the page does.
 fn with(session: &Session, fault: &str) -> Session {
-    let link = session.link_with_fault(&catalog(), &Action::AddAct(fault.to_string()));
+    let link = session.link_with_fault(&catalog(), &Action::AddIntervention(fault.to_string()));
     session.update(&catalog(), Action::Open(Box::new(link.unwrap())))
 }
 
@@ -63,10 +63,14 @@ fn only_the_cause_of_a_changed_row_outlasts_its_part() {
 #[test]
 fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
     let crashed = with(&at("quorum"), "crash.A");
-    assert!(crashed.link.acts.contains(&"26.411ms.read.D".to_string()), "{}", crashed.link);
+    assert!(
+        crashed.link.interventions.contains(&"26.411ms.read.D".to_string()),
+        "{}",
+        crashed.link
+    );
     assert_eq!(crashed.what_if().unwrap().headings.len(), 1);
     assert_eq!(cells(&crashed, READ), ["Sees the allergy", "Misses the allergy"]);
-    let updated = at("quorum").update(&catalog(), Action::AddAct("crash.A".to_string()));
+    let updated = at("quorum").update(&catalog(), Action::AddIntervention("crash.A".to_string()));
     assert!(updated.link.same_experiment(&Link::parse("quorum?do=0.crash.A")));
     assert_eq!(cells(&updated, READ)[1], "Not made");
 }
@@ -176,7 +180,10 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
     assert!(crashed.is_further_run() && crashed.has_what_if());
     assert_eq!(crashed.part().unwrap().title, "Clinic A crashes");
     let back = crashed.update(&catalog(), Action::Beat(-1));
-    assert_eq!((back.part().unwrap().id, &back.link.acts), ("choose-quorums", &crashed.link.acts));
+    assert_eq!(
+        (back.part().unwrap().id, &back.link.interventions),
+        ("choose-quorums", &crashed.link.interventions)
+    );
 }
 
 #[test]
@@ -186,7 +193,7 @@ fn a_late_second_fault_says_so_and_moves_by_itself() {
     let card = late.what_if().unwrap();
     assert!(card.is_late);
     let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
-    assert_eq!(moved.link.acts, ["20.411ms.crash.B", "25.411ms.crash.C"]);
+    assert_eq!(moved.link.interventions, ["20.411ms.crash.B", "25.411ms.crash.C"]);
 }
 
 #[test]
@@ -252,7 +259,7 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
     for event in 1..=larger.trace.last() {
         for fault in ["crash.N1", "crash.N3"] {
             let moment = larger.update(&catalog(), Action::Go(event));
-            let crashed = send(&catalog(), &moment, Action::AddAct(fault.into()));
+            let crashed = send(&catalog(), &moment, Action::AddIntervention(fault.into()));
             let change = crashed.change().unwrap();
             assert_eq!(change.aside, "", "{}", crashed.link);
             let smaller = open(change.undo);
@@ -345,6 +352,6 @@ fn a_closing_part_keeps_the_result_of_the_changed_run() {
     let closing = crashed.update(&catalog(), Action::Open(Box::new(link.clone())));
     assert!(closing.has_earlier_what_if() && !open(link).has_earlier_what_if());
     let earlier = closing.changed_run_at_end(&catalog()).unwrap();
-    assert_eq!(earlier.link.acts, crashed.link.acts);
+    assert_eq!(earlier.link.interventions, crashed.link.interventions);
     assert!(earlier.what_if().unwrap().rows.iter().all(|row| earlier.reveals(row.event)));
 }

@@ -22,8 +22,8 @@ fn set(session: &Session, name: &'static str, value: &str) -> Session {
 fn played(pattern: &str, actions: &[&str]) -> Session {
     let link = catalog().get(pattern).expect("a pattern").free_play();
     actions.iter().fold(after(&open(link), Action::TogglePlay), |session, action| {
-        let acted = after(&session, Action::AddAct(action.to_string()));
-        after(&acted, Action::Advance(Time(acted.act_time().0 + 1_000_000)))
+        let acted = after(&session, Action::AddIntervention(action.to_string()));
+        after(&acted, Action::Advance(Time(acted.intervention_time().0 + 1_000_000)))
     })
 }
 

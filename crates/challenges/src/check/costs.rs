@@ -60,7 +60,7 @@ pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Fai
             "Every message between servers counts, including those that carry no news."
         };
         let violation = Violation::new(BUDGET, "The code is over the budget", text);
-        let requests = link.acts.len() as u32;
+        let requests = link.interventions.len() as u32;
         let link = Link { at: Some(runner.horizon().exact().to_string()), ..link };
         Failed { requests, ..Failed::new(violation.showing(exhibits), link) }
     });

@@ -16,7 +16,7 @@ use crate::links;
 use crate::protocol::{HOP, Note, Scripted};
 use fault_search::Scenario;
 use lesson::link::Link;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::trial::Trial;
 use sim::fault::MessageFault;
 use sim::{Effect, Envelope, Event, MessageName, NodeId, Span, Status, Step, Time};
@@ -55,7 +55,7 @@ pub(super) struct Hunt {
     /// The time to which the end of the faults is put off, if the code is cheap enough.
     pub(super) latest_end: u64,
     /// The repair of the current outage, with its time.
-    pub(super) repair: Option<(u64, Act)>,
+    pub(super) repair: Option<(u64, AnyIntervention)>,
     /// The server that fails for good when the faults end.
     pub(super) victim: Option<NodeId>,
     /// The requests that have not been sent yet.
@@ -154,14 +154,15 @@ impl Hunt {
 
     /// Waits until the last fault and the last request are over, and then tests the deadline.
     fn test_progress(&mut self, runner: &mut Runner<'_>) {
-        let acts = self.nemesis.interventions.iter();
-        let over = |(time, act): &(Time, Act)| match act {
-            Act::Command(..) => time.after(HOP).after(HOP),
+        let interventions = self.nemesis.interventions.iter();
+        let over = |(time, intervention): &(Time, AnyIntervention)| match intervention {
+            AnyIntervention::Command(..) => time.after(HOP).after(HOP),
             _ => *time,
         };
-        let last_act = acts.map(over).max().unwrap_or_default();
-        self.wait(runner, last_act.0.div_ceil(1_000).max(self.now()));
-        let mut calm = last_act.max(runner.history().faults.last_end().unwrap_or_default());
+        let last_intervention = interventions.map(over).max().unwrap_or_default();
+        self.wait(runner, last_intervention.0.div_ceil(1_000).max(self.now()));
+        let mut calm =
+            last_intervention.max(runner.history().faults.last_end().unwrap_or_default());
         let is_up = |it: &NodeId| runner.history().faults.status(*it) == Status::Up;
         let survivors: Vec<NodeId> = self.challenge.servers().filter(is_up).collect();
         if runner.has_failed() || survivors.is_empty() {
@@ -182,7 +183,7 @@ impl Hunt {
         let start = last.iter().map(|it| it.ms).min().unwrap_or_default();
         let moved = |ms| first + runner.stretched(ms - start);
         if let Some((ms, server)) = self.nemesis.draw_late_death() {
-            self.nemesis.add(Kind::Death, at(moved(ms)), Act::crash(server));
+            self.nemesis.add(Kind::Death, at(moved(ms)), AnyIntervention::crash(server));
         }
         let mut until = first;
         for planned in last {
@@ -228,8 +229,8 @@ impl Hunt {
         }
         // The amount of the run without faults also meets the faults.
         planned.amount = planned.amount.map(|amount| if self.chance(25) { 1 } else { amount });
-        let (time, act) = self.numbering.intervention(planned);
-        self.nemesis.add(Kind::Request, time.max(self.now), act);
+        let (time, intervention) = self.numbering.intervention(planned);
+        self.nemesis.add(Kind::Request, time.max(self.now), intervention);
     }
 }
 
@@ -327,10 +328,11 @@ impl Hunt {
 
     /// Ends the current outage at `from`, and starts the split or crash `fault`, which ends at `to`
     /// or with the faults.
-    pub(super) fn begin_outage(&mut self, fault: Act, from: u64, to: u64) {
+    pub(super) fn begin_outage(&mut self, fault: AnyIntervention, from: u64, to: u64) {
         self.end_outage(from);
         self.repair = Some((to, fault.undo()));
-        let kind = if matches!(fault, Act::Split(_)) { Kind::Split } else { Kind::Crash };
+        let kind =
+            if matches!(fault, AnyIntervention::Split(_)) { Kind::Split } else { Kind::Crash };
         self.nemesis.add(kind, at(from), fault);
     }
 
@@ -357,7 +359,7 @@ impl Hunt {
     }
 
     pub(super) fn release(&mut self, name: MessageName, ms: u64) {
-        self.nemesis.follow_up(at(ms), Act::Message(name, MessageFault::Deliver));
+        self.nemesis.follow_up(at(ms), AnyIntervention::Message(name, MessageFault::Deliver));
     }
 }
 

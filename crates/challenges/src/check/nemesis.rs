@@ -12,8 +12,8 @@ use crate::challenge::{Challenge, Feature, Kind};
 use crate::protocol::{HOP, Scripted};
 use fault_search::Scenario;
 use lesson::link::Link;
-use lesson::live::{Act, Dice};
-use lesson::run::limits::ACTS_MAX;
+use lesson::live::{AnyIntervention, Dice};
+use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trial::Trial;
 use serde::{Deserialize, Serialize};
 use sim::fault::MessageFault;
@@ -23,7 +23,7 @@ use sim::{Event, MessageName, NodeId, Outcome, Span, Step, Time};
 use std::rc::Rc;
 
 /// No further faults are drawn once a run has this many interventions, so that it fits in a link.
-const INTERVENTIONS_MAX: usize = ACTS_MAX - 100;
+const POSTED_MAX: usize = INTERVENTIONS_MAX - 100;
 
 /// The label of each `Kind`.
 const LABELS: [&str; 9] = [
@@ -72,7 +72,7 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario
     loop {
         posted = nemesis.post(runner, posted);
         let Some(step) = runner.next_step() else { break };
-        if posted < INTERVENTIONS_MAX {
+        if posted < POSTED_MAX {
             nemesis.react(runner, &step);
         }
     }
@@ -85,7 +85,7 @@ pub(super) struct Nemesis {
     pub(super) end: u64,
     plan: &'static Plan,
     pub(super) dice: Dice,
-    pub(super) interventions: Vec<(Time, Act)>,
+    pub(super) interventions: Vec<(Time, AnyIntervention)>,
     tried: Tried,
     /// The server that fails for good, and the time.
     pub(super) death: Option<(NodeId, Time)>,
@@ -123,21 +123,21 @@ impl Nemesis {
     }
 
     /// Adds a request or a fault.
-    pub(super) fn add(&mut self, kind: Kind, time: Time, act: Act) {
+    pub(super) fn add(&mut self, kind: Kind, time: Time, intervention: AnyIntervention) {
         self.tried.0[kind as usize] += 1;
-        self.follow_up(time, act);
+        self.follow_up(time, intervention);
     }
 
     /// Adds a further part of a fault, such as its repair.
-    pub(super) fn follow_up(&mut self, time: Time, act: Act) {
-        self.interventions.push((time, act));
+    pub(super) fn follow_up(&mut self, time: Time, intervention: AnyIntervention) {
+        self.interventions.push((time, intervention));
     }
 
     /// Gives `runner` the interventions after the first `posted`, and returns the number of all.
     pub(super) fn post(&self, runner: &mut Runner<'_>, posted: usize) -> usize {
-        for (time, act) in &self.interventions[posted..] {
-            let is_valid = runner.post(*time, act);
-            debug_assert!(is_valid, "{act:?}");
+        for (time, intervention) in &self.interventions[posted..] {
+            let is_valid = runner.post(*time, intervention);
+            debug_assert!(is_valid, "{intervention:?}");
         }
         self.interventions.len()
     }
@@ -153,7 +153,9 @@ impl Nemesis {
         let after_end = |ms| end + runner.stretched(ms);
         self.plan_clocks();
         match self.draw_late_death() {
-            Some((ms, server)) => self.add(Kind::Death, at(after_end(ms)), Act::crash(server)),
+            Some((ms, server)) => {
+                self.add(Kind::Death, at(after_end(ms)), AnyIntervention::crash(server))
+            }
             None => self.plan_death(),
         }
         self.plan_outages();
@@ -188,7 +190,11 @@ impl Nemesis {
             let (offset, rate) = (self.dice.between(1, 5_000), one_of(&mut self.dice, rates));
             let (offset_us, rate_ppm) =
                 (offset.cast_signed() * 1_000, rate * (TRUE_RATE_PPM / 100));
-            self.add(Kind::Clock, Time(0), Act::Clock(server.into(), offset_us, rate_ppm));
+            self.add(
+                Kind::Clock,
+                Time(0),
+                AnyIntervention::Clock(server.into(), offset_us, rate_ppm),
+            );
         }
     }
 
@@ -207,14 +213,14 @@ impl Nemesis {
 
     pub(super) fn kill(&mut self, server: NodeId, time: Time) {
         self.death = Some((server, time));
-        self.add(Kind::Death, time, Act::crash(server));
+        self.add(Kind::Death, time, AnyIntervention::crash(server));
     }
 
     /// Returns a split that cuts off `server`, in a large cluster with some others.
-    pub(super) fn split_around(&mut self, server: NodeId) -> Act {
+    pub(super) fn split_around(&mut self, server: NodeId) -> AnyIntervention {
         let is_large = self.challenge.spec().servers.len() > 3;
         let joins = |it: &NodeId| *it == server || is_large && chance(&mut self.dice, 30);
-        Act::split(self.challenge.servers().filter(joins))
+        AnyIntervention::split(self.challenge.servers().filter(joins))
     }
 
     /// Plans a crash, a pause or a split, with its repair.
@@ -234,11 +240,11 @@ impl Nemesis {
             Kind::Split => {
                 let split = self.split_around(server);
                 self.add(kind, from, split);
-                self.follow_up(to, Act::Heal);
+                self.follow_up(to, AnyIntervention::Heal);
             }
             Kind::Pause => {
-                self.add(kind, from, Act::pause(server));
-                self.follow_up(to, Act::resume(server));
+                self.add(kind, from, AnyIntervention::pause(server));
+                self.follow_up(to, AnyIntervention::resume(server));
             }
             _ if self.may_restart(server, to) => self.crash(server, from, to),
             _ => {}
@@ -250,8 +256,8 @@ impl Nemesis {
     }
 
     pub(super) fn crash(&mut self, server: NodeId, from: Time, to: Time) {
-        self.add(Kind::Crash, from, Act::crash(server));
-        self.follow_up(to, Act::restart(server));
+        self.add(Kind::Crash, from, AnyIntervention::crash(server));
+        self.follow_up(to, AnyIntervention::restart(server));
     }
 
     /// Draws a number whose order of magnitude is uniform.
@@ -319,19 +325,26 @@ impl Nemesis {
     pub(super) fn lose(&mut self, name: MessageName, sent: Time) {
         if self.may_lose(name) {
             self.lost.push(name);
-            self.add(Kind::Loss, sent, Act::Message(name, MessageFault::Drop));
+            self.add(Kind::Loss, sent, AnyIntervention::Message(name, MessageFault::Drop));
         }
     }
 
     pub(super) fn delay(&mut self, name: MessageName, sent: Time, lateness: Span) {
         let delay = MessageFault::Delay(Span(HOP.0 + lateness.0));
-        self.add(Kind::Delay, sent, Act::Message(name, delay));
+        self.add(Kind::Delay, sent, AnyIntervention::Message(name, delay));
     }
 
     pub(super) fn copy(&mut self, name: MessageName, sent: Time, lateness: Span) {
-        self.add(Kind::Copy, sent.after(Span::ms(1)), Act::Message(name, MessageFault::Duplicate));
+        self.add(
+            Kind::Copy,
+            sent.after(Span::ms(1)),
+            AnyIntervention::Message(name, MessageFault::Duplicate),
+        );
         // The original has arrived by then, so the delay applies only to the copy.
-        self.follow_up(sent.after(HOP), Act::Message(name, MessageFault::Delay(lateness)));
+        self.follow_up(
+            sent.after(HOP),
+            AnyIntervention::Message(name, MessageFault::Delay(lateness)),
+        );
     }
 
     /// Whether the challenge allows `name` to be lost. The failure detector limits losses in a row.
@@ -367,7 +380,7 @@ impl Nemesis {
                 && now >= earliest
                 && chance(&mut self.dice, self.release_percent)
             {
-                self.follow_up(arrival, Act::Message(name, MessageFault::Deliver));
+                self.follow_up(arrival, AnyIntervention::Message(name, MessageFault::Deliver));
             } else {
                 self.lurking.push((name, earliest, latest));
             }
@@ -381,7 +394,7 @@ impl Nemesis {
         }
         if chance(&mut self.dice, 30) {
             // Crash in mid-step. If the handler sends too few messages, the plain crash follows.
-            let crash = Act::CrashAfter(server.into(), self.dice.between(0, 1) as u32);
+            let crash = AnyIntervention::CrashAfter(server.into(), self.dice.between(0, 1) as u32);
             self.follow_up(Time(arrival.0 - 1_000), crash);
         }
         self.crash(server, arrival, restart);

@@ -8,7 +8,7 @@ use crate::judges::Judge;
 use crate::protocol::{Note, PATIENCE, Scripted};
 use fault_search::Scenario;
 use lesson::link::Link;
-use lesson::live::{Act, shown_time};
+use lesson::live::{AnyIntervention, shown_time};
 use lesson::run::recorder::cast;
 use lesson::run::trace::Actor;
 use lesson::run::trial::{Breach, Observation, Trial};
@@ -91,14 +91,18 @@ impl<'p> Runner<'p> {
     }
 
     /// Returns the run of `base` with these interventions.
-    pub(super) fn scenario(&self, base: Link, acts: Vec<(Time, Act)>) -> Scenario {
-        Scenario { base, cast: self.cast.clone(), acts }
+    pub(super) fn scenario(
+        &self,
+        base: Link,
+        interventions: Vec<(Time, AnyIntervention)>,
+    ) -> Scenario {
+        Scenario { base, cast: self.cast.clone(), interventions }
     }
 
     /// Plays all of `run`, and returns its failure.
     pub(super) fn play(&mut self, run: &Scenario) -> Option<&(Violation, Breach)> {
         let is_valid = run.start(self);
-        debug_assert!(is_valid, "{:?}", run.acts);
+        debug_assert!(is_valid, "{:?}", run.interventions);
         while self.next_step().is_some() {}
         self.failure()
     }
@@ -172,11 +176,11 @@ impl Trial for Runner<'_> {
         self.simulation.restart(&self.initial_world, seed);
         (self.failure, self.disk_writes, self.steps) = (None, 0, 0);
         self.horizon = shown_time(link).unwrap_or_default();
-        debug_assert!(link.acts.is_empty(), "a test posts all its interventions");
+        debug_assert!(link.interventions.is_empty(), "a test posts all its interventions");
     }
 
-    fn post(&mut self, time: Time, act: &Act) -> bool {
-        let Ok(intervention) = intervention::resolve(self.protocol, &self.cast, act) else {
+    fn post(&mut self, time: Time, any: &AnyIntervention) -> bool {
+        let Ok(intervention) = intervention::resolve(self.protocol, &self.cast, any) else {
             return false;
         };
         let is_request = matches!(intervention, Intervention::Command(..));

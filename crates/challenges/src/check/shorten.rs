@@ -9,7 +9,7 @@ use crate::links::with_plain_ids;
 use crate::protocol::{HOP, Scripted};
 use fault_search::{Scenario, Shortening};
 use lesson::link::Link;
-use lesson::live::{Act, Target};
+use lesson::live::{AnyIntervention, Target};
 use lesson::run::trial::Breach;
 use sim::fault::MessageFault;
 use sim::sorted::sort_by_key;
@@ -79,7 +79,11 @@ impl Shortener {
             run = in_true_order(runner, run);
         }
         let (violation, _) = runner.play(&run).expect("a link replays its run").clone();
-        let requests = run.acts.iter().filter(|(_, act)| matches!(act, Act::Command(..))).count();
+        let requests = run
+            .interventions
+            .iter()
+            .filter(|(_, intervention)| matches!(intervention, AnyIntervention::Command(..)))
+            .count();
         let (requests, faults) = (requests as u32, run.faults(lesson()).len() as u32);
         Failed { requests, faults, ..Failed::new(violation, link(&run)) }
     }
@@ -88,14 +92,14 @@ impl Shortener {
 /// Returns the link of `run`. Released verdicts give a clock's offset in milliseconds, even if it
 /// is more than a second.
 fn link(run: &Scenario) -> Link {
-    let text = |(time, act): &(Time, Act)| match act {
-        Act::Clock(Target::Node(node), offset_us, rate_ppm) => {
+    let text = |(time, intervention): &(Time, AnyIntervention)| match intervention {
+        AnyIntervention::Clock(Target::Node(node), offset_us, rate_ppm) => {
             let (code, percent) = (&run.cast[node.index()].code, rate_ppm / 10_000);
             format!("{}.clock.{code}.{}ms,{percent}%", time.exact(), offset_us / 1_000)
         }
-        _ => act.text_at(*time, &run.cast),
+        _ => intervention.text_at(*time, &run.cast),
     };
-    Link { acts: run.acts.iter().map(text).collect(), ..run.base.clone() }
+    Link { interventions: run.interventions.iter().map(text).collect(), ..run.base.clone() }
 }
 
 /// Makes the large simplifications that the general shrinker would need many runs for.
@@ -103,17 +107,19 @@ fn prune(runner: &mut Runner<'_>, mut run: Scenario, mut breach: Breach) -> (Sce
     let mut attempt = |edit: &dyn Fn(&mut Scenario, &Breach)| {
         let mut simpler = run.clone();
         edit(&mut simpler, &breach);
-        if simpler.acts != run.acts
+        if simpler.interventions != run.interventions
             && let Some((_, other)) = runner.play(&simpler)
             && other.guarantee == breach.guarantee
         {
             (run, breach) = (simpler, other.clone());
         }
     };
-    attempt(&|run, breach| run.acts.retain(|(time, _)| *time <= breach.time));
-    attempt(&|run, _| run.acts = with_plain_delays(&run.acts));
+    attempt(&|run, breach| run.interventions.retain(|(time, _)| *time <= breach.time));
+    attempt(&|run, _| run.interventions = with_plain_delays(&run.interventions));
     for verbs in KINDS {
-        attempt(&|run, _| run.acts.retain(|(_, act)| !verbs.contains(&act.verb())));
+        attempt(&|run, _| {
+            run.interventions.retain(|(_, intervention)| !verbs.contains(&intervention.verb()))
+        });
     }
     (run, breach)
 }
@@ -131,33 +137,33 @@ fn with_timely_faults(runner: &mut Runner<'_>, run: Scenario) -> Scenario {
 /// Moves the faults that still wait for their messages, one message at a time, as long as the same
 /// guarantee breaks. A waiting delay misses a copy, so it then follows the original's arrival.
 fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
-    let name_of = |(_, act): &(Time, Act)| match act {
-        Act::Message(name, _) => Some(*name),
+    let name_of = |(_, intervention): &(Time, AnyIntervention)| match intervention {
+        AnyIntervention::Message(name, _) => Some(*name),
         _ => None,
     };
-    for name in run.acts.iter().filter_map(name_of).collect::<Vec<_>>() {
+    for name in run.interventions.iter().filter_map(name_of).collect::<Vec<_>>() {
         let guarantee = runner.play(&run).map(|(_, breach)| breach.guarantee);
         let Some(sent) = runner.messages().iter().find(|it| it.name == name).map(|it| it.sent)
         else {
             continue;
         };
         let (mut moved, mut is_copied) = (run.clone(), false);
-        let is_early = |it: &&mut (Time, Act)| name_of(it) == Some(name) && it.0 < sent;
-        for (time, act) in moved.acts.iter_mut().filter(is_early) {
-            *time = match act {
-                Act::Message(_, MessageFault::Duplicate) => {
+        let is_early = |it: &&mut (Time, AnyIntervention)| name_of(it) == Some(name) && it.0 < sent;
+        for (time, intervention) in moved.interventions.iter_mut().filter(is_early) {
+            *time = match intervention {
+                AnyIntervention::Message(_, MessageFault::Duplicate) => {
                     is_copied = true;
                     sent.after(Span::ms(1))
                 }
-                Act::Message(_, MessageFault::Delay(delay)) if is_copied => {
+                AnyIntervention::Message(_, MessageFault::Delay(delay)) if is_copied => {
                     *delay = Span(delay.0.saturating_sub(HOP.0).max(1_000));
                     sent.after(HOP)
                 }
                 _ => sent,
             };
         }
-        sort_by_key(&mut moved.acts, |(time, _)| *time);
-        if moved.acts != run.acts
+        sort_by_key(&mut moved.interventions, |(time, _)| *time);
+        if moved.interventions != run.interventions
             && let Some((_, breach)) = runner.play(&moved)
             && Some(breach.guarantee) == guarantee
         {
@@ -168,19 +174,20 @@ fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
 }
 
 /// Replaces each delay that a `deliver` ends early with a shorter delay.
-fn with_plain_delays(acts: &[(Time, Act)]) -> Vec<(Time, Act)> {
-    let mut plain: Vec<(Time, Act)> = Vec::new();
-    for (time, act) in acts {
-        let its_delay = plain.iter_mut().rev().find_map(|(start, earlier)| match (earlier, act) {
-            (
-                Act::Message(delayed, MessageFault::Delay(delay)),
-                Act::Message(name, MessageFault::Deliver),
-            ) if delayed == name => Some((*start, delay)),
-            _ => None,
-        });
+fn with_plain_delays(interventions: &[(Time, AnyIntervention)]) -> Vec<(Time, AnyIntervention)> {
+    let mut plain: Vec<(Time, AnyIntervention)> = Vec::new();
+    for (time, intervention) in interventions {
+        let its_delay =
+            plain.iter_mut().rev().find_map(|(start, earlier)| match (earlier, intervention) {
+                (
+                    AnyIntervention::Message(delayed, MessageFault::Delay(delay)),
+                    AnyIntervention::Message(name, MessageFault::Deliver),
+                ) if delayed == name => Some((*start, delay)),
+                _ => None,
+            });
         match its_delay {
             Some((start, delay)) => *delay = time.since(start),
-            None => plain.push((*time, act.clone())),
+            None => plain.push((*time, intervention.clone())),
         }
     }
     plain

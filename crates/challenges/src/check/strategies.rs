@@ -6,7 +6,7 @@ use super::hunt::{HOP_MS, Hunt, Move};
 use super::workloads::{CHANGE, READ};
 use crate::challenge::Kind;
 use crate::protocol::Scripted;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use sim::fingerprint::{Fingerprint, fingerprint};
 use sim::{Envelope, MessageName, NodeId, SortedMap};
 
@@ -160,7 +160,7 @@ fn isolate(hunt: &mut Hunt, server: NodeId) -> Option<NodeId> {
     if !hunt.challenge.suffers(Kind::Split) {
         hunt.restart(server, 1);
     } else if from < hunt.end() {
-        hunt.begin_outage(Act::split([server]), from, from + 1_000);
+        hunt.begin_outage(AnyIntervention::split([server]), from, from + 1_000);
     }
     Some(server)
 }
@@ -174,7 +174,8 @@ pub(super) fn siege(hunt: &mut Hunt) {
     let start = start.min(end - 200);
     hunt.latest_end = hunt.nemesis.mostly_short(end, LONGEST_SIEGE);
     let is_split = hunt.challenge.suffers(Kind::Split) && hunt.chance(70);
-    let fault = if is_split { hunt.nemesis.split_around(server) } else { Act::crash(server) };
+    let fault =
+        if is_split { hunt.nemesis.split_around(server) } else { AnyIntervention::crash(server) };
     hunt.begin_outage(fault, start, u64::MAX);
     let lead = hunt.one_of(&[5, 15, 25, 35, 35, 55]);
     hunt.ask(start.saturating_sub(lead).max(1), CHANGE, server);

@@ -7,7 +7,7 @@ use super::Version;
 use super::costs::Costs;
 use crate::challenge::Challenge;
 use lesson::Arg;
-use lesson::live::{Act, Dice};
+use lesson::live::{AnyIntervention, Dice};
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Time};
 
@@ -65,32 +65,36 @@ impl Numbering {
         Numbering { challenge, counts: [0; 2], order }
     }
 
-    pub(super) fn intervention(&mut self, planned: Planned) -> (Time, Act) {
+    pub(super) fn intervention(&mut self, planned: Planned) -> (Time, AnyIntervention) {
         let (spec, count) = (self.challenge.spec(), self.counts[planned.kind]);
         let turn = (self.counts[CHANGE] + self.counts[READ]) % spec.clients.len();
         self.counts[planned.kind] += 1;
         let client = self.challenge.client(planned.client.unwrap_or(turn));
         let scrambled = self.order.map(|(first, stride)| (first + count as u64 * stride) % 256);
         let serial = planned.serial.unwrap_or(scrambled.map_or(count, |it| it as usize));
-        let mut act = spec.requests[planned.kind].act((client, planned.server), serial);
-        if let (Some(amount), Act::Command(_, _, args)) = (planned.amount, &mut act)
+        let mut intervention = spec.requests[planned.kind].act((client, planned.server), serial);
+        if let (Some(amount), AnyIntervention::Command(_, _, args)) =
+            (planned.amount, &mut intervention)
             && let Some(last) = args.last_mut()
         {
             *last = Arg::Number(amount.cast_signed());
         }
-        (Time(planned.ms * 1_000), act)
+        (Time(planned.ms * 1_000), intervention)
     }
 }
 
 /// Returns the requests as interventions, in time order.
-pub(super) fn interventions(challenge: Challenge, mut all: Vec<Planned>) -> Vec<(Time, Act)> {
+pub(super) fn interventions(
+    challenge: Challenge,
+    mut all: Vec<Planned>,
+) -> Vec<(Time, AnyIntervention)> {
     sort_by_key(&mut all, |planned| planned.ms);
     let mut numbering = Numbering::new(challenge, None);
     all.into_iter().map(|planned| numbering.intervention(planned)).collect()
 }
 
 /// Returns the interventions of the run without faults.
-pub(super) fn steady(challenge: Challenge) -> Vec<(Time, Act)> {
+pub(super) fn steady(challenge: Challenge) -> Vec<(Time, AnyIntervention)> {
     interventions(challenge, (challenge.plan().steady)())
 }
 

@@ -10,7 +10,7 @@ use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
 use crate::scene::values::{member, unquoted};
 use lesson::Shot;
-use lesson::live::{Act, Button, Style, split_off};
+use lesson::live::{AnyIntervention, Button, Style, split_off};
 use lesson::run::trace::Ending;
 use sim::fault::MessageFault;
 use sim::{MessageName, NodeId, World};
@@ -22,16 +22,16 @@ pub(super) fn all(challenge: Challenge, shot: &Shot<'_, Scripted>) -> Vec<Button
     let mut buttons = Vec::new();
     buttons.extend(kinds.first().map(|kind| request(challenge, world, kind, Style::Request)));
     buttons.extend(kinds.get(1).map(|kind| request(challenge, world, kind, Style::Read)));
-    let stop = |id, label, style, fault: fn(NodeId) -> Act| {
+    let stop = |id, label, style, fault: fn(NodeId) -> AnyIntervention| {
         let button = Button::new(id, label, style);
         match target(challenge, world) {
             Some(node) => button.does(fault(node), format!("stop {}", challenge.code(node))),
             None => button.unavailable(NONE_RUNS),
         }
     };
-    buttons.push(stop("crash", "Crash", Style::Crash, Act::crash));
+    buttons.push(stop("crash", "Crash", Style::Crash, AnyIntervention::crash));
     if challenge.controls().has_pause {
-        buttons.push(stop("pause", "Pause", Style::Pause, Act::pause));
+        buttons.push(stop("pause", "Pause", Style::Pause, AnyIntervention::pause));
     }
     buttons.push(match challenge.controls().cut {
         Cut::Off(nodes) => split(shot, nodes),
@@ -104,6 +104,6 @@ fn lose(label: &'static str, shot: &Shot<'_, Scripted>, (from, to): (NodeId, Nod
         }
         Some((ordinal, _)) => (ordinal, "the one in flight"),
     };
-    let loss = Act::Message(MessageName { from, to, ordinal }, MessageFault::Drop);
+    let loss = AnyIntervention::Message(MessageName { from, to, ordinal }, MessageFault::Drop);
     Button::new("lose", label, Style::Split).does(loss, which)
 }

@@ -8,7 +8,7 @@ pub(crate) mod quickjs_tests;
 use crate::challenge::{Challenge, Feature, Kind};
 use crate::protocol::{Node, Scripted};
 use crate::requests::RequestKind;
-use lesson::live::{Act, Button, Dice, Journal, Play, Setup};
+use lesson::live::{AnyIntervention, Button, Dice, Journal, Play, Setup};
 use lesson::{Moment, Shot};
 use sim::{NodeId, Span, Time, World};
 
@@ -36,12 +36,16 @@ impl Play<Scripted> for FreePlay {
         protocol: &Scripted,
         world: &World<Scripted>,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         random_request(protocol.challenge, world, dice).into_iter().collect()
     }
 
     /// Makes one fault at a time. It lasts long enough for the usual timeouts to expire.
-    fn chaos(protocol: &Scripted, world: &World<Scripted>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        protocol: &Scripted,
+        world: &World<Scripted>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let challenge = protocol.challenge;
         if !world.cuts().is_empty() || challenge.servers().any(|node| !world.is_up(node)) {
             return Vec::new();
@@ -49,9 +53,9 @@ impl Play<Scripted> for FreePlay {
         let last = challenge.spec().servers.len() as u64 - 1;
         let node = NodeId(dice.between(0, last) as u16);
         let fault = match dice.between(0, 2) {
-            0 if !challenge.has(Feature::Timely) => Act::split([node]),
-            1 if challenge.suffers(Kind::Pause) => Act::pause(node),
-            _ => Act::crash(node),
+            0 if !challenge.has(Feature::Timely) => AnyIntervention::split([node]),
+            1 if challenge.suffers(Kind::Pause) => AnyIntervention::pause(node),
+            _ => AnyIntervention::crash(node),
         };
         let repair = fault.undo();
         let (least, most) = if challenge.is_watched() { (500, 1_800) } else { (100, 500) };
@@ -67,11 +71,19 @@ fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {
 }
 
 /// Returns a request with fresh values. `route` is its client and its server.
-fn next_request(world: &World<Scripted>, kind: &RequestKind, route: (NodeId, NodeId)) -> Act {
+fn next_request(
+    world: &World<Scripted>,
+    kind: &RequestKind,
+    route: (NodeId, NodeId),
+) -> AnyIntervention {
     kind.act(route, world.history().of_kind(kind.verb).count())
 }
 
-fn random_request(challenge: Challenge, world: &World<Scripted>, dice: &mut Dice) -> Option<Act> {
+fn random_request(
+    challenge: Challenge,
+    world: &World<Scripted>,
+    dice: &mut Dice,
+) -> Option<AnyIntervention> {
     let is_free = |client: &NodeId| world.is_up(*client) && !is_waiting(world, *client);
     let clients: Vec<NodeId> = challenge.clients().filter(is_free).collect();
     let kind = dice.pick(challenge.spec().requests)?;

@@ -34,12 +34,12 @@ impl Game {
         self.now = self.now.after(Span::ms(ms));
         self.link.at = Some(self.now.exact().to_string());
         self.trace = self.trace.continued(&self.link).expect("the same past").into();
-        assert_eq!(self.trace.complaints, [], "{:?}", self.link.acts);
+        assert_eq!(self.trace.complaints, [], "{:?}", self.link.interventions);
         self
     }
 
     pub(crate) fn act(&mut self, action: &str) -> &mut Game {
-        self.link.acts.push(format!("{}.{action}", self.now.exact()));
+        self.link.interventions.push(format!("{}.{action}", self.now.exact()));
         self.wait(0)
     }
 

@@ -17,13 +17,15 @@ impl Exercise {
         if !link.skips.is_empty() {
             run.skips.clone_from(&link.skips);
         }
-        run.acts.clone_from(&link.acts);
+        run.interventions.clone_from(&link.interventions);
         // Do not apply the exercise's own interventions twice. A link made outside the exercise has
         // them in its `do=` list.
         if link.exercise.is_none() && link.given.is_empty() {
             for given in &self.start.given {
-                if let Some(at) = run.acts.iter().position(|intervention| intervention == given) {
-                    run.acts.remove(at);
+                if let Some(at) =
+                    run.interventions.iter().position(|intervention| intervention == given)
+                {
+                    run.interventions.remove(at);
                 }
             }
         }

@@ -195,7 +195,7 @@ impl Exercise {
         let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
         let canonical =
             |text: &String| intervention::canonicalize(vocabulary.commands, vocabulary.cast, text);
-        let texts: Vec<String> = link.acts.iter().map(canonical).collect();
+        let texts: Vec<String> = link.interventions.iter().map(canonical).collect();
         let interventions: Vec<(&str, &str)> =
             texts.iter().filter_map(|it| verb_and_args(it)).collect();
         for intervention in &interventions {
@@ -294,8 +294,8 @@ impl Spent {
 /// Returns an error message if the student repaired a fault that the exercise itself injects.
 pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<String> {
     let source = |event: u32| {
-        let index = trace.record(event).act?;
-        trace.acts.get(index as usize).map(|planned| planned.source)
+        let index = trace.record(event).intervention?;
+        trace.interventions.get(index as usize).map(|planned| planned.source)
     };
     let crashes = |event: u32| {
         trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))

@@ -105,7 +105,7 @@ impl<'t> Section<'t> {
         let least = self.value("least");
         let count = least.split(' ').next().and_then(|count| count.parse().ok());
         let least = count.map(|count| Par { count, proved: least.ends_with("proved") });
-        let par = solution.as_ref().map(|solution| solution.acts.len() as u32).or(count);
+        let par = solution.as_ref().map(|solution| solution.interventions.len() as u32).or(count);
         let mut exercise = Exercise::from_link(&link);
         for line in self.values("need") {
             match Condition::parse(line, par) {

@@ -36,7 +36,7 @@ const AFTER_US: u64 = 20_000;
 /// come with the intervention that repairs it, such as a crash with a later restart.
 #[derive(Clone, Debug, Default)]
 struct Candidate {
-    acts: Vec<String>,
+    interventions: Vec<String>,
     settings: Vec<(String, String)>,
 }
 
@@ -65,7 +65,7 @@ impl Solver {
             Generator { trace: &trace, commands: &commands, params: &params, values: &values };
         let solution = exercise.solution.iter();
         let solution = solution.map(|solution| Candidate {
-            acts: solution.acts.clone(),
+            interventions: solution.interventions.clone(),
             settings: solution.params.clone(),
         });
         let candidates =
@@ -134,7 +134,7 @@ impl Solver {
     fn solves(&self, lesson: &dyn AnyLesson, candidates: &[&Candidate]) -> Option<(u32, Link)> {
         let mut link = self.exercise.start.clone();
         for candidate in candidates {
-            link.acts.extend(candidate.acts.iter().cloned());
+            link.interventions.extend(candidate.interventions.iter().cloned());
             for (name, value) in &candidate.settings {
                 link = link.with_param(name, Some(value));
             }
@@ -168,7 +168,7 @@ struct Generator<'t> {
 
 impl Generator<'_> {
     fn candidates(&self, allowed: &Allowed) -> Vec<Candidate> {
-        let single = |text: String| Candidate { acts: vec![text], ..Candidate::default() };
+        let single = |text: String| Candidate { interventions: vec![text], ..Candidate::default() };
         let at = |time: Time, what: &str| format!("{}.{what}", time.exact());
         let verb = allowed.verb.as_str();
         let mut all = Vec::new();
@@ -208,7 +208,7 @@ impl Generator<'_> {
                             repair_verb => format!("{repair_verb}.{target}"),
                         };
                         all.extend(later.map(|later| Candidate {
-                            acts: vec![fault.clone(), at(*later, &repair)],
+                            interventions: vec![fault.clone(), at(*later, &repair)],
                             ..Candidate::default()
                         }));
                     }

@@ -35,8 +35,9 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
         let record = trace.record(*event);
         record.kind == RecordKind::Command && record.node == Some(node)
     };
-    let void = trace.acts.iter().filter(|act| act.void.is_some());
-    let missed: Vec<u32> = void.filter_map(|act| act.event).filter(is_request).collect();
+    let void = trace.interventions.iter().filter(|intervention| intervention.void.is_some());
+    let missed: Vec<u32> =
+        void.filter_map(|intervention| intervention.event).filter(is_request).collect();
     let last = *missed.iter().max()?;
     let requests = pluralize(missed.len() as u64, "request");
     Some((last, format!("{} missed {requests} while down.", trace.machine(node))))
@@ -47,8 +48,14 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
 fn deferred_requests(trace: &Trace) -> Option<String> {
     let is_over = trace.end.is_final();
     let end = trace.record(trace.last()).time;
-    let open = trace.acts.iter().filter(|act| !act.skipped && act.event.is_none());
-    let count = open.filter_map(|act| act.time).filter(|time| is_over || *time < end).count();
+    let open = trace
+        .interventions
+        .iter()
+        .filter(|intervention| !intervention.skipped && intervention.event.is_none());
+    let count = open
+        .filter_map(|intervention| intervention.time)
+        .filter(|time| is_over || *time < end)
+        .count();
     let requests = pluralize(count as u64, "request");
     (count > 0).then(|| format!("{requests} got no further than a paused node."))
 }

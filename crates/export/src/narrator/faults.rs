@@ -42,7 +42,11 @@ pub fn faults(trace: &Trace, shown: &[NarratedPart]) -> Vec<NarratedPart> {
 /// Returns the interventions that took effect, except for crashes and losses. Those two can be
 /// scheduled at one event and happen at a later one.
 fn injected(trace: &Trace) -> Vec<Fault> {
-    let events = trace.acts.iter().filter(|act| act.void.is_none()).filter_map(|act| act.event);
+    let events = trace
+        .interventions
+        .iter()
+        .filter(|intervention| intervention.void.is_none())
+        .filter_map(|intervention| intervention.event);
     let all = events.filter_map(|event| Some(Fault { kind: trace.fault_kind(event)?, event }));
     all.filter(|fault| !matches!(fault.kind, FaultKind::Crash | FaultKind::Loss)).collect()
 }

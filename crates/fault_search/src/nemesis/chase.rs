@@ -6,7 +6,7 @@
 
 use super::{GENERATOR, Nemesis, Run, Scenario, drift, one_of};
 use lesson::link::Link;
-use lesson::live::{Act, Dice};
+use lesson::live::{AnyIntervention, Dice};
 use lesson::run::trial::{Observation, Trial};
 use sim::time::{NodeId, Span};
 
@@ -116,7 +116,7 @@ impl Chase<'_> {
 
     fn heal(&mut self, time: u64) {
         if self.isolated.take().is_some() {
-            self.run.add(time, Act::Heal);
+            self.run.add(time, AnyIntervention::Heal);
         }
     }
 
@@ -125,7 +125,7 @@ impl Chase<'_> {
         if self.clock < 100 {
             self.run.add(now, drift(node, self.clock));
         }
-        self.run.add(now, Act::split([node]));
+        self.run.add(now, AnyIntervention::split([node]));
         self.isolated = Some((node, now + self.run.nemesis.scales.longest() * 4));
     }
 
@@ -134,10 +134,10 @@ impl Chase<'_> {
         let scales = &self.run.nemesis.scales;
         let wait = scales.rounded(scales.latency * self.run.dice.between(4, 10));
         let back = scales.rounded(now + wait + scales.latency / 8);
-        self.run.add(now, Act::Disk(node.into(), Some(Span(wait * 2))));
-        self.run.add(now + wait, Act::crash(node));
-        self.run.add(back, Act::Disk(node.into(), None));
-        self.run.add(back, Act::restart(node));
+        self.run.add(now, AnyIntervention::Disk(node.into(), Some(Span(wait * 2))));
+        self.run.add(now + wait, AnyIntervention::crash(node));
+        self.run.add(back, AnyIntervention::Disk(node.into(), None));
+        self.run.add(back, AnyIntervention::restart(node));
         self.heal(back);
         self.busy_until = back;
     }

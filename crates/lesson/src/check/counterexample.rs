@@ -415,6 +415,6 @@ impl LinkBuilder<'_> {
         texts.extend(
             interventions.into_iter().map(|(time, text)| format!("{}.{text}", time.exact())),
         );
-        Link { acts: texts, ..self.base.clone() }
+        Link { interventions: texts, ..self.base.clone() }
     }
 }

@@ -18,7 +18,7 @@ use super::telling::AnyStory;
 use crate::check::{Check, Checking};
 use crate::lesson::telling::link_params;
 use crate::link::Link;
-use crate::link::intervention::{Act, CommandSpec, OptionalCommand, split_time};
+use crate::link::intervention::{AnyIntervention, CommandSpec, OptionalCommand, split_time};
 use crate::link::params::{Params, Values};
 use crate::live::{self, Button, Engine, FaultName, Plain, Setup};
 use crate::run::IncrementalRun;
@@ -70,8 +70,13 @@ pub trait AnyLesson: Sync {
     fn scope(&self, _values: &Values) -> Option<Scope> {
         None
     }
-    /// Returns an intervention's [counterpart under other settings](Lesson::adapt_act).
-    fn adapt_act(&self, _old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
+    /// Returns an intervention's [counterpart under other settings](Lesson::adapt_intervention).
+    fn adapt_intervention(
+        &self,
+        _old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        _values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         same
     }
     /// Returns the verbs of the [commands that stand for many requests](Lesson::bulk_commands).
@@ -234,7 +239,7 @@ impl<L: Lesson> Entry<L> {
 
     /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
     fn measure_live(&self, link: &Link) -> Measured {
-        let last = link.acts.iter().filter_map(|text| Some(split_time(text)?.0)).max();
+        let last = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0)).max();
         let end = last.unwrap_or_default().after(self.setup.screen_ms(MEASURED_S * 1_000));
         let at = Some(live::shown_time(link).unwrap_or(end).exact().to_string());
         let Trace { metrics, verdicts, end, .. } = self.run(&Link { at, ..link.clone() });
@@ -293,8 +298,13 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         Some(Scope::of(L::new(values)))
     }
 
-    fn adapt_act(&self, old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        L::adapt_act(old, same, values)
+    fn adapt_intervention(
+        &self,
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
+        L::adapt_intervention(old, same, values)
     }
 
     fn bulk_commands(&self) -> &'static [&'static str] {

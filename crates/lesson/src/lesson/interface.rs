@@ -22,7 +22,7 @@ use super::tree::{Detail, Tree};
 use crate::check::{Check, Checking};
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::kit::trade_offs::TradeOffs;
-use crate::link::intervention::{Act, Arg, CommandSpec, OptionalCommand};
+use crate::link::intervention::{AnyIntervention, Arg, CommandSpec, OptionalCommand};
 use crate::link::params::{Params, Values};
 use crate::run::digest::Release;
 use sim::network::Network;
@@ -273,13 +273,17 @@ pub trait Lesson: Protocol {
     /// Returns the counterpart of the intervention `old` after the settings change from `values[0]`
     /// to `values[1]`, or `None` to remove it. `same` is `old` for the nodes with the same codes,
     /// if there are such nodes. An invalid result is removed too.
-    fn adapt_act(_old: &Act, same: Option<Act>, _values: [&Values; 2]) -> Option<Act> {
+    fn adapt_intervention(
+        _old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        _values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         same
     }
 
     /// Returns the time after which the fault `act` ends by itself, if it does. Its
-    /// [counterpart](Self::adapt_act) is ended after that time too.
-    fn duration_of(_act: &Act) -> Option<sim::time::Span> {
+    /// [counterpart](Self::adapt_intervention) is ended after that time too.
+    fn duration_of(_intervention: &AnyIntervention) -> Option<sim::time::Span> {
         None
     }
 

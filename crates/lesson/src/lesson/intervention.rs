@@ -3,7 +3,7 @@
 
 use super::interface::Lesson;
 use crate::link::actor::Actor;
-use crate::link::intervention::{Act, Parsed, Target, parse_with_fallback, verb_of};
+use crate::link::intervention::{AnyIntervention, Parsed, Target, parse_with_fallback, verb_of};
 use sim::fault::{Fault, Intervention};
 use sim::time::{NodeId, Time};
 
@@ -23,53 +23,65 @@ pub fn parse_with_warning<L: Lesson>(
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
     let explain = |why: String| lesson.why_unavailable(&verb_of(text)).map_or(why, String::from);
-    let Parsed { time, act, warning, .. } =
+    let Parsed { time, intervention, warning, .. } =
         parse_with_fallback(&|| lesson.commands(), cast, text).map_err(explain)?;
-    Ok((time, convert(lesson, cast, &act)?, warning))
+    Ok((time, convert(lesson, cast, &intervention)?, warning))
 }
 
-/// Returns `act` in the pattern's types. The error is a message for the user.
+/// Returns `intervention` in the pattern's types. The error is a message for the user.
 pub fn resolve<L: Lesson>(
     lesson: &L,
     cast: &[Actor],
-    act: &Act,
+    intervention: &AnyIntervention,
 ) -> Result<Intervention<L>, String> {
-    let commands = if matches!(act, Act::Command(..)) { lesson.commands() } else { Vec::new() };
-    if !act.is_valid(&commands, cast) {
+    let commands = if matches!(intervention, AnyIntervention::Command(..)) {
+        lesson.commands()
+    } else {
+        Vec::new()
+    };
+    if !intervention.is_valid(&commands, cast) {
         return Err("it does not apply with these settings".to_string());
     }
-    convert(lesson, cast, act)
+    convert(lesson, cast, intervention)
 }
 
-fn convert<L: Lesson>(lesson: &L, cast: &[Actor], act: &Act) -> Result<Intervention<L>, String> {
-    Ok(match act {
-        Act::Command(Target::Node(node), verb, args) => {
+fn convert<L: Lesson>(
+    lesson: &L,
+    cast: &[Actor],
+    intervention: &AnyIntervention,
+) -> Result<Intervention<L>, String> {
+    Ok(match intervention {
+        AnyIntervention::Command(Target::Node(node), verb, args) => {
             Intervention::Command(*node, lesson.command(verb, args)?)
         }
-        Act::Message(message, fate) => Intervention::Fate(*message, *fate),
-        _ => Intervention::Fault(match fault(act, cast).ok_or("it works only in free play")? {
-            Fault::Cut(mut pairs) => {
-                pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
-                Fault::Cut(pairs)
-            }
-            other => other,
-        }),
+        AnyIntervention::Message(message, fate) => Intervention::Fate(*message, *fate),
+        _ => Intervention::Fault(
+            match fault(intervention, cast).ok_or("it works only in free play")? {
+                Fault::Cut(mut pairs) => {
+                    pairs.retain(|(from, to)| lesson.can_be_cut(*from, *to));
+                    Fault::Cut(pairs)
+                }
+                other => other,
+            },
+        ),
     })
 }
 
-fn fault(act: &Act, cast: &[Actor]) -> Option<Fault> {
+fn fault(intervention: &AnyIntervention, cast: &[Actor]) -> Option<Fault> {
     let nodes = |all: &[Target]| all.iter().map(Target::node).collect::<Option<Vec<_>>>();
-    Some(match act {
-        Act::Crash(it) => Fault::Crash(it.node()?),
-        Act::CrashAfter(it, sends) => Fault::CrashAfter(it.node()?, *sends),
-        Act::Restart(it) => Fault::Restart(it.node()?),
-        Act::Pause(it) => Fault::Pause(it.node()?),
-        Act::Resume(it) => Fault::Resume(it.node()?),
-        Act::Heal => Fault::Heal,
-        Act::Clock(it, offset_us, rate_ppm) => Fault::Clock(it.node()?, *offset_us, *rate_ppm),
-        Act::Disk(it, latency) => Fault::Disk(it.node()?, *latency),
-        Act::Cut(from, to) => Fault::Cut(pairs(&nodes(from)?, &nodes(to)?)),
-        Act::Split(groups) => {
+    Some(match intervention {
+        AnyIntervention::Crash(it) => Fault::Crash(it.node()?),
+        AnyIntervention::CrashAfter(it, sends) => Fault::CrashAfter(it.node()?, *sends),
+        AnyIntervention::Restart(it) => Fault::Restart(it.node()?),
+        AnyIntervention::Pause(it) => Fault::Pause(it.node()?),
+        AnyIntervention::Resume(it) => Fault::Resume(it.node()?),
+        AnyIntervention::Heal => Fault::Heal,
+        AnyIntervention::Clock(it, offset_us, rate_ppm) => {
+            Fault::Clock(it.node()?, *offset_us, *rate_ppm)
+        }
+        AnyIntervention::Disk(it, latency) => Fault::Disk(it.node()?, *latency),
+        AnyIntervention::Cut(from, to) => Fault::Cut(pairs(&nodes(from)?, &nodes(to)?)),
+        AnyIntervention::Split(groups) => {
             let groups = groups.iter().map(|it| nodes(it)).collect::<Option<Vec<_>>>()?;
             let group = |node: &NodeId| groups.iter().rposition(|all| all.contains(node));
             let all: Vec<NodeId> = (0..).map(NodeId).take(cast.len()).collect();

@@ -3,7 +3,7 @@
 
 use super::{AnyLesson, Lesson, Values};
 use crate::link::Link;
-use crate::link::intervention::{self, Act, CommandSpec, Target};
+use crate::link::intervention::{self, AnyIntervention, CommandSpec, Target};
 use crate::live;
 use crate::run::recorder::cast;
 use crate::run::trace::Actor;
@@ -14,8 +14,8 @@ pub struct Scope {
     cast: Vec<Actor>,
     commands: Vec<CommandSpec>,
     script_lines: usize,
-    accepts: Box<dyn Fn(&Act) -> bool>,
-    duration_of: fn(&Act) -> Option<Span>,
+    accepts: Box<dyn Fn(&AnyIntervention) -> bool>,
+    duration_of: fn(&AnyIntervention) -> Option<Span>,
 }
 
 impl Scope {
@@ -25,8 +25,8 @@ impl Scope {
             commands: lesson.commands(),
             duration_of: L::duration_of,
             script_lines: lesson.script().len(),
-            accepts: Box::new(move |act| match act {
-                Act::Command(_, verb, args) => lesson.command(verb, args).is_ok(),
+            accepts: Box::new(move |intervention| match intervention {
+                AnyIntervention::Command(_, verb, args) => lesson.command(verb, args).is_ok(),
                 _ => true,
             }),
         }
@@ -34,15 +34,16 @@ impl Scope {
 
     /// Removes the interventions and skips of `link` that name something else.
     pub fn retain_valid(&self, link: &mut Link) {
-        link.acts.retain(|text| {
-            Act::parse(&self.commands, &self.cast, text).is_ok_and(|(_, act)| (self.accepts)(&act))
+        link.interventions.retain(|text| {
+            AnyIntervention::parse(&self.commands, &self.cast, text)
+                .is_ok_and(|(_, intervention)| (self.accepts)(&intervention))
         });
         link.skips.retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
     }
 
     /// Spells the interventions of `link` as an opened link does.
     pub fn canonicalize(&self, link: &mut Link) {
-        for text in &mut link.acts {
+        for text in &mut link.interventions {
             *text = intervention::canonicalize(&self.commands, &self.cast, text);
         }
     }
@@ -98,17 +99,17 @@ pub fn apply(
         wanted = wanted.with_param(param.name, Some(&param.text(now.get(param.name))));
     }
     let mut applied = Applied { link, wanted, removed: Vec::new(), adapted: 0 };
-    let Link { acts, skips, .. } = &applied.link;
-    let names_anything = !acts.is_empty() || skips.iter().any(|text| text != "all");
+    let Link { interventions, skips, .. } = &applied.link;
+    let names_anything = !interventions.is_empty() || skips.iter().any(|text| text != "all");
     if names_anything && let Some((old, new)) = lesson.scope(&before).zip(lesson.scope(&now)) {
-        applied.adapt_acts(lesson, [&old, &new], [&before, &now]);
+        applied.adapt_interventions(lesson, [&old, &new], [&before, &now]);
         applied.adapt_skips(old.script_lines, new.script_lines);
     }
     Ok(applied)
 }
 
 impl Applied {
-    fn adapt_acts(
+    fn adapt_interventions(
         &mut self,
         lesson: &dyn AnyLesson,
         [old, new]: [&Scope; 2],
@@ -119,27 +120,35 @@ impl Applied {
             let index = new.cast.iter().position(|it| it.code == old.cast[node.index()].code)?;
             Some(NodeId(index as u16).into())
         };
-        for (index, text) in std::mem::take(&mut self.link.acts).into_iter().enumerate() {
+        for (index, text) in std::mem::take(&mut self.link.interventions).into_iter().enumerate() {
             // A mistyped intervention keeps its text and its complaint.
-            let Ok((time, act)) = Act::parse_live(&old.commands, &old.cast, &text) else {
-                self.link.acts.push(text);
+            let Ok((time, intervention)) =
+                AnyIntervention::parse_live(&old.commands, &old.cast, &text)
+            else {
+                self.link.interventions.push(text);
                 continue;
             };
-            let counterpart = lesson.adapt_act(&act, act.map_targets(&namesake), values);
+            let counterpart = lesson.adapt_intervention(
+                &intervention,
+                intervention.map_targets(&namesake),
+                values,
+            );
             match counterpart
                 .filter(|it| it.is_valid(&new.commands, &new.cast) && (new.accepts)(it))
             {
                 None => self.removed.push(index),
-                Some(it) if it.text(&new.cast) == act.text(&old.cast) => self.link.acts.push(text),
+                Some(it) if it.text(&new.cast) == intervention.text(&old.cast) => {
+                    self.link.interventions.push(text)
+                }
                 Some(it) => {
-                    self.link.acts.push(it.text_at(time, &new.cast));
+                    self.link.interventions.push(it.text_at(time, &new.cast));
                     self.adapted += 1;
-                    let lasts =
-                        (old.duration_of)(&act).filter(|_| (new.duration_of)(&it).is_none());
+                    let lasts = (old.duration_of)(&intervention)
+                        .filter(|_| (new.duration_of)(&it).is_none());
                     if let Some(end) = lasts.map(|span| time.after(span)) {
                         // An action in the future of a live run would rewind it.
                         let now = live::shown_time(&self.link).unwrap_or(end).max(time);
-                        self.link.acts.push(it.undo().text_at(end.min(now), &new.cast));
+                        self.link.interventions.push(it.undo().text_at(end.min(now), &new.cast));
                     }
                 }
             }

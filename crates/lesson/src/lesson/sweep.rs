@@ -116,7 +116,7 @@ impl Sweep {
         for (name, value) in &more.params {
             link = link.with_param(name, Some(value));
         }
-        link.acts.extend(more.acts);
+        link.interventions.extend(more.interventions);
         link.skips.extend(more.skips);
         link
     }

@@ -48,7 +48,7 @@ impl Link {
                 encode_value(value, &unescaped_in_values)
             ));
         }
-        for (name, interventions) in [("given", &self.given), ("do", &self.acts)] {
+        for (name, interventions) in [("given", &self.given), ("do", &self.interventions)] {
             if interventions.is_empty() {
                 continue;
             }

@@ -79,7 +79,7 @@ pub struct Link {
     /// The interventions that are part of the exercise's setup (`given=`), as typed.
     pub given: Vec<String>,
     /// The user's own interventions (`do=`), in order and as typed.
-    pub acts: Vec<String>,
+    pub interventions: Vec<String>,
     /// The lines of the story's script to skip, as typed.
     pub skips: Vec<String>,
     /// The exercise's goals, as typed.
@@ -140,7 +140,7 @@ impl Link {
             pattern: self.pattern.clone(),
             params: self.params.clone(),
             given: self.given.clone(),
-            acts: self.acts.clone(),
+            interventions: self.interventions.clone(),
             skips: self.skips.clone(),
             ..Link::default()
         }
@@ -151,7 +151,7 @@ impl Link {
         self.pattern == other.pattern
             && self.params == other.params
             && self.given == other.given
-            && self.acts == other.acts
+            && self.interventions == other.interventions
             && self.skips == other.skips
     }
 
@@ -186,7 +186,7 @@ mod tests {
         let link = Link::parse(&format!("#{text}"));
         assert_eq!(link.pattern, "quorum");
         assert_eq!(link.param("r"), Some("2"));
-        assert_eq!(link.acts, ["12ms.crash.E", "40ms.restart.E"]);
+        assert_eq!(link.interventions, ["12ms.crash.E", "40ms.restart.E"]);
         assert_eq!(link.at.as_deref(), Some("17"));
         assert_eq!(link.to_string(), text);
     }

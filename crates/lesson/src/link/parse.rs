@@ -25,7 +25,7 @@ impl Link {
             match split::reserved_name(&name) {
                 Some("exercise") => link.exercise = decoded(),
                 Some("given") => link.given.extend(split::split_interventions(value)),
-                Some("do") => link.acts.extend(split::split_interventions(value)),
+                Some("do") => link.interventions.extend(split::split_interventions(value)),
                 Some("skip") => link.skips.extend(split::split_skips(value)),
                 Some("goal") => link.goal = decoded(),
                 Some("may") => link.may = decoded(),

@@ -7,9 +7,9 @@ use super::journal::Source;
 use super::play::Play;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
-use crate::link::intervention::{Act, Target, split_time};
+use crate::link::intervention::{AnyIntervention, Target, split_time};
 use crate::run::clocks::ClockHistory;
-use crate::run::limits::ACTS_MAX;
+use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::trace::Actor;
 use sim::fault::{Fault, Intervention};
 use sim::sorted::sort_by_key;
@@ -35,30 +35,30 @@ pub(crate) enum Action<L: Lesson> {
 }
 
 impl<L: Lesson> Action<L> {
-    /// Interprets `act` in the state `world`.
+    /// Interprets `intervention` in the state `world`.
     pub(crate) fn read<P: Play<L>>(
         lesson: &L,
         cast: &[Actor],
         world: &World<L>,
-        act: &Act,
+        any: &AnyIntervention,
     ) -> Result<Action<L>, String> {
-        let resolve = |act: &Act| intervention::resolve(lesson, cast, act);
-        match act {
-            Act::Traffic(_) if P::SETUP.traffic.is_none() => {
+        let resolve = |any: &AnyIntervention| intervention::resolve(lesson, cast, any);
+        match any {
+            AnyIntervention::Traffic(_) if P::SETUP.traffic.is_none() => {
                 Err("this pattern has no switch for traffic".to_string())
             }
-            Act::Traffic(version) => Ok(Action::Switch(Switch::Traffic, *version)),
-            Act::ChaosOn => Ok(Action::Switch(Switch::Chaos, Some(1))),
-            Act::ChaosOff => Ok(Action::Switch(Switch::Chaos, None)),
-            Act::Repair => {
+            AnyIntervention::Traffic(version) => Ok(Action::Switch(Switch::Traffic, *version)),
+            AnyIntervention::ChaosOn => Ok(Action::Switch(Switch::Chaos, Some(1))),
+            AnyIntervention::ChaosOff => Ok(Action::Switch(Switch::Chaos, None)),
+            AnyIntervention::Repair => {
                 let all = repair_all::<L, P>(lesson, world);
                 all.iter().map(resolve).collect::<Result<_, String>>().map(Action::Repair)
             }
-            _ => match with_roles(act, &|role| P::role(lesson, world, role)) {
+            _ => match with_roles(any, &|role| P::role(lesson, world, role)) {
                 Ok(fixed) => {
                     let mut intervention = resolve(&fixed)?;
                     if let Intervention::Command(_, command) = &mut intervention
-                        && let Some(own) = P::client_command(lesson, world, act)
+                        && let Some(own) = P::client_command(lesson, world, any)
                     {
                         *command = own;
                     }
@@ -71,9 +71,12 @@ impl<L: Lesson> Action<L> {
 }
 
 /// Replaces each role by its node. The error is a role without a node.
-pub(crate) fn with_roles(act: &Act, node: &dyn Fn(&str) -> Option<NodeId>) -> Result<Act, String> {
+pub(crate) fn with_roles(
+    intervention: &AnyIntervention,
+    node: &dyn Fn(&str) -> Option<NodeId>,
+) -> Result<AnyIntervention, String> {
     let vacant = OnceCell::new();
-    let fixed = act.map_targets(&|target| match target {
+    let fixed = intervention.map_targets(&|target| match target {
         Target::Role(role) => node(role).map(Target::Node).or_else(|| {
             vacant.get_or_init(|| role.to_string());
             None
@@ -85,19 +88,22 @@ pub(crate) fn with_roles(act: &Act, node: &dyn Fn(&str) -> Option<NodeId>) -> Re
 
 /// Returns the interventions that heal the network, restart and resume every node, and undo the
 /// pattern's own faults.
-pub(crate) fn repair_all<L: Lesson, P: Play<L>>(lesson: &L, world: &World<L>) -> Vec<Act> {
+pub(crate) fn repair_all<L: Lesson, P: Play<L>>(
+    lesson: &L,
+    world: &World<L>,
+) -> Vec<AnyIntervention> {
     let nodes = (0..).map(NodeId).zip(world.slots());
     let nodes = nodes.filter_map(|(node, slot)| repair_node(node, slot.status));
-    let network = (!world.cuts().is_empty()).then_some(Act::Heal);
+    let network = (!world.cuts().is_empty()).then_some(AnyIntervention::Heal);
     network.into_iter().chain(nodes).chain(P::repairs(lesson, world)).collect()
 }
 
 /// Returns the intervention that makes a node with this status run again.
-pub(crate) fn repair_node(node: NodeId, status: Status) -> Option<Act> {
+pub(crate) fn repair_node(node: NodeId, status: Status) -> Option<AnyIntervention> {
     match status {
         Status::Up => None,
-        Status::Down => Some(Act::restart(node)),
-        Status::Paused => Some(Act::resume(node)),
+        Status::Down => Some(AnyIntervention::restart(node)),
+        Status::Paused => Some(AnyIntervention::resume(node)),
     }
 }
 
@@ -139,7 +145,7 @@ pub(crate) struct Schedule {
     /// Number of the link's actions that have been taken.
     taken: usize,
     /// The actions that Traffic and Chaos have planned, in time order.
-    generated: Vec<(Time, Source, Act)>,
+    generated: Vec<(Time, Source, AnyIntervention)>,
     /// The next turn of each generator that is on, by `Switch`.
     turns: [Option<Time>; 2],
 }
@@ -148,7 +154,7 @@ pub(crate) struct Schedule {
 pub(crate) enum Due {
     /// The link's action with this index and this whole text.
     Listed(u32, String),
-    Generated(Source, Act),
+    Generated(Source, AnyIntervention),
     Turn(Switch),
 }
 
@@ -159,7 +165,7 @@ impl Schedule {
         let timed =
             |(index, text): (u32, &String)| Some((split_time(text)?.0, index, text.clone()));
         let mut listed: Vec<Listed> =
-            (0..).zip(&link.acts).take(ACTS_MAX).filter_map(timed).collect();
+            (0..).zip(&link.interventions).take(INTERVENTIONS_MAX).filter_map(timed).collect();
         sort_by_key(&mut listed, |(time, index, _)| (*time, *index));
         let keeps_past = listed.starts_with(&self.listed[..self.taken])
             && listed.get(self.taken).is_none_or(|(time, ..)| *time >= now);
@@ -183,9 +189,9 @@ impl Schedule {
         self.turns[switch as usize] = turn;
     }
 
-    pub(crate) fn generate(&mut self, time: Time, source: Source, act: Act) {
+    pub(crate) fn generate(&mut self, time: Time, source: Source, intervention: AnyIntervention) {
         let index = self.generated.partition_point(|(other, ..)| *other <= time);
-        self.generated.insert(index, (time, source, act));
+        self.generated.insert(index, (time, source, intervention));
     }
 
     /// Returns the time of the next action or turn.
@@ -199,8 +205,8 @@ impl Schedule {
     /// apply to the state that the learner sees.
     pub(crate) fn take(&mut self, time: Time) -> Option<Due> {
         if self.generated.first().is_some_and(|(due, ..)| *due == time) {
-            let (_, source, act) = self.generated.remove(0);
-            return Some(Due::Generated(source, act));
+            let (_, source, intervention) = self.generated.remove(0);
+            return Some(Due::Generated(source, intervention));
         }
         for switch in [Switch::Traffic, Switch::Chaos] {
             if self.turns[switch as usize] == Some(time) {
@@ -221,17 +227,21 @@ mod tests {
     fn roles_are_replaced_only_among_the_target_nodes() {
         let (leader, c, d) = (Target::role("leader"), NodeId(2), NodeId(3));
         let node = |role: &str| (role == "leader").then_some(c);
-        assert_eq!(with_roles(&Act::split([leader, d.into()]), &node), Ok(Act::split([c, d])));
-        let write = Act::command(d, "write", [crate::lesson::Arg::Word("@leader".into())]);
+        assert_eq!(
+            with_roles(&AnyIntervention::split([leader, d.into()]), &node),
+            Ok(AnyIntervention::split([c, d]))
+        );
+        let write =
+            AnyIntervention::command(d, "write", [crate::lesson::Arg::Word("@leader".into())]);
         assert_eq!(with_roles(&write, &node), Ok(write));
-        assert_eq!(with_roles(&Act::Heal, &node), Ok(Act::Heal));
-        let vacant = Act::split([Target::role("holder"), d.into()]);
+        assert_eq!(with_roles(&AnyIntervention::Heal, &node), Ok(AnyIntervention::Heal));
+        let vacant = AnyIntervention::split([Target::role("holder"), d.into()]);
         assert_eq!(with_roles(&vacant, &node), Err("holder".to_string()));
     }
 
     #[test]
     fn a_schedule_adopts_only_links_with_the_same_past() {
-        let link = |acts: &str| Link::parse(&format!("q?do={acts}"));
+        let link = |interventions: &str| Link::parse(&format!("q?do={interventions}"));
         let mut schedule = Schedule::default();
         assert!(schedule.adopt(&link("1ms.crash.A~9ms.heal"), Time(0)));
         assert!(schedule.take(Time(1_000)).is_some());

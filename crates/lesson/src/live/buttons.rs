@@ -2,7 +2,7 @@
 
 use crate::draw::Color;
 use crate::kit::words::listed;
-use crate::link::intervention::Act;
+use crate::link::intervention::AnyIntervention;
 use crate::run::trace::{Actor, Trace};
 use sim::time::NodeId;
 use std::borrow::Cow;
@@ -40,7 +40,7 @@ pub struct Button {
     /// The look.
     pub style: Style,
     /// The intervention. `None` disables the button.
-    pub action: Option<Act>,
+    pub action: Option<AnyIntervention>,
     /// The node in whose row of the bar it stands, and that node's color.
     pub row: Option<(NodeId, Color)>,
 }
@@ -53,7 +53,7 @@ impl Button {
     }
 
     /// Sets the intervention, and the line that names its target.
-    pub fn does(self, action: Act, target: impl Into<String>) -> Button {
+    pub fn does(self, action: AnyIntervention, target: impl Into<String>) -> Button {
         Button { action: Some(action), detail: target.into(), ..self }
     }
 
@@ -67,7 +67,7 @@ impl Button {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Click {
     /// Makes an intervention at once. The fields are its tooltip and the intervention.
-    Act(String, Act),
+    Intervention(String, AnyIntervention),
     /// Changes a setting. The fields are the tooltip, the setting's name and its new value.
     Set(String, &'static str, &'static str),
     /// Opens the menu of this node.
@@ -88,7 +88,7 @@ impl Click {
     /// Returns the tooltip, which is also the label in a menu. A menu is named after its node.
     pub fn label<'a>(&'a self, trace: &'a Trace) -> &'a str {
         match self {
-            Click::Act(label, _)
+            Click::Intervention(label, _)
             | Click::Set(label, ..)
             | Click::Rewind(label, _)
             | Click::Cue(label, _)
@@ -110,5 +110,6 @@ pub fn nodes_of_kind<'t>(
 /// Sets `button` to cut off `nodes` from all others.
 pub fn split_off(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
     let codes: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
-    button.does(Act::split(nodes.iter().copied()), format!("cut off {}", listed(&codes)))
+    button
+        .does(AnyIntervention::split(nodes.iter().copied()), format!("cut off {}", listed(&codes)))
 }

@@ -4,7 +4,7 @@
 
 use super::buttons::Style;
 use super::scoreboard::{Request, Score};
-use crate::link::intervention::Act;
+use crate::link::intervention::AnyIntervention;
 use sim::time::{Span, Time};
 use std::rc::Rc;
 
@@ -112,7 +112,7 @@ pub struct Journal {
     time: Time,
     action: Option<EntryId>,
     /// The requests that Traffic should make because of this step, with their delays.
-    pub(crate) follow_ups: Vec<(Span, Act)>,
+    pub(crate) follow_ups: Vec<(Span, AnyIntervention)>,
 }
 
 impl Journal {
@@ -229,7 +229,7 @@ impl Journal {
     }
 
     /// Lets Traffic make a request after `delay`. Does nothing while Traffic is off.
-    pub fn follow_up(&mut self, delay: Span, action: Act) {
+    pub fn follow_up(&mut self, delay: Span, action: AnyIntervention) {
         self.follow_ups.push((delay, action));
     }
 

@@ -18,7 +18,7 @@ mod run;
 mod scoreboard;
 mod wording;
 
-pub use crate::link::intervention::{Act, Target};
+pub use crate::link::intervention::{AnyIntervention, Target};
 pub(crate) use action::{
     Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all, repair_node,
     with_roles,

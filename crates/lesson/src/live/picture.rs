@@ -6,7 +6,8 @@ use super::buttons::{Button, Click, Style};
 use super::messages::place_messages;
 use super::play::Play;
 use super::{
-    Act, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node, with_roles,
+    AnyIntervention, CUE, Target, hardware_resets, lasting_faults, repair_all, repair_node,
+    with_roles,
 };
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
@@ -94,7 +95,9 @@ pub(super) fn fixed_buttons<L: Lesson, P: Play<L>>(trace: &Trace, event: u32) ->
     let buttons = trace.with_shot::<L, _>(event, |lesson, shot| {
         let mut buttons = P::buttons(lesson, shot);
         for button in &mut buttons {
-            let fixed = |act: Act| with_roles(&act, &|role| P::role(lesson, shot.world, role)).ok();
+            let fixed = |intervention: AnyIntervention| {
+                with_roles(&intervention, &|role| P::role(lesson, shot.world, role)).ok()
+            };
             button.action = button.action.take().and_then(fixed);
         }
         let mut repairs = repair_all::<L, P>(lesson, shot.world);
@@ -107,20 +110,27 @@ pub(super) fn fixed_buttons<L: Lesson, P: Play<L>>(trace: &Trace, event: u32) ->
 }
 
 /// Returns **Repair everything**. `resets` is the number of changed clocks and disks.
-fn repair_button(trace: &Trace, repairs: &[Act], resets: usize, lasting: &[String]) -> Button {
+fn repair_button(
+    trace: &Trace,
+    repairs: &[AnyIntervention],
+    resets: usize,
+    lasting: &[String],
+) -> Button {
     let button = Button::new("repair", "Repair everything", Style::Repair);
     let detail = match repairs {
         [] if resets > 0 => "reset clocks and disks".to_string(),
         all if resets > 0 => format!("undo {} faults", all.len() + resets),
         [] if lasting.is_empty() => return button.unavailable("nothing is broken"),
         [] => "see what remains".to_string(),
-        [Act::Heal] => "heal the network".to_string(),
-        [Act::Restart(Target::Node(node))] => format!("restart {}", trace.machine(*node)),
-        [Act::Resume(Target::Node(node))] => format!("resume {}", trace.machine(*node)),
+        [AnyIntervention::Heal] => "heal the network".to_string(),
+        [AnyIntervention::Restart(Target::Node(node))] => {
+            format!("restart {}", trace.machine(*node))
+        }
+        [AnyIntervention::Resume(Target::Node(node))] => format!("resume {}", trace.machine(*node)),
         [_] => "undo 1 fault".to_string(),
         all => format!("undo {} faults", all.len()),
     };
-    button.does(Act::Repair, detail)
+    button.does(AnyIntervention::Repair, detail)
 }
 
 /// Returns the word that repairs a node with this status.
@@ -135,7 +145,7 @@ fn repair_word(status: Status) -> Option<&'static str> {
 /// Returns the repair that a click on a stopped node, on its label or on a cut makes.
 fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) -> Option<Click> {
     if item.key.starts_with("cut-") {
-        return Some(Click::Act("Heal the network".to_string(), Act::Heal));
+        return Some(Click::Intervention("Heal the network".to_string(), AnyIntervention::Heal));
     }
     let labeled = item.key.strip_prefix(REPAIR_KEY).and_then(|index| index.parse().ok());
     let mut ids = (0..).map(NodeId).take(statuses.len());
@@ -143,7 +153,7 @@ fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) 
     let node = labeled.map(NodeId).or_else(drawn)?;
     let status = statuses[node.index()];
     let label = format!("{} {}", repair_word(status)?, trace.name(node));
-    Some(Click::Act(label, repair_node(node, status)?))
+    Some(Click::Intervention(label, repair_node(node, status)?))
 }
 
 /// Puts a label beside each stopped node, on the first side that has room.

@@ -7,7 +7,7 @@ use super::scoreboard::ScoreName;
 use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
 use crate::lesson::{Arg, ArgKind, CommandSpec, Lesson, Shot};
-use crate::link::intervention::Act;
+use crate::link::intervention::AnyIntervention;
 use crate::run::trace::Actor;
 use rand_pcg::Pcg32;
 use sim::fault::Intervention;
@@ -89,15 +89,19 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
         None
     }
 
-    /// Returns the command that `act` gives in `world`, if a client adds what it remembers to the
-    /// arguments in the link. `act` still has its roles.
-    fn client_command(_lesson: &L, _world: &World<L>, _act: &Act) -> Option<L::Command> {
+    /// Returns the command that `intervention` gives in `world`, if a client adds what it remembers
+    /// to the arguments in the link. `intervention` still has its roles.
+    fn client_command(
+        _lesson: &L,
+        _world: &World<L>,
+        _intervention: &AnyIntervention,
+    ) -> Option<L::Command> {
         None
     }
 
     /// Returns the commands that undo the pattern's own faults. **Repair everything** adds them to
     /// restarting, resuming and healing.
-    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<Act> {
+    fn repairs(_lesson: &L, _world: &World<L>) -> Vec<AnyIntervention> {
         Vec::new()
     }
 
@@ -118,21 +122,33 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the requests that Traffic makes now.
-    fn traffic(&mut self, _lesson: &L, _world: &World<L>, _dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        _lesson: &L,
+        _world: &World<L>,
+        _dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         Vec::new()
     }
 
     /// Returns the requests of version 1 of Traffic, which stored links start with `traffic.on`.
     /// If [`traffic`](Play::traffic) has changed since, the switch writes `traffic.on.2`.
-    fn first_traffic(&mut self, lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<Act> {
+    fn first_traffic(
+        &mut self,
+        lesson: &L,
+        world: &World<L>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         self.traffic(lesson, world, dice)
     }
 
     /// Returns the next episode of Chaos: interventions with their delays from now.
-    fn chaos(_lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(_lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
         let nodes: Vec<NodeId> = world.nodes().map(|(id, _)| id).collect();
         let is_crash = dice.one_in(2);
-        let fault = |node: &NodeId| if is_crash { Act::crash(*node) } else { Act::split([*node]) };
+        let fault = |node: &NodeId| {
+            if is_crash { AnyIntervention::crash(*node) } else { AnyIntervention::split([*node]) }
+        };
         let fault = dice.pick(&nodes).map(fault);
         fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
     }
@@ -142,7 +158,11 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 }
 
 /// Returns the usual episode of Chaos: `fault` now, and its repair 8 to 12 seconds later.
-pub fn fault_and_repair(setup: &Setup, fault: Act, dice: &mut Dice) -> Vec<(Span, Act)> {
+pub fn fault_and_repair(
+    setup: &Setup,
+    fault: AnyIntervention,
+    dice: &mut Dice,
+) -> Vec<(Span, AnyIntervention)> {
     let repair = fault.undo();
     vec![(Span(0), fault), (setup.screen_ms(dice.between(8_000, 12_000)), repair)]
 }
@@ -199,13 +219,13 @@ impl<L: Lesson> Play<L> for Plain {
         let request = |spec: &CommandSpec| {
             let button = Button::new(spec.verb, spec.label, Style::Request);
             match default_command(spec, &running) {
-                Some((act, to)) => button.does(act, &to.name),
+                Some((intervention, to)) => button.does(intervention, &to.name),
                 None => button.unavailable("no node is running"),
             }
         };
         let crash = Button::new("crash", "Crash a node", Style::Crash);
         let crash = match running.last() {
-            Some((id, actor)) => crash.does(Act::crash(*id), &actor.name),
+            Some((id, actor)) => crash.does(AnyIntervention::crash(*id), &actor.name),
             None => crash.unavailable("no node is running"),
         };
         lesson.commands().iter().take(3).map(request).chain([crash]).collect()
@@ -218,7 +238,7 @@ impl<L: Lesson> Play<L> for Plain {
 fn default_command<'a>(
     spec: &CommandSpec,
     running: &[(NodeId, &'a Actor)],
-) -> Option<(Act, &'a Actor)> {
+) -> Option<(AnyIntervention, &'a Actor)> {
     let (id, to) = running.iter().find(|(_, actor)| actor.kind == spec.to)?;
     let mut args = Vec::new();
     for arg in spec.args {
@@ -229,5 +249,5 @@ fn default_command<'a>(
             ArgKind::Row(_, sample) => Arg::Word(sample.to_string()),
         });
     }
-    Some((Act::command(*id, spec.verb, args), to))
+    Some((AnyIntervention::command(*id, spec.verb, args), to))
 }

@@ -92,7 +92,7 @@ impl ImportedRun {
             bars: Vec::new(),
             beats: Vec::new(),
             verdicts: Vec::new(),
-            acts: Vec::new(),
+            interventions: Vec::new(),
             complaints: Vec::new(),
             algorithm: Algorithm::default(),
             charts: Vec::new(),

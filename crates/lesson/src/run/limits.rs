@@ -6,7 +6,7 @@ use sim::time::{Span, Time};
 /// Maximum number of events in a run. Reaching the limit is reported.
 pub const EVENTS_MAX: u32 = 20_000;
 /// Maximum number of interventions in a link. Further ones are ignored and reported to the user.
-pub const ACTS_MAX: usize = 1_000;
+pub const INTERVENTIONS_MAX: usize = 1_000;
 
 /// Returns the simulator's limits for a whole run. `settle` is how long the run continues after the
 /// last intervention, once only background events remain.

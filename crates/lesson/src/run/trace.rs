@@ -102,8 +102,9 @@ pub struct Record {
     /// The node's vector clock after this step. `None` if the pattern has no clocks or no node took
     /// a step.
     pub clock: Option<VectorClock>,
-    /// The intervention or script line behind this event, as an index into [`Trace::acts`].
-    pub act: Option<u32>,
+    /// The intervention or script line behind this event, as an index into
+    /// [`Trace::interventions`].
+    pub intervention: Option<u32>,
     /// The pseudocode lines that the step reached, including disabled ones.
     pub lines: Lines,
     /// The properties first violated at this event, as indexes into [`Trace::verdicts`].
@@ -283,7 +284,7 @@ pub struct Trace {
     /// The verdict of every property.
     pub verdicts: Vec<Verdict>,
     /// All interventions: those from the link, followed by the script's lines.
-    pub acts: Vec<PlannedIntervention>,
+    pub interventions: Vec<PlannedIntervention>,
     /// The invalid parts of the link.
     pub complaints: Vec<Complaint>,
     /// The pseudocode shown beside the run.

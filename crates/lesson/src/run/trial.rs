@@ -2,7 +2,7 @@
 //! interventions while it runs. `recorder/trial.rs` implements it.
 
 use crate::link::Link;
-use crate::link::intervention::Act;
+use crate::link::intervention::AnyIntervention;
 use crate::run::trace::Actor;
 use sim::fault::MessageName;
 use sim::time::{NodeId, Span, Time};
@@ -23,7 +23,7 @@ pub trait Trial {
     fn restart(&mut self, link: &Link);
 
     /// Schedules an intervention. Returns false if the pattern refuses it.
-    fn post(&mut self, time: Time, act: &Act) -> bool;
+    fn post(&mut self, time: Time, intervention: &AnyIntervention) -> bool;
 
     /// Executes the next step, and describes it in `seen`. Returns false if the run has ended.
     fn step(&mut self, seen: &mut Observation) -> bool;

@@ -176,7 +176,7 @@ impl Reader<'_> {
             notes: list(event, "notes").unwrap_or_default().iter().map(note).collect(),
             chip: None,
             clock,
-            act: None,
+            intervention: None,
             lines: Lines::NONE,
             breaks: Vec::new(),
             chain: 0,

@@ -167,7 +167,11 @@ impl Survey {
         let workload = Link::parse(&format!("{}?{measure}", link.pattern)).params;
         let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
         let bare = workload.iter().fold(link.experiment(), set);
-        (bare.params != link.params).then(|| Link { acts: Vec::new(), skips: Vec::new(), ..bare })
+        (bare.params != link.params).then(|| Link {
+            interventions: Vec::new(),
+            skips: Vec::new(),
+            ..bare
+        })
     }
 
     /// Simulates one more run, or returns false if none is left. Rows advance round-robin, so that

@@ -5,7 +5,7 @@
 use super::{Cell, Topic};
 use export::json::end_word;
 use lesson::link::Link;
-use lesson::link::intervention::{self, Act};
+use lesson::link::intervention::{self, AnyIntervention};
 use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
 use lesson::{Tone, format_number};
 use serde::{Deserialize, Serialize};
@@ -50,7 +50,7 @@ impl Outcome {
         facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
         facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
         facts.push(fact(Topic::End, "ends", plain(end_word(trace.end).to_string())));
-        let unused = trace.acts.iter().filter_map(|intervention| {
+        let unused = trace.interventions.iter().filter_map(|intervention| {
             Some((intervention.source, unused(link, trace, intervention)?))
         });
         Outcome { facts, unused: unused.collect() }
@@ -104,7 +104,7 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
         return None;
     }
     let typed = match planned.source {
-        Source::Link(index) => link.acts.get(index as usize).map(String::as_str),
+        Source::Link(index) => link.interventions.get(index as usize).map(String::as_str),
         Source::Given(index) => link.given.get(index as usize).map(String::as_str),
         Source::Script(_) => None,
     };
@@ -124,6 +124,9 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
 
 /// Whether the run has the message that the message fault `text` targets.
 fn is_sent(trace: &Trace, text: &str) -> bool {
-    let Ok((_, Act::Message(name, _))) = Act::parse(&[], &trace.cast, text) else { return false };
+    let Ok((_, AnyIntervention::Message(name, _))) = AnyIntervention::parse(&[], &trace.cast, text)
+    else {
+        return false;
+    };
     trace.letters.iter().any(|message| message.name == name)
 }

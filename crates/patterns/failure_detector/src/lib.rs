@@ -41,7 +41,7 @@ pub use settings::{FailureDetector, Model};
 
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene, SettingLine};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -179,12 +179,16 @@ impl Lesson for FailureDetector {
         }
     }
 
-    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         story::counterparts::adapt(old, same, values)
     }
 
-    fn duration_of(act: &Act) -> Option<sim::Span> {
-        story::counterparts::duration(act)
+    fn duration_of(intervention: &AnyIntervention) -> Option<sim::Span> {
+        story::counterparts::duration(intervention)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -46,7 +46,7 @@ use settings::{Coordination, Keeping, Mistake, Workload};
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note, Timer};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -196,7 +196,11 @@ impl Lesson for Lease {
         (verb == "release" && !self.is_leased()).then_some(text::NO_LEASE_TO_RELEASE)
     }
 
-    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         let [before, now] = values.map(|it| activities::free_play::cut_off_holder(&Lease::set(it)));
         if before.as_ref() == Some(old) { now } else { same }
     }

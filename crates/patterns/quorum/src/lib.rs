@@ -43,7 +43,7 @@ use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::intervention::OptionalCommand;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -167,8 +167,12 @@ impl Lesson for Quorum {
         story::adaptive::narration()
     }
 
-    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        activities::free_play::adapt_act(old, same, values.map(Quorum::set))
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
+        activities::free_play::adapt_intervention(old, same, values.map(Quorum::set))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

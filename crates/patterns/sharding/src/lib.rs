@@ -24,7 +24,7 @@ mod text;
 use engine::message::{Command, Message, Note, Origin, Timer};
 use engine::placement::Hashing;
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -103,8 +103,12 @@ impl Lesson for Sharding {
         story::adaptive::narration()
     }
 
-    fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        activities::free_play::adapt_act(old, values.map(Sharding::new))
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        _: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
+        activities::free_play::adapt_intervention(old, values.map(Sharding::new))
     }
 
     fn topics() -> &'static [Phrase] {

@@ -44,7 +44,7 @@ use settings::{Mistake, ReadsBy, Replication, Workload};
 
 use engine::message::{Command, Message, Note, Timer};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -194,7 +194,11 @@ impl Lesson for Raft {
         engine::commands::parse(self, verb, args)
     }
 
-    fn adapt_act(_: &Act, same: Option<Act>, [_, now]: [&Values; 2]) -> Option<Act> {
+    fn adapt_intervention(
+        _: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        [_, now]: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         activities::free_play::adapt(&Raft::new(now), same?)
     }
 

@@ -47,7 +47,7 @@ use engine::message::{Command, Message, Note};
 use engine::nodes::COORDINATOR;
 use engine::record::{Decision, Tx};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -179,7 +179,11 @@ impl Lesson for TwoPhaseCommit {
         (verb == "collect" && self.variant == Variant::None).then_some(text::NO_COLLECT)
     }
 
-    fn adapt_act(old: &Act, _: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        _: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
         let [before, now] = values.map(TwoPhaseCommit::set);
         activities::free_play::payments::adapt(old, &before, &now)
     }

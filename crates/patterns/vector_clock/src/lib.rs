@@ -37,7 +37,7 @@ use settings::{Delivery, Disk, Merge, Mistake, Topology};
 
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -154,8 +154,12 @@ impl Lesson for VectorClocks {
         story::adaptive::narration()
     }
 
-    fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
-        activities::free_play::adapt_act(old, same, values)
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        values: [&Values; 2],
+    ) -> Option<AnyIntervention> {
+        activities::free_play::adapt_intervention(old, same, values)
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

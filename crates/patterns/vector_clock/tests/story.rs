@@ -10,22 +10,22 @@ use vector_clock::VectorClocks;
 
 /// Returns a query for the first chapter's run with further interventions.
 macro_rules! problem_with {
-    ($acts:literal) => {
+    ($interventions:literal) => {
         concat!(
             "merge=last-writer-wins&gossip=off&skip=all&note=chapter.1&",
             "do=10ms.like.S1.B~12ms.like.S2.C~30ms.sync.S1~50ms.sync.S2~",
-            $acts
+            $interventions
         )
     };
 }
 
 /// Returns a query for the third chapter's run with further interventions.
 macro_rules! limit_with {
-    ($acts:literal) => {
+    ($interventions:literal) => {
         concat!(
             "merge=add&users=4&gossip=off&skip=all&note=chapter.3&",
             "do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1~",
-            $acts
+            $interventions
         )
     };
 }
@@ -161,7 +161,7 @@ fn tell(chapter: usize, servers: u16, users: u16, merge: &str) -> (Trace, Tellin
         .with_param("merge", Some(merge));
     let values = lesson.params().resolve(&link.params).0;
     if let Some(Some(script)) = story.scripts((chapter, None), &values).first() {
-        link.acts = Link::parse(&format!("{}?{script}", link.pattern)).acts;
+        link.interventions = Link::parse(&format!("{}?{script}", link.pattern)).interventions;
     }
     let trace = lesson.run(&link);
     let telling = story.tell((chapter, None), &trace);

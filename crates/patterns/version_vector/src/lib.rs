@@ -48,7 +48,7 @@ use settings::{CausalContext, Mistake, Resolve, Scheme, Workload};
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -157,8 +157,12 @@ impl Lesson for VersionVectors {
         engine::commands::largest_number(self, world, node, verb)
     }
 
-    fn adapt_act(old: &Act, same: Option<Act>, [_, values]: [&Values; 2]) -> Option<Act> {
-        same.or_else(|| activities::free_play::adapt_act(old, values))
+    fn adapt_intervention(
+        old: &AnyIntervention,
+        same: Option<AnyIntervention>,
+        [_, values]: [&Values; 2],
+    ) -> Option<AnyIntervention> {
+        same.or_else(|| activities::free_play::adapt_intervention(old, values))
     }
 
     fn commands(&self) -> Vec<CommandSpec> {

@@ -31,7 +31,9 @@ impl Announcements {
     /// story.
     pub fn new(session: &Session) -> Announcements {
         let mut announcements = Announcements::caught_up(session);
-        announcements.heard.retain(|item| !item.is_own() || item.time < session.act_time());
+        announcements
+            .heard
+            .retain(|item| !item.is_own() || item.time < session.intervention_time());
         announcements
     }
 
@@ -40,17 +42,17 @@ impl Announcements {
             heard: session.feed(ENTRIES_MAX),
             bad_requests: requests(session).0,
             wait_ms: 0,
-            time: session.act_time(),
+            time: session.intervention_time(),
             settings: session.link.params.clone(),
         }
     }
 
     /// Returns the text to announce, `elapsed_ms` of real time after the last call.
     pub fn poll(&mut self, session: &Session, elapsed_ms: u32) -> Option<String> {
-        if session.act_time() < self.time || session.link.params != self.settings {
+        if session.intervention_time() < self.time || session.link.params != self.settings {
             *self = Announcements::caught_up(session);
         }
-        self.time = session.act_time();
+        self.time = session.intervention_time();
         self.wait_ms = self.wait_ms.saturating_sub(elapsed_ms as usize);
         let mut feed = session.feed(ENTRIES_MAX);
         let own = feed.iter().rev().filter(|item| item.is_own());

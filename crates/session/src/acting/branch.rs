@@ -38,7 +38,7 @@ impl Session {
         let mut link = Link { at: Some(time_text(now)), ..Link::of(&self.link.pattern) };
         link.params.clone_from(&self.link.params);
         let mut is_script_used = false;
-        for planned in &self.trace.acts {
+        for planned in &self.trace.interventions {
             // A command that waits at a paused node has been given, though its event comes later.
             let is_past = planned.event.is_some_and(|at| at <= event)
                 || planned.time.is_some_and(|time| time < now) && !planned.skipped;
@@ -50,8 +50,12 @@ impl Session {
                 }
                 Source::Script(line) => link.skips.push(line.to_string()),
                 _ if !is_past => {}
-                Source::Given(index) => link.acts.push(self.link.given[index as usize].clone()),
-                Source::Link(index) => link.acts.push(self.link.acts[index as usize].clone()),
+                Source::Given(index) => {
+                    link.interventions.push(self.link.given[index as usize].clone())
+                }
+                Source::Link(index) => {
+                    link.interventions.push(self.link.interventions[index as usize].clone())
+                }
             }
         }
         if !is_script_used {
@@ -63,7 +67,7 @@ impl Session {
     /// Returns the link that branches off at the cursor, with `intervention` at `time`.
     pub fn branch(&self, time: Time, intervention: &str) -> Link {
         let mut link = self.live_until(self.cursor);
-        link.acts.push(format!("{}.{intervention}", time.exact()));
+        link.interventions.push(format!("{}.{intervention}", time.exact()));
         link
     }
 
@@ -81,7 +85,7 @@ impl Session {
     /// named as the author of the interventions that came with it.
     pub fn feed(&self, most: usize) -> Vec<FeedItem> {
         let Some(run) = self.trace.live() else { return Vec::new() };
-        let feed = |most| run.journal.feed_at(self.cursor, self.act_time(), most);
+        let feed = |most| run.journal.feed_at(self.cursor, self.intervention_time(), most);
         if self.found_verdict().is_some() {
             return self.credit_others(feed(most));
         }
@@ -122,21 +126,27 @@ impl Session {
         let count = self.count_shared()?;
         let start = self.trace.live()?.setup.opens_at;
         // Before the clock has started, a button can repeat a story's request to the microsecond.
-        let is_at_start = |act: &String| split_time(act).is_some_and(|(time, _)| time == start);
-        let may_be_own = self.link.acts[..count].iter().all(is_at_start);
+        let is_at_start =
+            |intervention: &String| split_time(intervention).is_some_and(|(time, _)| time == start);
+        let may_be_own = self.link.interventions[..count].iter().all(is_at_start);
         (!may_be_own || !self.has_setup_of_free_play()).then_some(count)
     }
 
     /// Returns how many of a live link's interventions are those of a chapter or experiment with
     /// the same settings. Returns `None` if there is no such run, or if nothing has been done.
     fn count_shared(&self) -> Option<usize> {
-        let Link { pattern, acts, .. } = &self.link;
-        self.live.filter(|_| !acts.is_empty())?;
+        let Link { pattern, interventions, .. } = &self.link;
+        self.live.filter(|_| !interventions.is_empty())?;
         let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
         let experiments =
             self.declared.experiments.iter().map(|experiment| experiment.opening(pattern));
         let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
-        let shared = |story: Link| acts.iter().take_while(|act| story.acts.contains(act)).count();
+        let shared = |story: Link| {
+            interventions
+                .iter()
+                .take_while(|intervention| story.interventions.contains(intervention))
+                .count()
+        };
         prepared.filter(|story| has_settings_of(&self.link, story)).map(shared).max()
     }
 
@@ -151,12 +161,17 @@ impl Session {
 
     /// Whether this live run continues `story`, the session before it.
     fn branches_from(&self, story: &Session) -> bool {
-        let acts = &self.link.acts;
-        if !story.can_branch() || acts.is_empty() || !has_settings_of(&self.link, &story.link) {
+        let interventions = &self.link.interventions;
+        if !story.can_branch()
+            || interventions.is_empty()
+            || !has_settings_of(&self.link, &story.link)
+        {
             return false;
         }
-        let is_continued =
-            story.has_what_if() && acts.iter().all(|act| story.link.acts.contains(act));
+        let is_continued = story.has_what_if()
+            && interventions
+                .iter()
+                .all(|intervention| story.link.interventions.contains(intervention));
         is_continued || self.has_story_past() || self.before_branch_from(story).is_some()
     }
 
@@ -165,7 +180,7 @@ impl Session {
     pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
         self.left.play.clone_from(&before.left.play);
         self.left.story.clone_from(&before.left.story);
-        let has_actions = !self.link.acts.is_empty();
+        let has_actions = !self.link.interventions.is_empty();
         match (before.live, self.live) {
             (Some(_), None) => self.left.play = Some(Rc::new((before.moment_link(), before.speed))),
             (None, Some(_)) => {
@@ -230,7 +245,7 @@ mod tests {
         for lesson in catalog.iter() {
             let mut link = lesson.free_play();
             let first = Session::open(&catalog, link.clone()).expect("a session");
-            link.acts.push(format!("20s.crash.{}", first.trace.cast[0].code));
+            link.interventions.push(format!("20s.crash.{}", first.trace.cast[0].code));
             assert!(!Session::open(&catalog, link.clone()).unwrap().is_branch(), "{link}");
         }
     }

@@ -134,7 +134,7 @@ impl Session {
         let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
         let first = feed.iter().rfind(|item| item.is_own());
         let start = first.map_or(self.live_start(), |item| item.time);
-        let now = self.act_time();
+        let now = self.intervention_time();
         let visited = self.clicker.visited.keys().copied().rfind(|it| *it < now);
         let earliest = visited.unwrap_or(start).max(start);
         // Between two stops, the clock has passed only news that was no consequence.
@@ -160,10 +160,12 @@ impl Session {
             (Action::Onward, None) => self.clone().running_to_next_stop(),
             (Action::Beat(1..), None) => {
                 let next = self.clone().running_to_next_stop();
-                let time = next.clicker.next.map_or(next.act_time(), |stop| stop.time);
+                let time = next.clicker.next.map_or(next.intervention_time(), |stop| stop.time);
                 Session { playing: false, ..next }.at_time(time)
             }
-            (Action::Beat(_), _) => paused_at(self.previous_stop().unwrap_or(self.act_time())),
+            (Action::Beat(_), _) => {
+                paused_at(self.previous_stop().unwrap_or(self.intervention_time()))
+            }
             _ => return None,
         };
         // An open menu would hold the clock.
@@ -185,18 +187,21 @@ impl Session {
     pub(crate) fn with_live_stop(mut self, before: &Session, action: &Action) -> Session {
         if !self.link.same_experiment(&before.link) {
             // An action keeps the past, but any other change replays it.
-            let (is_action, now) = (matches!(action, Action::AddAct(_)), self.act_time());
+            let (is_action, now) =
+                (matches!(action, Action::AddIntervention(_)), self.intervention_time());
             self.clicker.visited.retain(|time, _| is_action && *time < now);
         }
         // Free play that runs by itself goes on, as it does outside a presentation.
         let is_stepped = self.is_branch() || !before.runs_freely();
-        let is_same_moment = self.act_time() == before.act_time();
+        let is_same_moment = self.intervention_time() == before.intervention_time();
         match action {
-            Action::AddAct(text) if text.starts_with("traffic.") || text.starts_with("chaos.") => {
+            Action::AddIntervention(text)
+                if text.starts_with("traffic.") || text.starts_with("chaos.") =>
+            {
                 let is_on = !text.ends_with(".off");
                 Session { playing: is_on || before.runs_freely(), ..self }.with_stop(None)
             }
-            Action::AddAct(_) if is_stepped => self.running_to_consequence(),
+            Action::AddIntervention(_) if is_stepped => self.running_to_consequence(),
             Action::Open(_) if before.live.is_none() && self.is_branch() && is_same_moment => {
                 self.running_to_consequence()
             }
@@ -215,7 +220,7 @@ impl Session {
             return self.running_to_next_stop();
         }
         let mut stem = self.link.clone();
-        stem.acts.pop();
+        stem.interventions.pop();
         let within = |trace: &Trace, further_s| {
             let without = self.run_ahead(&stem, further_s)?;
             READERS.iter().find_map(|read| {
@@ -226,19 +231,19 @@ impl Session {
             })
         };
         let further = || within(&self.run_ahead(&self.link, FURTHER_S)?, FURTHER_S);
-        let time = within(&self.trace, 0).or_else(further).unwrap_or(self.act_time());
+        let time = within(&self.trace, 0).or_else(further).unwrap_or(self.intervention_time());
         self.running_to(time)
     }
 
     /// Starts the clock towards the next visited stop, or else the next news. Without any, it runs
     /// to the last message that is not routine, or else as far as the trace reaches.
     fn running_to_next_stop(mut self) -> Session {
-        let now = self.act_time();
+        let now = self.intervention_time();
         let visited = self.clicker.visited.keys().copied().find(|it| *it > now);
         if let Some(time) = visited.filter(|_| self.clicker.visited.keys().any(|it| *it <= now)) {
             return self.running_to(time);
         }
-        let link = Link { at: Some(time_text(self.act_time())), ..self.link.clone() };
+        let link = Link { at: Some(time_text(self.intervention_time())), ..self.link.clone() };
         if let Some(trace) = self.trace.continued(&link) {
             self = self.with_trace(trace);
         }
@@ -259,19 +264,19 @@ impl Session {
     /// Returns the run of `link`, reaching `further_s` screen seconds further than it would now.
     fn run_ahead(&self, link: &Link, further_s: u64) -> Option<Trace> {
         let run = self.trace.live().filter(|_| self.trace.last() <= SEARCHED_MAX)?;
-        let time = self.act_time().after(run.setup.screen_ms(further_s * 1_000));
+        let time = self.intervention_time().after(run.setup.screen_ms(further_s * 1_000));
         Some(self.lesson?.run(&Link { at: Some(time_text(time)), ..link.clone() }))
     }
 
     fn later_events(&self, trace: &Trace) -> std::ops::RangeInclusive<u32> {
-        trace.event_at(self.act_time()) + 1..=trace.last()
+        trace.event_at(self.intervention_time()) + 1..=trace.last()
     }
 
     fn running_to(mut self, time: Time) -> Session {
-        for time in [self.act_time(), time] {
+        for time in [self.intervention_time(), time] {
             self.clicker.visited.entry(time).or_insert(Cause::News);
         }
-        let (Some(run), wait) = (self.trace.live(), time.since(self.act_time())) else {
+        let (Some(run), wait) = (self.trace.live(), time.since(self.intervention_time())) else {
             return self;
         };
         let is_quick = |speed: &u16| run.setup.screen_ms(WAIT_MS * u64::from(*speed) / 100) >= wait;

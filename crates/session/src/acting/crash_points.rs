@@ -2,7 +2,7 @@
 //! the messages that it sends, or after the event.
 
 use crate::Session;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use sim::time::Time;
 
 /// A point within an event at which its node can crash.
@@ -11,7 +11,7 @@ pub struct CrashPoint {
     /// A description, such as "after 1 of 3 messages".
     pub words: String,
     /// The intervention that causes this crash, as text for a link: `12ms.crash.B`.
-    pub act: String,
+    pub intervention: String,
 }
 
 impl Session {
@@ -41,11 +41,12 @@ impl Session {
         let sent_earlier: usize = earlier.filter(same).map(sent).sum();
         let count = sent(event);
         let mut points = Vec::new();
-        let mut point = |words: String, time: Time, act: Act| {
-            points.push(CrashPoint { words, act: act.text_at(time, &trace.cast) });
+        let mut point = |words: String, time: Time, intervention: AnyIntervention| {
+            points
+                .push(CrashPoint { words, intervention: intervention.text_at(time, &trace.cast) });
         };
         if let Some(before) = record.time.0.checked_sub(1).map(Time) {
-            point("before it".to_string(), before, Act::crash(node));
+            point("before it".to_string(), before, AnyIntervention::crash(node));
             // A count of just the earlier messages would crash the node in the earlier event.
             for sent_count in usize::from(sent_earlier > 0)..count {
                 let words = match sent_count {
@@ -53,10 +54,10 @@ impl Session {
                     _ => format!("after {sent_count} of {count} messages"),
                 };
                 let sends = (sent_earlier + sent_count) as u32;
-                point(words, before, Act::CrashAfter(node.into(), sends));
+                point(words, before, AnyIntervention::CrashAfter(node.into(), sends));
             }
         }
-        point("after it".to_string(), record.time, Act::crash(node));
+        point("after it".to_string(), record.time, AnyIntervention::crash(node));
         points
     }
 }
@@ -91,7 +92,8 @@ mod tests {
                 let letters = record.sent.iter().map(|id| &session.trace.letters[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();
                 for (at, point) in points.iter().enumerate() {
-                    let after = session.update(&catalog, Action::Insert(point.act.clone()));
+                    let after =
+                        session.update(&catalog, Action::Insert(point.intervention.clone()));
                     let context = format!("{}: event {event}, {}", after.link, point.words);
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.stretches.iter().find(|stretch| {

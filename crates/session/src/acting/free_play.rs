@@ -51,14 +51,14 @@ impl Session {
     pub fn start_over(&self) -> Link {
         match self.trace.live().filter(|_| self.is_branch()) {
             Some(run) => live::opening_link(&self.link.pattern, run.setup.query),
-            None => Link { acts: Vec::new(), ..self.link.experiment() },
+            None => Link { interventions: Vec::new(), ..self.link.experiment() },
         }
     }
 
     /// Returns the earliest time to which free play can be rewound.
     pub fn live_start(&self) -> Time {
         let run = self.trace.live().filter(|_| !self.is_branch());
-        run.map_or(Time(0), |run| run.setup.opens_at.min(self.act_time()))
+        run.map_or(Time(0), |run| run.setup.opens_at.min(self.intervention_time()))
     }
 
     /// Returns the session after `action`, or `None` if free play does not treat it specially.
@@ -77,7 +77,9 @@ impl Session {
                 Session { playing: !self.playing && !self.is_full(), ..self.clone() }
             }
             Action::Beat(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
-            Action::AddAct(text) => Session { cue: None, ..self.acted(catalog, clock, text) },
+            Action::AddIntervention(text) => {
+                Session { cue: None, ..self.acted(catalog, clock, text) }
+            }
             _ => return None,
         })
     }
@@ -106,15 +108,15 @@ impl Session {
         let warm_up = self.trace.records.partition_point(|record| record.time < start) as u32;
         let event = self.cursor.saturating_add_signed(by).max(warm_up.saturating_sub(1));
         let next = self.update(catalog, Action::Step(event.wrapping_sub(self.cursor) as i32));
-        let now = next.act_time().max(start);
+        let now = next.intervention_time().max(start);
         Some(next.with_clock(now))
     }
 
     /// Pauses, and lets a moment pass. A timer may be due beyond the end of the trace.
     pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
-        let paused = self.update(catalog, Action::Seek(self.act_time()));
+        let paused = self.update(catalog, Action::Seek(self.intervention_time()));
         let Some(run) = self.trace.live() else { return paused };
-        paused.at_time(self.act_time().after(run.setup.screen_ms(IDLE_STEP_MS)))
+        paused.at_time(self.intervention_time().after(run.setup.screen_ms(IDLE_STEP_MS)))
     }
 
     /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).
@@ -131,8 +133,9 @@ impl Session {
     /// Returns the link with `intervention` at the time on the screen, and without later actions.
     pub(crate) fn with_live_action(&self, clock: LiveClock, intervention: &str) -> Link {
         let mut link = Link { at: Some(time_text(clock.now)), run: None, ..self.link.clone() };
-        link.acts.retain(|text| split_time(text).is_none_or(|(time, _)| time <= clock.now));
-        link.acts.push(format!("{}.{intervention}", clock.now.exact()));
+        link.interventions
+            .retain(|text| split_time(text).is_none_or(|(time, _)| time <= clock.now));
+        link.interventions.push(format!("{}.{intervention}", clock.now.exact()));
         link
     }
 

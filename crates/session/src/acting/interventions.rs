@@ -9,22 +9,22 @@
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{Message, PlannedIntervention, RecordKind, Source};
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span, Time};
 
 impl Session {
-    /// Returns the action that makes the intervention `act` at the current moment.
-    pub fn add(&self, act: &Act) -> Action {
-        Action::AddAct(act.text(&self.trace.cast))
+    /// Returns the action that makes the intervention `intervention` at the current moment.
+    pub fn add(&self, intervention: &AnyIntervention) -> Action {
+        Action::AddIntervention(intervention.text(&self.trace.cast))
     }
 
     pub(crate) fn with_edited_intervention(&self, index: u32, text: Option<String>) -> Link {
         let mut link = self.link.clone();
         match text {
-            Some(text) => link.acts[index as usize] = text,
-            None => drop(link.acts.remove(index as usize)),
+            Some(text) => link.interventions[index as usize] = text,
+            None => drop(link.interventions.remove(index as usize)),
         }
         link
     }
@@ -41,11 +41,12 @@ impl Session {
         let mut link = self.link.clone();
         let text = line.to_string();
         if link.skips.iter().any(|typed| typed == "all") {
-            let script =
-                self.trace.acts.iter().filter_map(|intervention| match intervention.source {
+            let script = self.trace.interventions.iter().filter_map(|intervention| {
+                match intervention.source {
                     Source::Script(line) => Some(line.to_string()),
                     Source::Link(_) | Source::Given(_) => None,
-                });
+                }
+            });
             link.skips = script.collect();
         }
         link.skips.retain(|typed| *typed != text);
@@ -53,43 +54,51 @@ impl Session {
     }
 
     /// Prepares `intervention` for the current time. Returns the index that it will have in
-    /// `link.acts`, and its text with the time prepended.
+    /// `link.interventions`, and its text with the time prepended.
     pub(crate) fn intervention(&self, intervention: &str) -> (usize, String) {
-        (self.link.acts.len(), format!("{}.{intervention}", self.act_time().exact()))
+        (
+            self.link.interventions.len(),
+            format!("{}.{intervention}", self.intervention_time().exact()),
+        )
     }
 
-    /// Prepares an intervention that sets the clock of `node` now. Returns its index in `link.acts`
-    /// and its text. It replaces any intervention that sets the same clock at the same moment.
+    /// Prepares an intervention that sets the clock of `node` now. Returns its index in
+    /// `link.interventions` and its text. It replaces any intervention that sets the same clock at
+    /// the same moment.
     pub(crate) fn clock_intervention(
         &self,
         node: NodeId,
         offset_us: i64,
         rate_ppm: u32,
     ) -> (usize, String) {
-        let time = self.act_time();
-        let index = self.position_of(&|at, act| {
-            at == time && matches!(act, Act::Clock(target, ..) if target.node() == Some(node))
+        let time = self.intervention_time();
+        let index = self.position_of(&|at, intervention| {
+            at == time && matches!(intervention, AnyIntervention::Clock(target, ..) if target.node() == Some(node))
         });
-        (index, Act::Clock(node.into(), offset_us, rate_ppm).text_at(time, &self.trace.cast))
+        (
+            index,
+            AnyIntervention::Clock(node.into(), offset_us, rate_ppm)
+                .text_at(time, &self.trace.cast),
+        )
     }
 
     /// Returns the index of the link's first intervention that `is_wanted` accepts, or else the
     /// index that a new one would get.
-    pub(crate) fn position_of(&self, is_wanted: &dyn Fn(Time, &Act) -> bool) -> usize {
+    pub(crate) fn position_of(&self, is_wanted: &dyn Fn(Time, &AnyIntervention) -> bool) -> usize {
         let matches = |text: &String| {
-            let parsed = Act::parse(&self.declared.commands, &self.trace.cast, text);
-            parsed.is_ok_and(|(time, act)| is_wanted(time, &act))
+            let parsed = AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text);
+            parsed.is_ok_and(|(time, intervention)| is_wanted(time, &intervention))
         };
-        self.link.acts.iter().position(matches).unwrap_or(self.link.acts.len())
+        self.link.interventions.iter().position(matches).unwrap_or(self.link.interventions.len())
     }
 
     /// Returns the link with `intervention` at position `index` of its interventions. It replaces
     /// the intervention there, or is appended if there is none.
     pub(crate) fn with_intervention(&self, (index, intervention): (usize, String)) -> Link {
         let mut link = self.link.clone();
-        match link.acts.get_mut(index) {
+        match link.interventions.get_mut(index) {
             Some(old) => *old = intervention,
-            None => link.acts.push(intervention),
+            None => link.interventions.push(intervention),
         }
         link
     }
@@ -99,7 +108,7 @@ impl Session {
     pub(crate) fn intervened(&self, catalog: &Catalog, intervention: (usize, String)) -> Session {
         let index = intervention.0 as u32;
         let next = self.rerun(catalog, self.with_intervention(intervention));
-        let planned = &next.trace.acts;
+        let planned = &next.trace.interventions;
         let own = planned.iter().find(|intervention| intervention.source == Source::Link(index));
         let Some(event) = own.and_then(|intervention| intervention.event) else {
             return next;
@@ -112,7 +121,7 @@ impl Session {
     }
 
     /// Returns the time that a new intervention would get.
-    pub fn act_time(&self) -> Time {
+    pub fn intervention_time(&self) -> Time {
         self.live.map_or(self.trace.record(self.cursor).time, |clock| clock.now)
     }
 
@@ -124,7 +133,7 @@ impl Session {
     pub fn fault_time(&self, id: u32, message: &Message) -> Option<Time> {
         let end = self.trace.end_time(message);
         let time = if self.trace.in_flight(self.cursor).any(|(other, _)| other == id) {
-            end.filter(|end| *end == self.act_time() && message.held.is_none())?
+            end.filter(|end| *end == self.intervention_time() && message.held.is_none())?
         } else {
             message.sent
         };
@@ -134,7 +143,7 @@ impl Session {
     /// Returns the link with `intervention` appended. The text already includes its time.
     pub(crate) fn with_appended_intervention(&self, intervention: String) -> Link {
         let mut link = self.link.clone();
-        link.acts.push(intervention);
+        link.interventions.push(intervention);
         link
     }
 
@@ -149,27 +158,32 @@ impl Session {
     /// `Action::Arrive`, they play the result in an exercise.
     pub fn delay_actions(&self, message: u32, span: Span) -> Vec<Action> {
         let (index, text) = self.delay_intervention(message, span);
-        let earlier = (index < self.link.acts.len()).then_some(Action::RemoveAct(index as u32));
+        let earlier = (index < self.link.interventions.len())
+            .then_some(Action::RemoveIntervention(index as u32));
         earlier.into_iter().chain([Action::Insert(text)]).collect()
     }
 
-    /// Prepares the delay of a message. Returns its index in `link.acts` and its text.
+    /// Prepares the delay of a message. Returns its index in `link.interventions` and its text.
     fn delay_intervention(&self, message: u32, span: Span) -> (usize, String) {
         let message = &self.trace.letters[message as usize];
         let delay = MessageFault::Delay(Span(span.0.max(1)));
-        let index = self.position_of(&|_, act| {
-            matches!(act, Act::Message(name, MessageFault::Delay(_)) if *name == message.name)
+        let index = self.position_of(&|_, intervention| {
+            matches!(intervention, AnyIntervention::Message(name, MessageFault::Delay(_)) if *name == message.name)
         });
-        (index, Act::Message(message.name, delay).text_at(message.sent, &self.trace.cast))
+        (
+            index,
+            AnyIntervention::Message(message.name, delay).text_at(message.sent, &self.trace.cast),
+        )
     }
 
     /// Describes an intervention for a list. A message is named by its title, if it is ever sent.
     pub fn describe_intervention(&self, planned: &PlannedIntervention) -> String {
         let with_title = || {
             let Source::Link(index) = planned.source else { return None };
-            let text = self.link.acts.get(index as usize)?;
-            let (_, act) = Act::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
-            let Act::Message(name, _) = act else { return None };
+            let text = self.link.interventions.get(index as usize)?;
+            let (_, intervention) =
+                AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+            let AnyIntervention::Message(name, _) = intervention else { return None };
             let message = self.trace.letters.iter().find(|message| message.name == name)?;
             let title = self.trace.message_title(message).replace(['“', '”'], "");
             let (_, route_and_fault) = planned.text.split_once(" from ")?;

@@ -34,34 +34,41 @@ impl Credit {
         }
         let link = &next.link;
         if next.found_verdict().is_some() {
-            remember(&mut self.found, link, link.acts.first().cloned());
+            remember(&mut self.found, link, link.interventions.first().cloned());
         }
         let Some(before) = before.filter(|_| self.first_own(link).is_none()) else { return };
         let mark = match action {
             None | Some(Action::Open(_)) => {
-                next.before_branch_from(before).and(link.acts.last().cloned())
+                next.before_branch_from(before).and(link.interventions.last().cloned())
             }
-            Some(Action::AddAct(_) | Action::Insert(_)) => link.acts.last().cloned(),
-            Some(_) if link.acts.is_empty() => Some(link.experiment().to_string()),
-            Some(_) => self.first_own(&before.link).and_then(|it| link.acts.get(it).cloned()),
+            Some(Action::AddIntervention(_) | Action::Insert(_)) => {
+                link.interventions.last().cloned()
+            }
+            Some(_) if link.interventions.is_empty() => Some(link.experiment().to_string()),
+            Some(_) => {
+                self.first_own(&before.link).and_then(|it| link.interventions.get(it).cloned())
+            }
         };
         remember(&mut self.own, link, mark);
     }
 
     /// Returns the authors of the run of `session`.
     pub fn authors(&self, session: &Session) -> Authors {
-        let (acts, learner) = (&session.link.acts, self.first_own(&session.link));
-        let is_found = acts.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
-        let others = if is_found { acts.len() } else { session.inherited.unwrap_or(0) };
+        let (interventions, learner) = (&session.link.interventions, self.first_own(&session.link));
+        let is_found =
+            interventions.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
+        let others = if is_found { interventions.len() } else { session.inherited.unwrap_or(0) };
         let is_prepared = is_found || session.is_branch();
         Authors { person: learner.filter(|_| is_prepared).unwrap_or(others), learner }
     }
 
     fn first_own(&self, link: &Link) -> Option<usize> {
-        if link.acts.is_empty() {
+        if link.interventions.is_empty() {
             return self.own.contains(&key(link, &link.experiment().to_string())).then_some(0);
         }
-        link.acts.iter().position(|act| self.own.contains(&key(link, act)))
+        link.interventions
+            .iter()
+            .position(|intervention| self.own.contains(&key(link, intervention)))
     }
 
     /// Returns the text that [`read`](Self::read) reads.
@@ -100,13 +107,13 @@ impl Session {
     /// index `first` on. This may simulate the run again.
     pub fn tasks_completed_from(&self, first: usize) -> Vec<Task> {
         let mut tasks = self.completed_tasks();
-        let mut planned = self.trace.acts.iter();
+        let mut planned = self.trace.interventions.iter();
         let has_script = planned.any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
         if tasks.is_empty() || first == 0 && !has_script {
             return tasks;
         }
         let mut link = self.link.clone();
-        link.acts.truncate(first);
+        link.interventions.truncate(first);
         let trace = self.lesson.map(|lesson| lesson.run(&link));
         if let Some(run) = trace.as_ref().and_then(|trace| trace.live()) {
             tasks.retain(|task| run.journal.completed_by(*task).is_none());

@@ -47,7 +47,7 @@ pub fn story_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Link> {
     let story = story.with_param(MODE.0, None);
     // Unlike free play, a recorded run ends soon after its last intervention.
     let mut prolonged = story.clone();
-    prolonged.acts.push(format!("{}.heal", Time(time.0 + 1).exact()));
+    prolonged.interventions.push(format!("{}.heal", Time(time.0 + 1).exact()));
     [story, prolonged].into_iter().find(|link| {
         let trace = lesson.run(link);
         // A live link cannot name the time 0.
@@ -108,15 +108,15 @@ impl Session {
             return Some(FoundRun { title: "Now it holds".to_string(), text });
         };
         let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
-        run.acts.retain(|(at, _)| *at <= time);
-        let (faults, acts) = (run.faults(lesson), run.acts);
+        run.interventions.retain(|(at, _)| *at <= time);
+        let (faults, interventions) = (run.faults(lesson), run.interventions);
         let broken = statements.violation(verdict.name, verdict.title);
-        let is_scripted = self.trace.acts.iter().any(|it| {
+        let is_scripted = self.trace.interventions.iter().any(|it| {
             let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
             matches!(it.source, Source::Script(_)) && has_happened
         });
         let (mut title, cause) = match faults.len() {
-            _ if is_scripted && acts.is_empty() => {
+            _ if is_scripted && interventions.is_empty() => {
                 ("The story breaks it".to_string(), "the events of the story are".to_string())
             }
             _ if is_scripted => {
@@ -125,7 +125,7 @@ impl Session {
             }
             0 => {
                 // A missing rule may fail however the messages are timed, and so may one request.
-                let may_race = keeps_every_rule(lesson, &self.link) && acts.len() > 1;
+                let may_race = keeps_every_rule(lesson, &self.link) && interventions.len() > 1;
                 let cause = if may_race { "bad timing is" } else { "requests alone are" };
                 ("It breaks without a fault".to_string(), cause.to_string())
             }
@@ -135,7 +135,7 @@ impl Session {
                 (title, format!("{} are", counted(&faults)))
             }
         };
-        let cause = if acts.is_empty() && !is_scripted { "waiting is" } else { &cause };
+        let cause = if interventions.is_empty() && !is_scripted { "waiting is" } else { &cause };
         let mut text = format!("With your settings, {cause} enough: {broken}.");
         if let Err(excuse) = &verdict.promised
             && promised_by(lesson, &self.link).contains(&verdict.name)

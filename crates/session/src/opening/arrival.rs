@@ -82,7 +82,7 @@ impl Session {
         let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
         let was_retold = typed.origin() == Some(NOTE)
             && typed.notes.is_empty()
-            && typed.acts.is_empty()
+            && typed.interventions.is_empty()
             && typed.run.is_none();
         if is_short || was_retold && !self.has_changed_setting() {
             return self.with_typed_change(typed);
@@ -127,8 +127,9 @@ impl Session {
         if names.is_empty() {
             return self;
         }
-        let Link { params, acts, skips, .. } = own;
-        let before = self.with_own_origin(Link { params, acts, skips, ..self.link.clone() });
+        let Link { params, interventions, skips, .. } = own;
+        let before =
+            self.with_own_origin(Link { params, interventions, skips, ..self.link.clone() });
         self.with_before(before, names).with_change_as_typed()
     }
 

@@ -9,7 +9,7 @@ use crate::story::experiments::INTRO;
 use lesson::link::{Link, intervention};
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
-use lesson::run::limits::ACTS_MAX;
+use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::{CommandSpec, Params, SETUP};
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
@@ -26,7 +26,7 @@ pub fn canonical_link(
         return link;
     }
     link.params = params.canonicalize(&link.params);
-    for text in link.acts.iter_mut().take(ACTS_MAX) {
+    for text in link.interventions.iter_mut().take(INTERVENTIONS_MAX) {
         *text = intervention::canonicalize(commands, &trace.cast, text);
     }
     link

@@ -108,7 +108,11 @@ impl Session {
             previous_cursor: 0,
             // If the link has the reader's own interventions, count the whole run as seen, so that
             // their outcome is visible at once.
-            furthest_seen: if link.acts.is_empty() || is_prepared { 0 } else { trace.last() },
+            furthest_seen: if link.interventions.is_empty() || is_prepared {
+                0
+            } else {
+                trace.last()
+            },
             playing: false,
             is_paused_midway: false,
             pacing: Default::default(),

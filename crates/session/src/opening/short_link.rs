@@ -59,7 +59,7 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut typed = short.params.clone();
     typed.retain(|pair| !names_chapter(pair) && !names_part(pair));
     let mut run = with_settings(lesson, index, &typed)?;
-    if !short.acts.is_empty() || !short.skips.is_empty() {
+    if !short.interventions.is_empty() || !short.skips.is_empty() {
         run = with_interventions(run, short);
         run = Requests::of(lesson, origin.place(), &run, &Baselines::default()).keep(
             lesson,
@@ -67,8 +67,8 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
             Time(0),
         );
     }
-    let Link { params, acts, skips, .. } = run;
-    let mut link = Link { params, acts, skips, ..short.clone() };
+    let Link { params, interventions, skips, .. } = run;
+    let mut link = Link { params, interventions, skips, ..short.clone() };
     // Without a chapter, this word opens the closing page of the whole story.
     if link.at.as_deref() == Some(END) {
         link.at = Some(lesson.run(&link).last().to_string());
@@ -82,7 +82,7 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
 
 /// Adds the interventions and skips of `typed` that `run` does not have yet.
 pub(super) fn with_interventions(mut run: Link, typed: &Link) -> Link {
-    run.acts.extend(without(&typed.acts, &run.acts));
+    run.interventions.extend(without(&typed.interventions, &run.interventions));
     run.skips.extend(without(&typed.skips, &run.skips));
     run
 }

@@ -182,13 +182,13 @@ impl LivePicture {
         let trace = &*session.trace;
         let camera = Camera { trace, room, direction: &session.step_direction(), painter: None };
         let is_followed = |id: u32| self.flights.get(&id).is_some_and(|flight| flight.is_news);
-        let acts = |event: &u32| {
+        let interventions = |event: &u32| {
             let record = trace.record(*event);
             let lands =
                 record.kind == RecordKind::Deliver && record.message.is_some_and(is_followed);
             lands || is_intervention(record) || sends_news(trace, *event)
         };
-        let events = (first..=session.cursor).rev().filter(acts).take(LABELED_MAX);
+        let events = (first..=session.cursor).rev().filter(interventions).take(LABELED_MAX);
         let effects: Vec<Effect> = events.filter_map(|event| camera.effect(event)).collect();
         self.actions.extend(effects.into_iter().rev().map(|it| (Rc::new(it), HALO_MS)));
     }
@@ -337,7 +337,7 @@ impl Session {
     /// Whether the clock of a live run waits for its messages.
     fn paces_messages(&self) -> bool {
         let Some(run) = self.trace.live() else { return false };
-        let [has_traffic, _] = run.journal.switches_at(self.act_time());
+        let [has_traffic, _] = run.journal.switches_at(self.intervention_time());
         !has_traffic && self.clock_speed() <= 100 && !self.is_challenge()
     }
 }

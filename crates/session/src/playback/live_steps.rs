@@ -125,7 +125,7 @@ impl Session {
 
     /// Whether no time has passed since the current event.
     pub(super) fn is_at_event(&self) -> bool {
-        self.act_time() == self.trace.record(self.cursor).time
+        self.intervention_time() == self.trace.record(self.cursor).time
     }
 
     fn unpaced(self) -> Session {

@@ -15,8 +15,12 @@ impl Session {
     /// Whether the events after `start` lead from the learner's interventions in an exercise to
     /// their result.
     pub(super) fn plays_result_from(&self, start: u32) -> bool {
-        let own = self.trace.acts.iter().filter(|act| matches!(act.source, Source::Link(_)));
-        let latest = own.filter_map(|act| act.event).max();
+        let own = self
+            .trace
+            .interventions
+            .iter()
+            .filter(|intervention| matches!(intervention.source, Source::Link(_)));
+        let latest = own.filter_map(|intervention| intervention.event).max();
         let has_acted = self.awaits_result || latest.is_some_and(|event| event <= start);
         self.exercise.is_some() && has_acted && start < self.result_event()
     }
@@ -38,10 +42,10 @@ impl Session {
         if self.exercise.is_none() {
             return self;
         }
-        if self.link.acts != before.link.acts {
-            let is_own = !matches!(action, Action::Open(_)) && !self.link.acts.is_empty();
+        if self.link.interventions != before.link.interventions {
+            let is_own = !matches!(action, Action::Open(_)) && !self.link.interventions.is_empty();
             self.awaits_result = is_own;
-            let is_new = matches!(action, Action::AddAct(_) | Action::Insert(_));
+            let is_new = matches!(action, Action::AddIntervention(_) | Action::Insert(_));
             self.playing = is_own && is_new && self.is_before_result();
         }
         if self.awaits_result && !self.is_before_result() {

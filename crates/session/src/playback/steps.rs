@@ -202,7 +202,9 @@ impl Session {
     /// Whether `event` is a step even if the scene does not show it.
     fn is_landmark(&self, event: u32) -> bool {
         let record = self.trace.record(event);
-        let source = record.act.map(|act| self.trace.acts[act as usize].source);
+        let source = record
+            .intervention
+            .map(|intervention| self.trace.interventions[intervention as usize].source);
         // In a chapter, the link holds the script, and the reader's faults have parts.
         let has_script = self.place.is_in_chapter() || self.experiment().is_some();
         let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);

@@ -89,7 +89,7 @@ pub enum Action {
     /// Switch the pseudocode line with this id on (true) or off (false).
     Switch(&'static str, bool),
     /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
-    AddAct(String),
+    AddIntervention(String),
     /// Set a node's clock at the current moment. The fields are the node, the offset in
     /// microseconds, and the rate in parts per million. Setting it again at the same moment
     /// replaces the earlier setting.
@@ -99,9 +99,9 @@ pub enum Action {
     /// Deliver a message (an index into the trace's `letters`) at this time.
     Arrive(u32, Time),
     /// Replace the link's intervention at this index with this text, which includes the time.
-    EditAct(u32, String),
+    EditIntervention(u32, String),
     /// Remove the link's intervention at this index.
-    RemoveAct(u32),
+    RemoveIntervention(u32),
     /// Leave out the line of the story's script with this number, from 1.
     Skip(u32),
     /// Restore the skipped script line with this number.

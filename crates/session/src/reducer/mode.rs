@@ -67,7 +67,7 @@ impl Session {
         let stem = (self.live.is_some() && story.live.is_none() && story.can_branch())
             .then(|| (on_demand::later().live_until_now)(story))?;
         let mut link = self.link.clone();
-        link.acts.pop()?;
+        link.interventions.pop()?;
         link.same_experiment(&stem).then_some(stem)
     }
 }

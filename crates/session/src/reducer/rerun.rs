@@ -39,7 +39,7 @@ impl Session {
     pub(crate) fn edited_link(&self, action: &Action) -> Option<Link> {
         Some(match action {
             Action::Switch(line, on) => self.switched(line, *on),
-            Action::AddAct(text) => match self.live {
+            Action::AddIntervention(text) => match self.live {
                 None => self.with_intervention(self.intervention(text)),
                 Some(clock) if clock.is_rewound() => self.with_live_action(clock, text),
                 // The run is continued, which is quick.
@@ -50,10 +50,10 @@ impl Session {
             }
             Action::Insert(text) => self.with_appended_intervention(text.clone()),
             Action::Arrive(message, time) => self.with_arrival(*message, *time),
-            Action::EditAct(index, text) => {
+            Action::EditIntervention(index, text) => {
                 self.with_edited_intervention(*index, Some(text.clone()))
             }
-            Action::RemoveAct(index) => self.with_edited_intervention(*index, None),
+            Action::RemoveIntervention(index) => self.with_edited_intervention(*index, None),
             Action::Skip(line) => self.with_skip(*line),
             Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
             Action::Unskip(line) => self.without_skip(*line),
@@ -101,7 +101,8 @@ impl Session {
         };
         // Deselect once an exercise's budget is spent, so that the selection's menu does not hide
         // the result.
-        let was_last = next.link.acts.len() > self.link.acts.len() && next.is_budget_spent();
+        let was_last =
+            next.link.interventions.len() > self.link.interventions.len() && next.is_budget_spent();
         let select = select.filter(|_| !was_last);
         let selected = select.and_then(|text| target_text::read(&next.trace, &text));
         let cut = next.cut.clone();

@@ -55,10 +55,12 @@ impl Session {
                 let mut questions = parts.filter_map(|part| part.predict.as_ref());
                 !questions.any(|question| is_answer_to(question, *guess))
             }
-            Action::EditAct(index, _) | Action::RemoveAct(index) => {
-                *index as usize >= self.link.acts.len()
+            Action::EditIntervention(index, _) | Action::RemoveIntervention(index) => {
+                *index as usize >= self.link.interventions.len()
             }
-            Action::Skip(line) => trace.acts.iter().all(|it| it.source != Source::Script(*line)),
+            Action::Skip(line) => {
+                trace.interventions.iter().all(|it| it.source != Source::Script(*line))
+            }
             Action::SetParam(name, _) => !self.has_setting(name),
             Action::SetParams(all) => !all.iter().all(|(name, _)| self.has_setting(name)),
             Action::ShowValues(Some(name)) => self.declared.params.get(name).is_none(),

@@ -225,13 +225,13 @@ impl Steps {
 /// Whether `link`, a run of the free play in `session`, ends with an action of the learner.
 fn has_own_action(link: &Link, session: &Session) -> bool {
     let is_found = link.notes.iter().any(|note| note.starts_with(fault_search::FOUND));
-    session.live.is_some() && !is_found && link.acts.len() > session.inherited.unwrap_or(0)
+    session.live.is_some() && !is_found && link.interventions.len() > session.inherited.unwrap_or(0)
 }
 
 /// Returns the moment before the last action of `link`.
 fn without_last_action(link: &Link, session: &Session) -> Option<Link> {
     let mut link = has_own_action(link, session).then(|| link.clone())?;
-    let action = link.acts.pop()?;
+    let action = link.interventions.pop()?;
     let at = split_time(&action).map(|(time, _)| time_text(time)).or(link.at);
     Some(Link { at, ..link })
 }

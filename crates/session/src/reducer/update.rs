@@ -127,9 +127,9 @@ impl Session {
             }
             Action::Tell => Session { story: None, ..self.opened(catalog, self.link.clone()) },
             Action::Notes(notes) => self.clone().with_notes(&notes),
-            Action::AddAct(text) => self.intervened(catalog, self.intervention(&text)),
+            Action::AddIntervention(text) => self.intervened(catalog, self.intervention(&text)),
             Action::Insert(text) if self.exercise.is_some() => {
-                self.intervened(catalog, (self.link.acts.len(), text))
+                self.intervened(catalog, (self.link.interventions.len(), text))
             }
             Action::SetClock(node, offset_us, rate_ppm) => {
                 self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
@@ -138,8 +138,8 @@ impl Session {
             Action::Switch(..)
             | Action::Insert(_)
             | Action::Arrive(..)
-            | Action::EditAct(..)
-            | Action::RemoveAct(_)
+            | Action::EditIntervention(..)
+            | Action::RemoveIntervention(_)
             | Action::Skip(_)
             | Action::Unskip(_)
             | Action::SkipScript

@@ -249,7 +249,9 @@ impl Session {
         let is_switch = self.live.is_none()
             && is_live(&link)
             && self.free_play_link().is_some_and(|it| it.same_experiment(&link));
-        if let Some(left) = self.left_play().filter(|left| is_switch && left.acts != link.acts) {
+        if let Some(left) =
+            self.left_play().filter(|left| is_switch && left.interventions != link.interventions)
+        {
             return self.switched_to(catalog, left.clone());
         }
         let mut next = self.opened(catalog, link);

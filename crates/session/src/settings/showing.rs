@@ -201,7 +201,7 @@ impl Session {
             next.showing_of(shown.subject).ok_or("that is no change of the settings")?;
         }
         if let Some((before, time)) = next.before.as_mut().zip(changed_at) {
-            Rc::make_mut(before).changed_at = time.min(self.act_time());
+            Rc::make_mut(before).changed_at = time.min(self.intervention_time());
         }
         Ok(next)
     }

@@ -30,15 +30,17 @@ pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Exper
     // This runs at each step of a slider, and parsing them all would be slow.
     let has_interventions =
         |experiment: &Experiment| experiment.query.split('&').any(|part| part.starts_with("do="));
-    let may_match =
-        |it: &&Experiment| !(it.query.is_empty() || link.acts.is_empty() && has_interventions(it));
+    let may_match = |it: &&Experiment| {
+        !(it.query.is_empty() || link.interventions.is_empty() && has_interventions(it))
+    };
     lesson.experiments().iter().filter(may_match).find(is_match)
 }
 
 /// Returns the event of the link's first command or fault, or of the first violation if that is
 /// earlier. Returns `None` if the link has no command or fault. Message faults do not count.
 fn first_own_event(trace: &Trace) -> Option<u32> {
-    let own = trace.acts.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
+    let own =
+        trace.interventions.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
     let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
@@ -257,7 +259,8 @@ mod tests {
     #[test]
     fn a_changed_chapter_is_remembered_until_the_run_is_reset() {
         let catalog = catalog();
-        let crash = |session: &Session| session.update(&catalog, Action::AddAct("crash.B".into()));
+        let crash =
+            |session: &Session| session.update(&catalog, Action::AddIntervention("crash.B".into()));
         let changed = crash(&open(Link::parse("quorum?at=10")));
         assert_eq!(changed.chapter().map(|(index, _)| index), Some(1));
         assert_eq!(crash(&changed).link.origin(), Some("chapter.2"));

@@ -49,15 +49,16 @@ impl Session {
         let mut others = self.trace.beats.iter().filter(|other| !is_about_faults(other));
         let is_over = others.any(|other| part.at < other.at && other.at <= now);
         let is_outdated =
-            part.at.zip(now).is_some_and(|(at, now)| self.script_acts_between(at, now));
+            part.at.zip(now).is_some_and(|(at, now)| self.script_lines_between(at, now));
         part.at.is_some_and(|at| at <= self.cursor) && !is_over && !is_outdated
     }
 
     /// Whether a changed chapter makes a request or a fault of its own between two events.
-    fn script_acts_between(&self, earlier: u32, later: u32) -> bool {
+    fn script_lines_between(&self, earlier: u32, later: u32) -> bool {
         let Some(edits) = self.place.edits() else { return false };
         let is_readers = |event: u32| edits.faults.iter().any(|fault| fault.injected == event);
-        let mut events = self.trace.acts.iter().filter_map(|act| act.event);
+        let mut events =
+            self.trace.interventions.iter().filter_map(|intervention| intervention.event);
         events.any(|event| earlier < event && event < later && !is_readers(event))
     }
 }

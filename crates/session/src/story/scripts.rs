@@ -8,11 +8,11 @@ use lesson::link::Link;
 use lesson::setting_change::{self, Applied};
 use what_if::scripts::{Place, as_written, script_in, scripted};
 
-/// Returns `acts` without one occurrence of each of `others`.
-pub(crate) fn without(acts: &[String], others: &[String]) -> Vec<String> {
-    let mut rest = acts.to_vec();
+/// Returns `interventions` without one occurrence of each of `others`.
+pub(crate) fn without(interventions: &[String], others: &[String]) -> Vec<String> {
+    let mut rest = interventions.to_vec();
     for other in others {
-        if let Some(index) = rest.iter().position(|act| act == other) {
+        if let Some(index) = rest.iter().position(|intervention| intervention == other) {
             rest.remove(index);
         }
     }
@@ -34,20 +34,26 @@ impl Session {
         let values = self.declared.params.resolve(&applied.link.params).0;
         let Some(mut script) = scripted(lesson, place, &values).into_iter().next() else { return };
         // An adapted intervention no longer shows whose it was, so adapt the reader's separately.
-        let own = Link { acts: without(&old.acts, &before.acts), skips: Vec::new(), ..old.clone() };
+        let own = Link {
+            interventions: without(&old.interventions, &before.interventions),
+            skips: Vec::new(),
+            ..old.clone()
+        };
         let Ok(own) = setting_change::apply(lesson, (&own, &applied.wanted), changes) else {
             return;
         };
-        if before.acts == script.acts && applied.link.acts == old.acts {
+        if before.interventions == script.interventions
+            && applied.link.interventions == old.interventions
+        {
             // Interventions at the same time happen in the link's order.
-            script.acts.clone_from(&old.acts);
+            script.interventions.clone_from(&old.interventions);
         } else {
-            let gained = without(&script.acts, &before.acts);
-            script.acts.extend(without(&own.link.acts, &gained));
+            let gained = without(&script.interventions, &before.interventions);
+            script.interventions.extend(without(&own.link.interventions, &gained));
         }
         applied.adapted = own.adapted;
-        applied.removed.retain(|index| !before.acts.contains(&old.acts[*index]));
-        (applied.link.acts, applied.link.skips) = (script.acts, script.skips);
+        applied.removed.retain(|index| !before.interventions.contains(&old.interventions[*index]));
+        (applied.link.interventions, applied.link.skips) = (script.interventions, script.skips);
     }
 
     /// Returns the chapter whose script `old` has, and that script.
@@ -59,7 +65,7 @@ impl Session {
                     return Some(((index, part), script));
                 }
             }
-            Some(Origin::Experiment(_)) if old.acts.is_empty() => return None,
+            Some(Origin::Experiment(_)) if old.interventions.is_empty() => return None,
             _ => {}
         }
         Some(((self.chapter_behind(old)?, None), old.clone()))

@@ -187,7 +187,7 @@ mod tests {
         assert_eq!(back.until(), Some(9), "what was seen is known");
         assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
         let adaptive = open("quorum?seed=1&at=3");
-        let changed = adaptive.update(&catalog, Action::AddAct("crash.C".to_string()));
+        let changed = adaptive.update(&catalog, Action::AddIntervention("crash.C".to_string()));
         let (asking, _) = changed.question().expect("the changed run asks a question");
         assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
         let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));

@@ -57,7 +57,7 @@ impl Session {
         self.comparable_link(item).is_some_and(|link| {
             is_live(&link)
                 && link.params == self.link.params
-                && self.link.acts.starts_with(&link.acts)
+                && self.link.interventions.starts_with(&link.interventions)
         })
     }
 
@@ -105,7 +105,12 @@ impl Session {
                 self.ends_chapter() && !self.is_closed()
             }
             Kind::Run(link) if self.live.is_some() => {
-                is_at_end || self.link.acts.iter().any(|act| !link.acts.contains(act))
+                is_at_end
+                    || self
+                        .link
+                        .interventions
+                        .iter()
+                        .any(|intervention| !link.interventions.contains(intervention))
             }
             _ => self.has_told_run() || self.ends_chapter(),
         }
@@ -117,7 +122,7 @@ impl Session {
         if let Some(code) = course::challenge::hand_in(&self.link) {
             return Some(Answer::attempt(code));
         }
-        let has_work = self.attempt()?.spent.count > 0 || !self.link.acts.is_empty();
+        let has_work = self.attempt()?.spent.count > 0 || !self.link.interventions.is_empty();
         has_work.then(|| Answer::attempt(self.hand_in()))
     }
 

@@ -9,7 +9,7 @@ use sim::{NodeId, Time};
 use view::Target;
 
 fn branched(story: &Session, intervention: &str) -> Session {
-    let link = story.branch(story.act_time(), intervention);
+    let link = story.branch(story.intervention_time(), intervention);
     story.update(&catalog(), Action::Open(Box::new(link)))
 }
 
@@ -26,7 +26,10 @@ fn a_branch_at_any_part_has_the_past_of_the_story_and_none_of_its_future() {
                 assert_eq!(trace.complaints, [], "{link}");
                 let [own, told] = [&trace, &story.trace].map(|it| it.record(part.event).chain);
                 assert_eq!(own, told, "{link}");
-                assert!(trace.acts.iter().all(|it| it.skipped || it.time <= Some(now)), "{link}");
+                assert!(
+                    trace.interventions.iter().all(|it| it.skipped || it.time <= Some(now)),
+                    "{link}"
+                );
             }
         }
     }
@@ -37,7 +40,7 @@ fn each_side_of_a_branch_remembers_the_other() {
     let catalog = catalog();
     let story = open("quorum?at=12");
     let branch = branched(&story, "crash.B");
-    assert_eq!(branch.act_time(), story.act_time());
+    assert_eq!(branch.intervention_time(), story.intervention_time());
     assert_eq!(branch.start_over(), catalog.get("quorum").expect("a pattern").free_play());
     let back = branch.update(&catalog, Action::BackToStory);
     assert_eq!((&back.link, back.follows()), (&story.link, true));
@@ -49,7 +52,7 @@ fn the_feed_of_a_reopened_branch_credits_the_learner_with_one_action() {
     let story = open("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C");
     let story = story.update(&catalog(), Action::Go(story.trace.event_at(Time(30_000))));
     let link: Link = branched(&story, "pause.N1").share();
-    assert_eq!(link.acts, ["30ms.crash.C", "30ms.pause.N1"]);
+    assert_eq!(link.interventions, ["30ms.crash.C", "30ms.pause.N1"]);
     let feed = Session::open(&catalog(), link).expect("a session").feed(10);
     assert_eq!(feed.iter().filter(|item| item.title.starts_with("You ")).count(), 1);
 }
@@ -62,7 +65,7 @@ fn the_feed_lists_each_line_of_the_script_that_a_live_run_plays() {
         let live = Session::open(&catalog, story.live_until(story.trace.last())).expect("a run");
         let feed = live.feed(usize::MAX);
         let told = feed.iter().filter(|item| item.title.starts_with("The story "));
-        let played = live.trace.acts.iter().filter_map(|act| act.event);
+        let played = live.trace.interventions.iter().filter_map(|intervention| intervention.event);
         let mut played: Vec<Time> = played.map(|event| live.trace.record(event).time).collect();
         played.sort();
         assert_eq!(told.rev().map(|item| item.time).collect::<Vec<_>>(), played, "{}", live.link);
@@ -87,7 +90,7 @@ fn repairing_everything_resets_clocks_and_disks() {
         [has_button, has_offset, trace.stage().disks(*cursor)[2].is_some()]
     };
     assert_eq!(is_changed(&open(link)), [true; 3]);
-    let pressed = after(link, &[Action::AddAct("repair".to_string())]);
+    let pressed = after(link, &[Action::AddIntervention("repair".to_string())]);
     for repaired in [pressed, open(&format!("{link}~3ms.repair"))] {
         assert_eq!((is_changed(&repaired), repaired.complaints().count()), ([false; 3], 0));
     }
@@ -103,7 +106,7 @@ fn a_menu_holds_the_playback_of_a_story() {
 
 #[test]
 fn an_exercise_plays_an_intervention_until_its_result() {
-    let session = after("quorum?exercise=stale-read", &[Action::AddAct("read.B".into())]);
+    let session = after("quorum?exercise=stale-read", &[Action::AddIntervention("read.B".into())]);
     assert!(session.playing && session.awaits_result());
     let session = play_out(session);
     assert!(!session.awaits_result() && !session.is_before_result());

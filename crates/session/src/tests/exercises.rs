@@ -3,7 +3,7 @@
 
 use super::*;
 use crate::teaching::notes::{NOTES_MAX, Note};
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 
 fn refused(session: &Session) -> Option<&str> {
     session.refused.as_deref()
@@ -17,7 +17,7 @@ fn an_exercise_allows_only_its_declared_interventions() {
     assert!(!start.attempt().expect("an exercise").is_solved() && start.until().is_none());
     for action in [
         Action::SetParam("r", Some("2".to_string())),
-        Action::AddAct("crash.B".to_string()),
+        Action::AddIntervention("crash.B".to_string()),
         Action::Insert("2ms.heal".to_string()),
         Action::Switch("read-repair", false),
     ] {
@@ -39,11 +39,12 @@ fn an_exercise_allows_only_its_declared_interventions() {
 fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget() {
     let start = open("quorum?goal=break.fresh&may=crash.1.B~dup.1~clock.1");
     let accepted = |session: &Session| {
-        let act =
-            |text: &str| Act::parse(&[], &session.trace.cast, &format!("0.{text}")).expect(text).1;
+        let parse = |text: &str| {
+            AnyIntervention::parse(&[], &session.trace.cast, &format!("0.{text}")).expect(text).1
+        };
         "crash.A crash.B restart.B dup.A-B.1 drop.A-B.1 clock.A.0,90% clock.B.0,90%"
             .split(' ')
-            .filter(|text| session.accepts(&act(text)))
+            .filter(|text| session.accepts(&parse(text)))
             .collect::<Vec<_>>()
     };
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
@@ -93,7 +94,7 @@ fn free_play_returns_to_the_exercise() {
     let free = start.update(&catalog, Action::Explore);
     assert!(free.exercise.is_none() && free.story.is_some());
     assert_eq!(free.trace.digest(), start.trace.digest(), "the same run");
-    let broken = free.update(&catalog, Action::AddAct("crash.B".to_string()));
+    let broken = free.update(&catalog, Action::AddIntervention("crash.B".to_string()));
     assert_eq!(refused(&broken), None);
     let back = broken.update(&catalog, Action::BackToStory);
     assert_eq!(back.address(), start.address());
@@ -134,7 +135,7 @@ fn an_exercise_opens_after_its_setup() {
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read.1", own] {
         let start = open(text);
         assert!(start.cursor > 0 && start.link.at.is_none(), "{text}");
-        let read = start.update(&catalog(), Action::AddAct("read.C".to_string()));
+        let read = start.update(&catalog(), Action::AddIntervention("read.C".to_string()));
         assert!(read.attempt().expect("an exercise").is_solved(), "{text}");
     }
 }
@@ -155,7 +156,7 @@ fn an_exercise_opens_before_the_commands_that_a_fault_has_to_disturb() {
         assert_eq!(open(text).cursor, 0, "{text}");
     }
     let text = "quorum?skip=all&given=1ms.crash.E~5ms.write.A.latex&goal=break.fresh&may=crash.1";
-    assert_eq!(open(text).act_time(), Time(1_000));
+    assert_eq!(open(text).intervention_time(), Time(1_000));
 }
 
 #[test]
@@ -206,7 +207,9 @@ fn start_again_rewinds_to_the_opening() {
 
 #[test]
 fn the_last_allowed_intervention_ends_the_selection() {
-    let read = |session: &Session| session.update(&catalog(), Action::AddAct("read.B".to_string()));
+    let read = |session: &Session| {
+        session.update(&catalog(), Action::AddIntervention("read.B".to_string()))
+    };
     let once = read(&open("quorum?goal=break.fresh&may=read.2&select=B"));
     assert!(once.selected.is_some() && !once.is_budget_spent());
     let twice = read(&once);

@@ -22,7 +22,7 @@ fn until(ms: u64) -> Action {
 }
 
 fn act(text: &str) -> Action {
-    Action::AddAct(text.to_string())
+    Action::AddIntervention(text.to_string())
 }
 
 fn now_ms(session: &Session) -> u64 {
@@ -38,7 +38,7 @@ fn the_clock_goes_on_when_nothing_happens() {
 #[test]
 fn an_action_happens_now_and_the_clock_keeps_running() {
     let session = apply(&open("raft"), [until(980), act("crash.@leader")]);
-    assert_eq!(session.link.acts, ["980ms.crash.@leader"]);
+    assert_eq!(session.link.interventions, ["980ms.crash.@leader"]);
     assert_eq!((now_ms(&session), session.playing), (980, true));
     assert_eq!(session.trace.record(session.cursor).text, "Node C crashes.");
 }
@@ -83,7 +83,7 @@ fn acting_after_a_rewind_discards_the_later_actions() {
     assert!(rewound.live.unwrap().is_rewound() && !rewound.playing);
     assert_eq!(now_ms(&apply(&rewound, [Action::End])), 2_000);
     let acted = apply(&rewound, [act("pause.D")]);
-    assert_eq!(acted.link.acts, ["500ms.crash.A", "700ms.pause.D"]);
+    assert_eq!(acted.link.interventions, ["500ms.crash.A", "700ms.pause.D"]);
     assert!(!acted.live.unwrap().is_rewound());
 }
 
@@ -92,7 +92,7 @@ fn a_changed_setting_keeps_the_time_and_the_actions() {
     let played = apply(&open("quorum"), [until(100), act("traffic.on"), until(1_000)]);
     let changed = apply(&played, [Action::SetParam("w", Some("1".to_string()))]);
     assert_eq!((changed.live, changed.playing), (played.live, true));
-    assert_eq!(changed.link.acts, played.link.acts);
+    assert_eq!(changed.link.interventions, played.link.interventions);
     assert_ne!(changed.trace.digest(), played.trace.digest());
 }
 
@@ -101,7 +101,7 @@ fn a_reopened_link_goes_on_as_it_was_typed() {
     let link = Link::parse("quorum?Nodes=4&delay=0.02s&live=on&do=5ms.crash.B~9ms.repair&at=9ms");
     let opened = Session::open(&catalog(), link.clone()).unwrap();
     let later = apply(&opened, [Action::TogglePlay, until(5_000)]);
-    assert_eq!((now_ms(&later), &later.link.acts), (5_000, &link.acts));
+    assert_eq!((now_ms(&later), &later.link.interventions), (5_000, &link.interventions));
 }
 
 #[test]
@@ -116,7 +116,7 @@ fn bad_parts_of_a_live_link_get_complaints() {
     let link = Link::parse("quorum?live=on&do=soon.crash.A~5ms.crash.Z~6ms.traffic.up&at=soon");
     let session = Session::open(&catalog(), link.clone()).unwrap();
     assert_eq!(session.complaints().count(), 4);
-    assert_eq!(session.link.acts, link.acts);
+    assert_eq!(session.link.interventions, link.interventions);
 }
 
 #[test]

@@ -9,7 +9,7 @@ use super::*;
 #[test]
 fn releasing_a_message_moves_to_its_arrival() {
     let catalog = catalog();
-    let intervention = |text: &str| Action::AddAct(text.to_string());
+    let intervention = |text: &str| Action::AddIntervention(text.to_string());
     let session = after(
         "quorum?skip=all&do=6ms.write.A.penicillin",
         &[Action::Go(1), intervention("hold.A-B.1"), Action::End, intervention("deliver.A-B.1")],
@@ -18,8 +18,8 @@ fn releasing_a_message_moves_to_its_arrival() {
     assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
     let name = target_text::read(&session.trace, "A-B.1").expect("the message");
     assert_eq!(record.message.map(Target::Letter), Some(name));
-    let back = session.update(&catalog, Action::RemoveAct(2));
-    assert_eq!(back.link.acts.len(), 2);
+    let back = session.update(&catalog, Action::RemoveIntervention(2));
+    assert_eq!(back.link.interventions.len(), 2);
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn dragging_an_arrow_again_replaces_its_delay() {
         let (message, _) = arrival(&session);
         session = session.update(&catalog, Action::Arrive(message, requested));
         assert_eq!(arrival(&session).1, got);
-        assert_eq!(session.link.acts.len(), 2, "one order, replaced: {}", session.link);
+        assert_eq!(session.link.interventions.len(), 2, "one order, replaced: {}", session.link);
     }
 }
 
@@ -48,14 +48,17 @@ fn dragging_an_arrow_again_replaces_its_delay() {
 fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     let catalog = catalog();
     let mut session = after("quorum?skip=all&do=6ms.write.A.penicillin", &[Action::Go(3)]);
-    let (node, time) = (sim::time::NodeId(1), session.act_time());
+    let (node, time) = (sim::time::NodeId(1), session.intervention_time());
     for (offset_us, rate_ppm, intervention) in [
         (1_500_000, 1_000_000, "1.5s,100%"),
         (-2_000, 1_250_000, "-2ms,125%"),
         (0, 333_333, "0,33.3333%"),
     ] {
         session = session.update(&catalog, Action::SetClock(node, offset_us, rate_ppm));
-        assert_eq!(session.link.acts[1..], [format!("{}.clock.B.{intervention}", time.exact())]);
+        assert_eq!(
+            session.link.interventions[1..],
+            [format!("{}.clock.B.{intervention}", time.exact())]
+        );
         assert_eq!(session.complaints().count(), 0, "{}", session.link);
         let clock = session.trace.dials.after(node, session.cursor);
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
@@ -65,7 +68,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
     session = session.update(&catalog, Action::End);
     session = session.update(&catalog, Action::SetClock(node, 0, 1_000_000));
     session = session.update(&catalog, Action::SetClock(sim::time::NodeId(2), 7, 500_000));
-    assert_eq!(session.link.acts.len(), 4);
+    assert_eq!(session.link.interventions.len(), 4);
 }
 
 #[test]
@@ -74,9 +77,9 @@ fn editing_a_past_intervention_keeps_the_current_moment() {
     let before = after("quorum?do=2ms.pause.B~9ms.resume.B", &[Action::End, Action::Step(-3)]);
     let now = before.trace.record(before.cursor).time;
     for action in [
-        Action::EditAct(0, "3ms.pause.C".to_string()),
-        Action::EditAct(1, "11ms.resume.B".to_string()),
-        Action::RemoveAct(0),
+        Action::EditIntervention(0, "3ms.pause.C".to_string()),
+        Action::EditIntervention(1, "11ms.resume.B".to_string()),
+        Action::RemoveIntervention(0),
         Action::Insert("1ms.crash.D".to_string()),
     ] {
         let next = before.update(&catalog, action.clone());
@@ -94,15 +97,15 @@ fn an_invalid_intervention_is_listed_and_can_be_fixed() {
     let session = open("quorum?do=12ms.crash.Z~40ms.restart.E");
     let unread = session
         .trace
-        .acts
+        .interventions
         .iter()
         .find(|intervention| intervention.unread.is_some())
         .expect("listed");
     assert_eq!(unread.text, "12ms.crash.Z");
-    let fixed = session.update(&catalog, Action::EditAct(0, "12ms.crash.E".to_string()));
+    let fixed = session.update(&catalog, Action::EditIntervention(0, "12ms.crash.E".to_string()));
     assert_eq!(fixed.complaints().count(), 0);
-    let removed = session.update(&catalog, Action::RemoveAct(0));
-    assert_eq!(removed.link.acts, ["40ms.restart.E"]);
+    let removed = session.update(&catalog, Action::RemoveIntervention(0));
+    assert_eq!(removed.link.interventions, ["40ms.restart.E"]);
 }
 
 #[test]
@@ -183,7 +186,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
 fn free_play_asks_nothing_and_leads_back() {
     let catalog = catalog();
     let tour = after("quorum", &[Action::Beat(1)]);
-    let crash = Action::AddAct("crash.B".to_string());
+    let crash = Action::AddIntervention("crash.B".to_string());
     let mut free = [Action::Explore, crash, Action::TogglePlay]
         .into_iter()
         .fold(tour.clone(), |session, action| session.update(&catalog, action));

@@ -145,14 +145,14 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
     let first = open("quorum?skip=all&do=6ms.write.A.penicillin");
     for at in 0..=first.trace.last() {
         let before = first.update(&catalog, Action::Go(at));
-        let intervention = Action::AddAct("crash.C".to_string());
+        let intervention = Action::AddIntervention("crash.C".to_string());
         let after = before.update(&catalog, intervention);
         let diverges = first_difference(&before.trace, &after.trace).expect("C crashes");
         assert!(diverges > at, "at event {at} the past changed from {diverges} on");
-        assert_eq!(after.link.acts.len(), 2);
+        assert_eq!(after.link.interventions.len(), 2);
         let record = after.trace.record(after.cursor);
         assert_eq!(record.node, after.trace.node("C"), "the crash itself is shown");
-        let back = after.update(&catalog, Action::RemoveAct(1));
+        let back = after.update(&catalog, Action::RemoveIntervention(1));
         assert_eq!(first_difference(&before.trace, &back.trace), None);
     }
 }
@@ -163,7 +163,7 @@ fn an_intervention_at_a_script_line_comes_after_it() {
     let first = open("quorum");
     for at in 0..=first.trace.last() {
         let before = first.update(&catalog, Action::Go(at));
-        let after = before.update(&catalog, Action::AddAct("pause.B".to_string()));
+        let after = before.update(&catalog, Action::AddIntervention("pause.B".to_string()));
         let diverges = first_difference(&before.trace, &after.trace);
         assert!(diverges.is_some_and(|diverges| diverges > at), "event {at}: {diverges:?}");
     }
@@ -176,7 +176,10 @@ fn script_lines_are_left_out_and_put_back() {
     let session = session.update(&catalog(), Action::Unskip(2));
     assert_eq!(session.link.to_string(), "/quorum?skip=1&note=chapter.2");
     let none = open("quorum?skip=all");
-    assert_eq!(none.trace.acts.iter().filter(|intervention| intervention.skipped).count(), 5);
+    assert_eq!(
+        none.trace.interventions.iter().filter(|intervention| intervention.skipped).count(),
+        5
+    );
     let one = none.update(&catalog(), Action::Unskip(3));
     assert_eq!(one.link.to_string(), "/quorum?skip=1~2~4~5");
     assert_eq!(session.update(&catalog(), Action::Reset).link, Link::of("quorum"));

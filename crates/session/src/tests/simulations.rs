@@ -50,7 +50,7 @@ impl AnyLesson for Counting {
     }
 
     fn run(&self, link: &Link) -> Trace {
-        BASELINES.set(BASELINES.get() + usize::from(link.acts.is_empty()));
+        BASELINES.set(BASELINES.get() + usize::from(link.interventions.is_empty()));
         quorum().run(link)
     }
 }
@@ -61,7 +61,7 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
     let mut session = Session::open(&catalog, Link::of("quorum")).unwrap();
     BASELINES.set(0);
     for (fault, expected) in [("crash.A", 1), ("pause.C", 0)] {
-        session = session.update_keeping_chapter(&catalog, Action::AddAct(fault.into()));
+        session = session.update_keeping_chapter(&catalog, Action::AddIntervention(fault.into()));
         assert!(session.what_if().is_some());
         assert_eq!(BASELINES.take(), expected, "{fault}");
     }

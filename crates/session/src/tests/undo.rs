@@ -49,7 +49,7 @@ impl Tab {
     }
 
     fn act(&mut self, text: &str) {
-        self.apply(Action::AddAct(text.to_string()));
+        self.apply(Action::AddIntervention(text.to_string()));
     }
 
     fn set(&mut self, name: &'static str, text: &str) {
@@ -58,7 +58,7 @@ impl Tab {
 
     fn wait(&mut self, ms: u64) {
         self.session.playing = true;
-        self.apply(Action::Advance(self.session.act_time().after(Span(ms * 1_000))));
+        self.apply(Action::Advance(self.session.intervention_time().after(Span(ms * 1_000))));
     }
 
     fn undo(&mut self) {
@@ -130,10 +130,10 @@ fn each_mode_keeps_its_steps_across_switches_and_reloads() {
     tab.go(tab.session.free_play_link());
     let mut tab = tab.reloaded();
     tab.undo();
-    assert!(tab.session.link.acts[0].ends_with("crash.C"), "Start over is undone");
+    assert!(tab.session.link.interventions[0].ends_with("crash.C"), "Start over is undone");
     tab.apply(Action::BackToStory);
     tab.undo();
-    assert!(tab.session.live.is_none() && tab.session.link.acts[0].ends_with("crash.B"));
+    assert!(tab.session.live.is_none() && tab.session.link.interventions[0].ends_with("crash.B"));
 }
 
 #[test]
@@ -157,19 +157,25 @@ fn a_reset_stays_in_its_experiment_or_exercise_and_can_be_undone() {
 fn without_steps_undo_takes_back_the_last_action_of_a_live_link() {
     let mut tab = Tab::open("quorum?workload=empty&live=on&do=5ms.crash.B~9ms.crash.C&at=1s");
     tab.undo();
-    assert_eq!((tab.session.link.acts.len(), tab.session.link.at.as_deref()), (1, Some("9ms")));
+    assert_eq!(
+        (tab.session.link.interventions.len(), tab.session.link.at.as_deref()),
+        (1, Some("9ms"))
+    );
     tab.undo();
     assert!(!tab.can_undo());
     tab.redo();
     tab.redo();
-    assert_eq!((tab.session.link.acts.len(), tab.session.link.at.as_deref()), (2, Some("1s")));
+    assert_eq!(
+        (tab.session.link.interventions.len(), tab.session.link.at.as_deref()),
+        (2, Some("1s"))
+    );
 }
 
 #[test]
 fn the_action_that_branched_off_is_undone_within_free_play() {
     let mut tab = Tab::open("quorum?at=12");
     let stem = tab.session.live_until(12);
-    tab.go(Some(tab.session.branch(tab.session.act_time(), "crash.B")));
+    tab.go(Some(tab.session.branch(tab.session.intervention_time(), "crash.B")));
     tab.undo();
     assert_eq!(tab.session.link, stem);
 }
@@ -203,7 +209,7 @@ fn what_a_story_did_before_a_branch_completes_no_task() {
     for chapter in story.storyboard().expect("a storyboard").chapters {
         let mut tab = Tab::open(&chapter.link(&story.link.pattern).to_string());
         tab.apply(Action::End);
-        tab.go(Some(tab.session.branch(tab.session.act_time(), "traffic.off")));
+        tab.go(Some(tab.session.branch(tab.session.intervention_time(), "traffic.off")));
         assert_eq!(tab.tasks(), (0, 0), "{}", tab.session.link);
     }
 }

@@ -6,7 +6,7 @@ use crate::Session;
 use crate::settings::change::Before;
 use crate::story::origin::Origin;
 use lesson::Tone;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
@@ -23,19 +23,22 @@ impl Session {
         if before.has_adapted || has_moved(&before.trace) || has_moved(compared) {
             return false;
         }
-        let script = self.scripted_acts().unwrap_or_default();
-        let mut due = self.trace.acts.iter().filter(|act| is_due(act, until));
+        let script = self.scripted_interventions().unwrap_or_default();
+        let mut due =
+            self.trace.interventions.iter().filter(|intervention| is_due(intervention, until));
         victims(compared, until) == victims(&self.trace, until)
-            && due.all(|act| self.hits_the_same(act, &script, compared).unwrap_or(true))
+            && due.all(|intervention| {
+                self.hits_the_same(intervention, &script, compared).unwrap_or(true)
+            })
     }
 
     /// Returns the interventions that the link has from its chapter or experiment.
-    fn scripted_acts(&self) -> Option<Vec<String>> {
+    fn scripted_interventions(&self) -> Option<Vec<String>> {
         let script = match self.place.origin()? {
             Origin::Chapter(index, part) => script_in(self.lesson?, (index, part), &self.link),
             experiment => experiment.link(self.lesson?),
         };
-        Some(script?.acts)
+        Some(script?.interventions)
     }
 
     /// Whether a fault of the reader hits the same message or role in `compared`. Returns `None`
@@ -48,14 +51,18 @@ impl Session {
     ) -> Option<bool> {
         let Source::Link(index) = planned.source else { return None };
         let index = index as usize;
-        let text = self.link.acts.get(index).filter(|text| !script.contains(text))?;
-        let (_, act) = Act::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
-        let counterpart = compared.acts.iter().find(|other| other.source == planned.source)?;
-        let fault = Addition::new(&self.trace, index, act, planned);
-        match fault.act {
-            Act::Command(..) => None,
+        let text = self.link.interventions.get(index).filter(|text| !script.contains(text))?;
+        let (_, intervention) =
+            AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
+        let counterpart =
+            compared.interventions.iter().find(|other| other.source == planned.source)?;
+        let fault = Addition::new(&self.trace, index, intervention, planned);
+        match fault.intervention {
+            AnyIntervention::Command(..) => None,
             _ if planned.void.is_some() != counterpart.void.is_some() => Some(false),
-            Act::Message(..) => Some(label_of(&fault, &self.trace) == label_of(&fault, compared)),
+            AnyIntervention::Message(..) => {
+                Some(label_of(&fault, &self.trace) == label_of(&fault, compared))
+            }
             _ => {
                 let node = self.trace.record(fault.injected).node;
                 let nodes = fault.smaller_side(&self.trace).or(node.map(|node| vec![node]))?;
@@ -66,8 +73,8 @@ impl Session {
     }
 }
 
-fn is_due(act: &PlannedIntervention, until: Time) -> bool {
-    !act.skipped && act.time.is_some_and(|time| time <= until)
+fn is_due(intervention: &PlannedIntervention, until: Time) -> bool {
+    !intervention.skipped && intervention.time.is_some_and(|time| time <= until)
 }
 
 fn label_of<'t>(fault: &Addition, trace: &'t Trace) -> Option<&'t str> {
@@ -86,13 +93,15 @@ fn has_active_role(trace: &Trace, nodes: &[NodeId], event: u32) -> Option<bool> 
 /// Returns the faults of nodes and connections that take effect, each with its node's code.
 fn victims(trace: &Trace, until: Time) -> Vec<(FaultKind, Option<&str>)> {
     use FaultKind::{Clock, Crash, Cut, Disk, Pause, Split};
-    let victim = |act: &PlannedIntervention| {
-        let event = act.event.filter(|_| is_due(act, until) && act.void.is_none())?;
+    let victim = |intervention: &PlannedIntervention| {
+        let event = intervention
+            .event
+            .filter(|_| is_due(intervention, until) && intervention.void.is_none())?;
         let kind = trace.fault_kind(event)?;
         matches!(kind, Clock | Crash | Cut | Disk | Pause | Split)
             .then(|| (kind, code_at(trace, event)))
     };
-    trace.acts.iter().filter_map(victim).collect()
+    trace.interventions.iter().filter_map(victim).collect()
 }
 
 fn code_at(trace: &Trace, event: u32) -> Option<&str> {
@@ -120,10 +129,10 @@ fn nodes_of_unmatched_requests<'t>(trace: &'t Trace, other: &Trace) -> Vec<Optio
 }
 
 fn requests(trace: &Trace) -> Vec<&PlannedIntervention> {
-    let is_request = |act: &&PlannedIntervention| match act.event {
+    let is_request = |intervention: &&PlannedIntervention| match intervention.event {
         Some(event) => trace.record(event).kind == RecordKind::Command,
         // A request to a node that stays paused has no event.
-        None => act.time.is_some() && !act.skipped,
+        None => intervention.time.is_some() && !intervention.skipped,
     };
-    trace.acts.iter().filter(is_request).collect()
+    trace.interventions.iter().filter(is_request).collect()
 }

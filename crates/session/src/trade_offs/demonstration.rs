@@ -83,8 +83,10 @@ impl Pair {
 /// Whether the same interventions happen at the same times in both runs.
 pub(super) fn has_same_script([before, now]: &[Rc<Trace>; 2]) -> bool {
     let given = |trace: &Trace| -> Vec<(String, Time)> {
-        let acts = trace.acts.iter().filter(|act| !act.skipped);
-        acts.filter_map(|act| Some((act.text.clone(), act.time?))).collect()
+        let interventions = trace.interventions.iter().filter(|intervention| !intervention.skipped);
+        interventions
+            .filter_map(|intervention| Some((intervention.text.clone(), intervention.time?)))
+            .collect()
     };
     given(before) == given(now)
 }

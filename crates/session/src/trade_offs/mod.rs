@@ -139,7 +139,7 @@ fn with_query(link: &Link, query: &str) -> Link {
     let more = Link::parse(&format!("{}?{query}", link.pattern));
     let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
     let mut link = more.params.iter().fold(link.clone(), set);
-    link.acts.extend(more.acts);
+    link.interventions.extend(more.interventions);
     link.skips.extend(more.skips);
     link
 }
@@ -148,7 +148,7 @@ fn with_query(link: &Link, query: &str) -> Link {
 fn is_valid(lesson: &dyn AnyLesson, params: &Params, link: &Link) -> bool {
     let (values, complaints) = params.resolve(&link.params);
     let mut valid = link.clone();
-    if let Some(scope) = lesson.scope(&values).filter(|_| !link.acts.is_empty()) {
+    if let Some(scope) = lesson.scope(&values).filter(|_| !link.interventions.is_empty()) {
         scope.retain_valid(&mut valid);
     }
     complaints.is_empty() && valid == *link

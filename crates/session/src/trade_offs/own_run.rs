@@ -174,7 +174,7 @@ impl Session {
         let before = self.before().filter(|_| self.live.is_some())?;
         let settings = self.changed_pair(declared)?.label(1);
         let (subject, results) =
-            match self.link.acts.len().saturating_sub(self.inherited.unwrap_or(0)) {
+            match self.link.interventions.len().saturating_sub(self.inherited.unwrap_or(0)) {
                 0 if before.changed_at <= self.live_start() => return None,
                 0 => ("This run was".to_string(), None),
                 1 => ("Your action was".to_string(), Some("result")),
@@ -191,14 +191,14 @@ impl Session {
     /// the other run too.
     fn compared_time(&self) -> Time {
         let is_over = self.live.is_none() && self.cursor == self.trace.last();
-        if is_over { END } else { self.act_time() }
+        if is_over { END } else { self.intervention_time() }
     }
 
     pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
         let (before, pair, time) =
             (self.before()?, self.changed_pair(declared)?, self.compared_time());
-        let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
-        let mut link = Link { acts, skips, ..before.link.experiment() };
+        let (interventions, skips) = (self.link.interventions.clone(), self.link.skips.clone());
+        let mut link = Link { interventions, skips, ..before.link.experiment() };
         let mut run = self.own_run(declared)?;
         if self.live.is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
@@ -245,9 +245,11 @@ fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, Option<NodeId
     let given = past.filter(|it| matches!(it.kind, RecordKind::Command | RecordKind::Fault));
     given.map(|record| {
         // A request's caption may tell its effect, which depends on the settings.
-        let act =
-            record.act.filter(|_| record.kind == RecordKind::Command && trace.live().is_none());
-        let text = act.map_or(&record.text, |act| &trace.acts[act as usize].text);
+        let intervention = record
+            .intervention
+            .filter(|_| record.kind == RecordKind::Command && trace.live().is_none());
+        let text = intervention
+            .map_or(&record.text, |intervention| &trace.interventions[intervention as usize].text);
         (record.time, record.node, text.as_str())
     })
 }
@@ -256,11 +258,11 @@ fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, Option<NodeId
 /// line that never happens there is left out.
 fn script_times(before: &Trace, now: &Trace) -> Vec<String> {
     let mut theirs: Vec<_> =
-        now.acts.iter().filter(|it| matches!(it.source, Source::Script(_))).collect();
+        now.interventions.iter().filter(|it| matches!(it.source, Source::Script(_))).collect();
     let mut skips = Vec::new();
-    for act in before.acts.iter().filter(|act| !act.skipped) {
-        if let Source::Script(line) = act.source
-            && let Some(index) = theirs.iter().position(|other| other.text == act.text)
+    for intervention in before.interventions.iter().filter(|intervention| !intervention.skipped) {
+        if let Source::Script(line) = intervention.source
+            && let Some(index) = theirs.iter().position(|other| other.text == intervention.text)
         {
             skips.push(match theirs.remove(index).time {
                 Some(time) => format!("{line}.{}", crate::acting::free_play::time_text(time)),

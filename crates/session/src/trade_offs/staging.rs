@@ -110,7 +110,9 @@ impl Staging {
 pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
     (0..=trace.last()).filter(|at| {
         let record = trace.record(*at);
-        let source = record.act.map(|act| trace.acts[act as usize].source);
+        let source = record
+            .intervention
+            .map(|intervention| trace.interventions[intervention as usize].source);
         match record.kind {
             RecordKind::Fault | RecordKind::Fate => true,
             RecordKind::Command => {

@@ -139,9 +139,13 @@ fn intervention(
         let (kind, short) = known.map_or((MarkKind::Fault, ""), |fault| (fault.1, fault.2));
         return Mark::new(kind, x, fitting(text).unwrap_or(short.into()), short.into());
     }
-    let typed = record.act.and_then(|act| match trace.acts[act as usize].source {
-        Source::Link(index) => split_time(side.link.acts.get(index as usize)?)?.1.split('.').next(),
-        _ => None,
+    let typed = record.intervention.and_then(|intervention| {
+        match trace.interventions[intervention as usize].source {
+            Source::Link(index) => {
+                split_time(side.link.interventions.get(index as usize)?)?.1.split('.').next()
+            }
+            _ => None,
+        }
     });
     // A line of a script has no verb, but its description usually has.
     let is_meant =

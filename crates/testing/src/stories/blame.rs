@@ -194,12 +194,12 @@ fn node_of(stretch: &Stretch) -> Option<NodeId> {
 fn is_delayed(trace: &Trace, link: &Link, message: &Message) -> bool {
     let name = message.name;
     let [from, to] = [name.from, name.to].map(|node| &trace.cast[node.index()]);
-    let act = format!(".delay.{}-{}.{}.", from.code, to.code, name.ordinal);
+    let intervention = format!(".delay.{}-{}.{}.", from.code, to.code, name.ordinal);
     let line = format!("message {} from {} to {} is slow", name.ordinal, from.name, to.name);
-    let mut struck = trace.acts.iter().filter_map(|it| trace.record(it.event?).message);
+    let mut struck = trace.interventions.iter().filter_map(|it| trace.record(it.event?).message);
     message.held.is_some()
-        || link.acts.iter().any(|it| it.contains(&act))
-        || trace.acts.iter().any(|it| !it.skipped && it.text.starts_with(&line))
+        || link.interventions.iter().any(|it| it.contains(&intervention))
+        || trace.interventions.iter().any(|it| !it.skipped && it.text.starts_with(&line))
         || struck.any(|id| trace.letters[id as usize].name == name)
 }
 

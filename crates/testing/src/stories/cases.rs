@@ -77,8 +77,10 @@ impl Subject {
         }
         let sample = [effort::sample(full, faults), effort::sample(full / 2, message_faults)];
         let with = |fault: Vec<String>| {
-            let link =
-                Link { acts: [start.link.acts.clone(), fault].concat(), ..start.link.clone() };
+            let link = Link {
+                interventions: [start.link.interventions.clone(), fault].concat(),
+                ..start.link.clone()
+            };
             self.open(Link { at: None, ..link }.with_origin(Some(origin_note(start))))
         };
         sample.concat().into_iter().map(with).collect()

@@ -110,7 +110,7 @@ impl Subject {
         let is_same_without = |is_removed: &dyn Fn(&str) -> bool| {
             let mut link = session.link.clone();
             for fault in case.faults.iter().filter(|fault| is_removed(fault)) {
-                link.acts.retain(|act| !act.ends_with(fault));
+                link.interventions.retain(|intervention| !intervention.ends_with(fault));
             }
             self.outcomes(&self.open(link)).iter().any(|other| other.row == outcome.row)
         };
@@ -139,8 +139,14 @@ fn outcome_of<'o>(outcomes: &'o [Outcome], row: &Row) -> Option<&'o Outcome> {
 /// names, or else at the one that has caused that event. Its nodes are those on that chain of
 /// causes, the receivers of their messages, and those that the key or the result's notes name.
 fn course(trace: &Trace, key: &str, last: u32) -> Course {
-    let order = trace.acts.iter().find(|act| !act.skipped && key.starts_with(&act.text));
-    let mut first = order.and_then(|act| act.time).map_or(0, |time| trace.event_at(time)).min(last);
+    let order = trace
+        .interventions
+        .iter()
+        .find(|intervention| !intervention.skipped && key.starts_with(&intervention.text));
+    let mut first = order
+        .and_then(|intervention| intervention.time)
+        .map_or(0, |time| trace.event_at(time))
+        .min(last);
     let ids = (0..).map(NodeId).take(trace.cast.len());
     let notes = &trace.record(last).notes;
     let is_named =

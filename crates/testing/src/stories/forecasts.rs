@@ -40,7 +40,7 @@ impl Sequel<'_> {
         let mut link = self.link.clone();
         let mut time = self.start();
         for request in requests {
-            link.acts.push(format!("{}.{request}", time.exact()));
+            link.interventions.push(format!("{}.{request}", time.exact()));
             time = time.after(gap);
         }
         let trace = self.lesson.run(&link);

@@ -38,7 +38,7 @@ impl Subject {
         let before = self.at_later_part(&case.session, rng);
         let trace = &before.trace;
         let coming: Vec<_> =
-            trace.letters.iter().filter(|it| it.sent > before.act_time()).collect();
+            trace.letters.iter().filter(|it| it.sent > before.intervention_time()).collect();
         let message = pick(rng, &coming).copied().or(trace.letters.last())?.name;
         let [from, to] = [message.from, message.to].map(|node| &trace.cast[node.index()].code);
         let node = &pick(rng, &trace.cast)?.code;
@@ -50,7 +50,8 @@ impl Subject {
             "disk" => format!("disk.{node}.{span}"),
             _ => format!("{verb}.{node}"),
         };
-        let link = before.link_with_fault(&self.catalog(), &Action::AddAct(fault.clone()))?;
+        let link =
+            before.link_with_fault(&self.catalog(), &Action::AddIntervention(fault.clone()))?;
         case.session = self.open(link);
         case.faults.push(fault);
         let has_effect = case.session.has_what_if() && !has_void_addition(&before, &case.session);

@@ -27,7 +27,7 @@ impl Subject {
             for (event, fault) in effort::thin(quick, faults_at_parts(&start)) {
                 drawn += 1;
                 let before = start.update(&catalog, Action::Go(event));
-                let link = before.link_with_fault(&catalog, &Action::AddAct(fault));
+                let link = before.link_with_fault(&catalog, &Action::AddIntervention(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
                 if has_void_addition(&before, &changed) {
                     continue;
@@ -128,7 +128,9 @@ impl Subject {
         }
         let parts = shown_parts(changed);
         let fault = parts.iter().find(|(_, part)| part.id == ADDED_FAULTS);
-        let Some((onset, _)) = fault.filter(|_| changed.link.acts != before.link.acts) else {
+        let Some((onset, _)) =
+            fault.filter(|_| changed.link.interventions != before.link.interventions)
+        else {
             return faults;
         };
         for (event, part) in shown_parts(before).iter().filter(|(event, _)| event < onset) {
@@ -191,12 +193,11 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
 
 /// Whether the added fault has no effect, as when its node is down already.
 pub(super) fn has_void_addition(before: &Session, changed: &Session) -> bool {
-    let added = Source::Link(before.link.acts.len() as u32);
-    changed
-        .trace
-        .acts
-        .iter()
-        .any(|act| act.source == added && (act.void.is_some() || act.unread.is_some()))
+    let added = Source::Link(before.link.interventions.len() as u32);
+    changed.trace.interventions.iter().any(|intervention| {
+        intervention.source == added
+            && (intervention.void.is_some() || intervention.unread.is_some())
+    })
 }
 
 fn about(session: &Session, faults: Vec<String>) -> Vec<String> {

@@ -10,7 +10,7 @@ pub mod nemesis;
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::limits::{ACTS_MAX, EVENTS_MAX};
+use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
 use lesson::run::trace::{Ending, PropertyStatus};
 use lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use rand_pcg::Pcg32;
@@ -82,7 +82,7 @@ pub fn with_random_interventions(
     let mut link = base.clone();
     for _ in 0..count {
         let time = random_time(trace, rng);
-        link.acts.push(format!("{time}{}", random_intervention(&commands, trace, rng)));
+        link.interventions.push(format!("{time}{}", random_intervention(&commands, trace, rng)));
     }
     if below(rng, 4) == 0 {
         link.skips.push("all".to_string());
@@ -221,7 +221,11 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
     // The step that crosses the limit may still broadcast, with each message duplicated.
     let messages_max = 4 * EVENTS_MAX as usize + 1_000;
     check(trace.letters.len() <= messages_max, "messages are bounded", trace.letters.len())?;
-    check(trace.acts.len() <= ACTS_MAX + 1_000, "interventions are bounded", trace.acts.len())?;
+    check(
+        trace.interventions.len() <= INTERVENTIONS_MAX + 1_000,
+        "interventions are bounded",
+        trace.interventions.len(),
+    )?;
     for (at, record) in trace.records.iter().enumerate() {
         let earlier = |index: &Option<u32>| index.is_none_or(|index| (index as usize) < at);
         let later = at + 1 == trace.records.len() || record.time <= trace.records[at + 1].time;

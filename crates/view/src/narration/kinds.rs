@@ -42,6 +42,9 @@ pub fn is_intervention(record: &Record) -> bool {
 /// Whether `event` is a request or a fault without effect.
 pub(crate) fn is_void(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
-    let act = record.act.and_then(|act| trace.acts.get(act as usize));
-    act.is_some_and(|act| act.event == Some(event) && act.void.is_some())
+    let intervention =
+        record.intervention.and_then(|intervention| trace.interventions.get(intervention as usize));
+    intervention.is_some_and(|intervention| {
+        intervention.event == Some(event) && intervention.void.is_some()
+    })
 }

@@ -21,9 +21,9 @@ pub fn notice(trace: &Trace, edits: &Edits) -> Option<String> {
     );
     let planned = edits.idle.iter().chain(&edits.requests).filter_map(|it| it.planned(trace));
     let mut unreached = Vec::new();
-    for act in planned.filter(|act| act.event.is_none()) {
-        let time = duration(Span(act.time.unwrap_or_default().0));
-        unreached.push(format!("“{}” at {time}", act.text));
+    for intervention in planned.filter(|intervention| intervention.event.is_none()) {
+        let time = duration(Span(intervention.time.unwrap_or_default().0));
+        unreached.push(format!("“{}” at {time}", intervention.text));
     }
     if !unreached.is_empty() {
         text += &format!(" It never reaches {}.", listed(&unreached));

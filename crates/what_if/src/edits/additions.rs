@@ -1,6 +1,6 @@
 //! A fault, a repair or a request that the reader has added to a chapter, and its place in the run.
 
-use lesson::link::intervention::{Act, Target};
+use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
@@ -10,7 +10,7 @@ use sim::time::{NodeId, TRUE_RATE_PPM};
 pub struct Addition {
     /// The index in the link's interventions.
     pub index: usize,
-    pub act: Act,
+    pub intervention: AnyIntervention,
     /// Its entry in the list of interventions.
     pub description: String,
     /// The event that injects it.
@@ -22,19 +22,27 @@ pub struct Addition {
 }
 
 impl Addition {
-    pub fn new(trace: &Trace, index: usize, act: Act, planned: &PlannedIntervention) -> Addition {
+    pub fn new(
+        trace: &Trace,
+        index: usize,
+        intervention: AnyIntervention,
+        planned: &PlannedIntervention,
+    ) -> Addition {
         // A request to a node that stays paused never gets an event.
         let due = trace.event_at(planned.time.unwrap_or_default());
         let injected = planned.event.unwrap_or(due);
         let description = planned.text.clone();
-        let stretch_index = trace.stretches.iter().position(|it| begins(&act, injected, it));
+        let stretch_index =
+            trace.stretches.iter().position(|it| begins(&intervention, injected, it));
         let addition =
-            Addition { index, act, description, injected, event: injected, stretch_index };
+            Addition { index, intervention, description, injected, event: injected, stretch_index };
         Addition { event: addition.effect(trace).unwrap_or(injected), ..addition }
     }
 
     fn effect(&self, trace: &Trace) -> Option<u32> {
-        let Act::Message(_, fault) = self.act else { return Some(self.stretch(trace)?.from) };
+        let AnyIntervention::Message(_, fault) = self.intervention else {
+            return Some(self.stretch(trace)?.from);
+        };
         let message = self.message(trace)?;
         match (fault, message.ending) {
             (MessageFault::Drop, Ending::Lost(event, _)) => Some(event),
@@ -44,7 +52,7 @@ impl Addition {
 
     /// Returns the message that it hits, if that is ever sent.
     pub fn message<'t>(&self, trace: &'t Trace) -> Option<&'t Message> {
-        let Act::Message(name, _) = self.act else { return None };
+        let AnyIntervention::Message(name, _) = self.intervention else { return None };
         trace.letters.iter().find(|message| message.name == name)
     }
 
@@ -58,7 +66,7 @@ impl Addition {
         let first_after = |is_wanted: &dyn Fn(u32) -> bool| {
             (self.injected..=trace.last()).find(|it| is_wanted(*it))
         };
-        if let Act::Message(name, MessageFault::Hold) = self.act {
+        if let AnyIntervention::Message(name, MessageFault::Hold) = self.intervention {
             let is_hit = |id: u32| trace.letters[id as usize].name == name;
             let (Ending::Arrived(end) | Ending::Lost(end, _)) = self.message(trace)?.ending else {
                 return None;
@@ -80,29 +88,38 @@ impl Addition {
     }
 
     /// Returns the intervention that would end it, if it is a lasting fault.
-    pub fn repair(&self, trace: &Trace) -> Option<Act> {
-        Some(match &self.act {
-            Act::Message(name, MessageFault::Hold) => Act::Message(*name, MessageFault::Deliver),
+    pub fn repair(&self, trace: &Trace) -> Option<AnyIntervention> {
+        Some(match &self.intervention {
+            AnyIntervention::Message(name, MessageFault::Hold) => {
+                AnyIntervention::Message(*name, MessageFault::Deliver)
+            }
             _ if self.is_repair() || self.stretch(trace).is_none() => return None,
-            Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
-            Act::Pause(node) => Act::Resume(node.clone()),
-            Act::Clock(node, ..) => Act::Clock(node.clone(), 0, TRUE_RATE_PPM),
-            Act::Disk(node, _) => Act::Disk(node.clone(), None),
-            _ => Act::Heal,
+            AnyIntervention::Crash(node) | AnyIntervention::CrashAfter(node, _) => {
+                AnyIntervention::Restart(node.clone())
+            }
+            AnyIntervention::Pause(node) => AnyIntervention::Resume(node.clone()),
+            AnyIntervention::Clock(node, ..) => {
+                AnyIntervention::Clock(node.clone(), 0, TRUE_RATE_PPM)
+            }
+            AnyIntervention::Disk(node, _) => AnyIntervention::Disk(node.clone(), None),
+            _ => AnyIntervention::Heal,
         })
     }
 
     /// Returns its entry in the run's interventions.
     pub fn planned<'t>(&self, trace: &'t Trace) -> Option<&'t PlannedIntervention> {
-        trace.acts.iter().find(|act| act.source == Source::Link(self.index as u32))
+        trace
+            .interventions
+            .iter()
+            .find(|intervention| intervention.source == Source::Link(self.index as u32))
     }
 
     /// Completes "your …".
     pub fn noun(&self) -> &'static str {
-        match self.act {
-            Act::Crash(_) | Act::CrashAfter(..) => "crash",
-            Act::Pause(_) => "pause",
-            Act::Split(_) | Act::Cut(..) => "cut",
+        match self.intervention {
+            AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => "crash",
+            AnyIntervention::Pause(_) => "pause",
+            AnyIntervention::Split(_) | AnyIntervention::Cut(..) => "cut",
             _ if self.is_repair() => "repair",
             _ => "fault",
         }
@@ -110,18 +127,18 @@ impl Addition {
 
     pub fn is_repair(&self) -> bool {
         matches!(
-            self.act,
-            Act::Restart(_)
-                | Act::Resume(_)
-                | Act::Heal
-                | Act::Disk(_, None)
-                | Act::Clock(_, 0, TRUE_RATE_PPM)
+            self.intervention,
+            AnyIntervention::Restart(_)
+                | AnyIntervention::Resume(_)
+                | AnyIntervention::Heal
+                | AnyIntervention::Disk(_, None)
+                | AnyIntervention::Clock(_, 0, TRUE_RATE_PPM)
         )
     }
 
     /// Returns the smaller side of a split in two.
     pub fn smaller_side(&self, trace: &Trace) -> Option<Vec<NodeId>> {
-        let Act::Split(groups) = &self.act else { return None };
+        let AnyIntervention::Split(groups) = &self.intervention else { return None };
         let all = (0..).map(NodeId).take(trace.cast.len());
         let (first, rest): (Vec<NodeId>, Vec<NodeId>) =
             all.partition(|node| groups[0].contains(&Target::Node(*node)));
@@ -134,13 +151,13 @@ impl Addition {
     }
 }
 
-/// Whether `act`, which is injected at this event, may be the start of `stretch`.
-fn begins(act: &Act, injected: u32, stretch: &Stretch) -> bool {
-    match act {
-        Act::CrashAfter(Target::Node(node), _) => {
+/// Whether `intervention`, which is injected at this event, may be the start of `stretch`.
+fn begins(intervention: &AnyIntervention, injected: u32, stretch: &Stretch) -> bool {
+    match intervention {
+        AnyIntervention::CrashAfter(Target::Node(node), _) => {
             stretch.from >= injected && stretch.kind == StretchKind::Down(*node)
         }
-        Act::Command(..) | Act::Message(..) => false,
+        AnyIntervention::Command(..) | AnyIntervention::Message(..) => false,
         _ => stretch.from == injected,
     }
 }

@@ -66,11 +66,11 @@ impl Requests {
         baselines: &Baselines,
     ) -> Requests {
         let Some(place) = place else { return Requests::default() };
-        if link.acts.is_empty() || link.skips.iter().any(|skip| skip == "all") {
+        if link.interventions.is_empty() || link.skips.iter().any(|skip| skip == "all") {
             return Requests::default();
         }
         match script_in(lesson, place, link) {
-            Some(script) if script.acts.len() < link.acts.len() => {
+            Some(script) if script.interventions.len() < link.interventions.len() => {
                 let unedited = Link { params: link.params.clone(), ..script };
                 Requests::read(lesson, &baselines.run(lesson, &unedited))
             }
@@ -86,7 +86,7 @@ impl Requests {
     pub fn release(&self, mut link: Link, since: Time) -> Link {
         for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
-                link.acts.remove(kept.index);
+                link.interventions.remove(kept.index);
                 link.skips.retain(|skip| *skip != kept.line.to_string());
             }
         }
@@ -123,7 +123,7 @@ impl Requests {
         let request = displaced?;
         let is_overdue = request.usual < since;
         let time = if is_overdue { since.after(OVERDUE_WAIT) } else { request.usual };
-        next.acts.push(format!("{}.{}", time.exact(), request.text));
+        next.interventions.push(format!("{}.{}", time.exact(), request.text));
         next.skips.push(request.line.to_string());
         Some(next)
     }
@@ -137,7 +137,10 @@ impl Requests {
         since: Time,
     ) -> Option<String> {
         let (line, time) = later_fault(&declared_lines(lesson, trace))?;
-        let planned = trace.acts.iter().find(|act| act.source == Source::Script(line))?;
+        let planned = trace
+            .interventions
+            .iter()
+            .find(|intervention| intervention.source == Source::Script(line))?;
         let is_stalled = planned.time.is_none() && !planned.skipped;
         let is_kept = link.skips.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
         (is_stalled && !is_kept && time > since).then(|| format!("{line}.{}", time.exact()))
@@ -160,11 +163,12 @@ impl Request {
             return None;
         }
         let follows_a_fault = |time: Time| {
-            let mut all = link.acts.iter().filter_map(|act| split_time(act));
+            let mut all =
+                link.interventions.iter().filter_map(|intervention| split_time(intervention));
             time > self.usual && all.any(|(other, _)| other.after(OVERDUE_WAIT) == time)
         };
-        link.acts.iter().enumerate().find_map(|(index, act)| {
-            let (time, text) = split_time(act)?;
+        link.interventions.iter().enumerate().find_map(|(index, intervention)| {
+            let (time, text) = split_time(intervention)?;
             let is_kept = text == self.text && (time == self.usual || follows_a_fault(time));
             is_kept.then_some(Kept { line: self.line, index, time })
         })
@@ -188,5 +192,9 @@ pub fn timed_line(skip: &str) -> Option<(u32, Time)> {
 
 /// Returns the time at which this line of the script is due, if it is ever triggered.
 fn time_of(trace: &Trace, line: u32) -> Option<Time> {
-    trace.acts.iter().find(|act| act.source == Source::Script(line) && !act.skipped)?.time
+    trace
+        .interventions
+        .iter()
+        .find(|intervention| intervention.source == Source::Script(line) && !intervention.skipped)?
+        .time
 }

@@ -13,7 +13,7 @@ use kept_requests::{Kept, Requests};
 use lesson::AnyLesson;
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::link::intervention::{Act, split_time};
+use lesson::link::intervention::{AnyIntervention, split_time};
 use lesson::run::Trace;
 use lesson::run::trace::Source;
 use lesson::telling::AnyStory;
@@ -56,7 +56,7 @@ impl Edits {
         let script = script_in(lesson, place, link);
         let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
         let mut edits = Edits::default();
-        if (&script.acts, &script.skips) != (&link.acts, &link.skips) {
+        if (&script.interventions, &script.skips) != (&link.interventions, &link.skips) {
             let unedited = Link { params: link.params.clone(), ..script.clone() };
             let unedited = baselines.run(lesson, &unedited);
             let kept = Requests::read(lesson, &unedited).kept_in(link);
@@ -142,11 +142,11 @@ impl Edits {
         kept: &[Kept],
     ) {
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
-        let mut missing: Vec<&String> = script.acts.iter().collect();
-        for planned in &trace.acts {
+        let mut missing: Vec<&String> = script.interventions.iter().collect();
+        for planned in &trace.interventions {
             let Source::Link(index) = planned.source else { continue };
             let index = index as usize;
-            let text = &link.acts[index];
+            let text = &link.interventions[index];
             if let Some(position) = missing.iter().position(|other| *other == text) {
                 missing.remove(position);
                 continue;
@@ -154,9 +154,11 @@ impl Edits {
             if planned.unread.is_some() || kept.iter().any(|kept| kept.index == index) {
                 continue;
             }
-            let Ok((_, act)) = Act::parse(&commands, &trace.cast, text) else { continue };
-            let addition = Addition::new(trace, index, act, planned);
-            if is_request(lesson, &addition.act) {
+            let Ok((_, intervention)) = AnyIntervention::parse(&commands, &trace.cast, text) else {
+                continue;
+            };
+            let addition = Addition::new(trace, index, intervention, planned);
+            if is_request(lesson, &addition.intervention) {
                 self.depart_at(planned.event.unwrap_or(addition.event + 1));
                 self.requests.push(addition);
             } else if planned.event.is_some() && planned.void.is_none() && !self.repeats(&addition)
@@ -174,17 +176,22 @@ impl Edits {
 
     /// Whether an earlier fault does the same at the same event, such as dropping one message.
     fn repeats(&self, addition: &Addition) -> bool {
-        self.faults.iter().any(|fault| fault.act == addition.act && fault.event == addition.event)
+        self.faults.iter().any(|fault| {
+            fault.intervention == addition.intervention && fault.event == addition.event
+        })
     }
 
     /// Finds the lines of the default script that only one of the runs skips.
     fn compare_skips(&mut self, trace: &Trace, unedited: &Trace, kept: &[Kept]) {
-        for ours in &trace.acts {
+        for ours in &trace.interventions {
             let Source::Script(line) = ours.source else { continue };
             if kept.iter().any(|kept| kept.line == line) {
                 continue;
             }
-            let theirs = unedited.acts.iter().find(|act| act.source == ours.source);
+            let theirs = unedited
+                .interventions
+                .iter()
+                .find(|intervention| intervention.source == ours.source);
             let Some(theirs) = theirs.filter(|theirs| theirs.skipped != ours.skipped) else {
                 continue;
             };
@@ -223,9 +230,9 @@ fn without_drawer_settings(
     };
     let own = first_script(&plain)?;
     if hidden.iter().any(|name| link.param(name) != plain.param(name))
-        || own.acts != first_script(link)?.acts
+        || own.interventions != first_script(link)?.interventions
     {
-        (plain.acts, plain.skips) = (own.acts, own.skips);
+        (plain.interventions, plain.skips) = (own.interventions, own.skips);
     }
     Some(plain)
 }
@@ -242,8 +249,8 @@ fn with_rules_on(link: &Link, rules: &[&Rule]) -> Link {
     link.clone().with_param("off", Some(text.as_str()).filter(|text| !text.is_empty()))
 }
 
-/// Whether `act` is a command that the pattern does not count as a fault.
-pub fn is_request(lesson: &dyn AnyLesson, act: &Act) -> bool {
-    let Act::Command(_, verb, _) = act else { return false };
+/// Whether `intervention` is a command that the pattern does not count as a fault.
+pub fn is_request(lesson: &dyn AnyLesson, intervention: &AnyIntervention) -> bool {
+    let AnyIntervention::Command(_, verb, _) = intervention else { return false };
     lesson.fault_commands().iter().all(|(fault, _)| fault != verb)
 }

@@ -39,8 +39,8 @@ pub fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values)
     let scripts = [story.scripts((index, further), values), vec![None]].concat();
     let with_script = |script: Option<String>| {
         let Some(script) = script else { return own.clone() };
-        let Link { acts, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
-        Link { acts, skips, ..own.clone() }
+        let Link { interventions, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
+        Link { interventions, skips, ..own.clone() }
     };
     scripts.into_iter().map(with_script).collect()
 }
@@ -49,8 +49,10 @@ pub fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values)
 pub fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Link> {
     let values = lesson.params().resolve(&link.params).0;
     let all = scripted(lesson, place, &values).into_iter();
-    let contained = all.filter(|script| script.acts.iter().all(|act| link.acts.contains(act)));
-    contained.max_by_key(|script| (script.skips == link.skips, script.acts.len()))
+    let contained = all.filter(|script| {
+        script.interventions.iter().all(|intervention| link.interventions.contains(intervention))
+    });
+    contained.max_by_key(|script| (script.skips == link.skips, script.interventions.len()))
 }
 
 /// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.

@@ -5,7 +5,7 @@ use super::clock_texts;
 use super::impact::keeps_state;
 use crate::edits::additions::Addition;
 use lesson::kit::words::{capitalize, listed};
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::link::intervention::Target::{self, Node};
 use lesson::live::duration;
 use lesson::run::Trace;
@@ -27,26 +27,30 @@ pub struct FaultTexts<'t> {
 impl FaultTexts<'_> {
     pub fn title(self, fault: &Addition) -> String {
         let about = |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun(node)));
-        match fault.act {
-            Act::CrashAfter(Node(node), _) if fault.stretch(self.trace).is_none() => {
+        match fault.intervention {
+            AnyIntervention::CrashAfter(Node(node), _) if fault.stretch(self.trace).is_none() => {
                 about(node, "is set to crash")
             }
-            Act::Crash(Node(node)) | Act::CrashAfter(Node(node), _) => about(node, "crashes"),
-            Act::Restart(Node(node)) => about(node, "restarts"),
-            Act::Pause(Node(node)) => about(node, "pauses"),
-            Act::Resume(Node(node)) => about(node, "resumes"),
-            Act::Clock(Node(node), offset, rate) => {
+            AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
+                about(node, "crashes")
+            }
+            AnyIntervention::Restart(Node(node)) => about(node, "restarts"),
+            AnyIntervention::Pause(Node(node)) => about(node, "pauses"),
+            AnyIntervention::Resume(Node(node)) => about(node, "resumes"),
+            AnyIntervention::Clock(Node(node), offset, rate) => {
                 format!("The clock of {} {}", self.noun(node), clock_texts::change(offset, rate))
             }
-            Act::Disk(Node(node), None) => format!("The disk of {} is repaired", self.noun(node)),
-            Act::Disk(Node(node), Some(span)) => {
+            AnyIntervention::Disk(Node(node), None) => {
+                format!("The disk of {} is repaired", self.noun(node))
+            }
+            AnyIntervention::Disk(Node(node), Some(span)) => {
                 format!("The disk of {} takes {} per write", self.noun(node), duration(span))
             }
-            Act::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
-            Act::Split(_) => self.split_title(fault),
-            Act::Cut(ref from, ref to) => self.cut_title(from, to),
-            Act::Heal => "The network is repaired".to_string(),
-            Act::Message(name, kind) => {
+            AnyIntervention::Command(Node(node), ..) => format!("A fault at {}", self.noun(node)),
+            AnyIntervention::Split(_) => self.split_title(fault),
+            AnyIntervention::Cut(ref from, ref to) => self.cut_title(from, to),
+            AnyIntervention::Heal => "The network is repaired".to_string(),
+            AnyIntervention::Message(name, kind) => {
                 format!("A message to {} is {}", self.noun(name.to), participle(kind))
             }
             _ => fault.description.clone(),
@@ -57,22 +61,24 @@ impl FaultTexts<'_> {
     pub fn meaning(self, fault: &Addition) -> String {
         let disturbance = self.disturbance(fault);
         let own = disturbance.and_then(|it| self.story.meaning_of(self.trace, &it, fault.event));
-        match (own, &fault.act) {
-            (Some(own), Act::Message(..)) => format!("{} {own}", self.general_meaning(fault)),
+        match (own, &fault.intervention) {
+            (Some(own), AnyIntervention::Message(..)) => {
+                format!("{} {own}", self.general_meaning(fault))
+            }
             (Some(own), _) => own,
             (None, _) => self.general_meaning(fault),
         }
     }
 
     fn disturbance(self, fault: &Addition) -> Option<Disturbance> {
-        Some(match fault.act {
-            Act::Crash(Node(node)) | Act::CrashAfter(Node(node), _) => {
+        Some(match fault.intervention {
+            AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
                 fault.stretch(self.trace).map(|_| Disturbance::Crash(node))?
             }
-            Act::Restart(Node(node)) => Disturbance::Restart(node),
-            Act::Pause(Node(node)) => Disturbance::Pause(node),
-            Act::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
-            Act::Message(name, kind) => {
+            AnyIntervention::Restart(Node(node)) => Disturbance::Restart(node),
+            AnyIntervention::Pause(Node(node)) => Disturbance::Pause(node),
+            AnyIntervention::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
+            AnyIntervention::Message(name, kind) => {
                 let index = self.trace.letters.iter().position(|it| it.name == name)?;
                 Disturbance::Message(index, kind)
             }
@@ -81,29 +87,37 @@ impl FaultTexts<'_> {
     }
 
     fn general_meaning(self, fault: &Addition) -> String {
-        let sentence = match &fault.act {
-            Act::CrashAfter(..) if fault.stretch(self.trace).is_none() => {
+        let sentence = match &fault.intervention {
+            AnyIntervention::CrashAfter(..) if fault.stretch(self.trace).is_none() => {
                 "It never sends that many messages in this run, so it stays up."
             }
-            Act::Crash(_) | Act::CrashAfter(..) => {
+            AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => {
                 "It misses every message that arrives while it is down."
             }
-            Act::Restart(_) => "It runs again, but has missed any message that arrived meanwhile.",
-            Act::Pause(_) => {
+            AnyIntervention::Restart(_) => {
+                "It runs again, but has missed any message that arrived meanwhile."
+            }
+            AnyIntervention::Pause(_) => {
                 "It keeps its memory but does nothing, so its messages wait until it resumes. To \
                  the others, that looks like a crash."
             }
-            Act::Resume(_) => "It goes on where it stopped, with any messages that have waited.",
-            Act::Split(_) => "Every message across the cut is lost, and its sender is not told.",
-            Act::Heal => "New messages get through again, but those that were lost stay lost.",
-            Act::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
-            Act::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
-            Act::Disk(_, Some(_)) => {
+            AnyIntervention::Resume(_) => {
+                "It goes on where it stopped, with any messages that have waited."
+            }
+            AnyIntervention::Split(_) => {
+                "Every message across the cut is lost, and its sender is not told."
+            }
+            AnyIntervention::Heal => {
+                "New messages get through again, but those that were lost stay lost."
+            }
+            AnyIntervention::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
+            AnyIntervention::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
+            AnyIntervention::Disk(_, Some(_)) => {
                 "This matters only where the node waits for a write to reach its disk (fsync). It \
                  keeps running meanwhile, and the network is as fast as before."
             }
-            Act::Disk(_, None) => "Its writes take their usual time again.",
-            Act::Message(_, kind) => return self.message_meaning(fault, *kind),
+            AnyIntervention::Disk(_, None) => "Its writes take their usual time again.",
+            AnyIntervention::Message(_, kind) => return self.message_meaning(fault, *kind),
             _ => &self.trace.record(fault.injected).text,
         };
         sentence.to_string()
@@ -192,8 +206,8 @@ impl FaultTexts<'_> {
     }
 
     /// Quotes a command for `node`, without that node's name.
-    pub fn command(self, node: NodeId, act: &PlannedIntervention) -> String {
-        quote(act.text.trim_start_matches(&format!("{}: ", self.trace.name(node))))
+    pub fn command(self, node: NodeId, intervention: &PlannedIntervention) -> String {
+        quote(intervention.text.trim_start_matches(&format!("{}: ", self.trace.name(node))))
     }
 
     pub fn noun(self, node: NodeId) -> String {

@@ -2,7 +2,7 @@
 //! or holds up.
 
 use crate::edits::additions::Addition;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::trace::{Ending, Message, PlannedIntervention, RecordKind, Stretch, StretchKind};
 use sim::fault::MessageFault;
@@ -40,7 +40,12 @@ pub(crate) fn hits<'t>(
     for event in stretch.from + 1..stretch.to.unwrap_or(trace.last() + 1) {
         all.extend(step_hit(trace, stretch, event).map(|hit| (event, hit)));
     }
-    all.extend(trace.acts.iter().filter_map(|act| postponed(trace, baseline, stretch, act)));
+    all.extend(
+        trace
+            .interventions
+            .iter()
+            .filter_map(|intervention| postponed(trace, baseline, stretch, intervention)),
+    );
     sort_by_key(&mut all, |(event, _)| *event);
     all
 }
@@ -53,7 +58,9 @@ impl Hit<'_> {
                 let is_same = usual.name == message.name && usual.sent == message.sent;
                 is_same && matches!(usual.ending, Ending::Lost(..))
             }),
-            Hit::Refused(_, act) => usual_act(baseline, act).is_some_and(|it| it.void.is_some()),
+            Hit::Refused(_, intervention) => {
+                usual_intervention(baseline, intervention).is_some_and(|it| it.void.is_some())
+            }
             _ => false,
         }
     }
@@ -86,16 +93,19 @@ pub(crate) fn keeps_state(trace: &Trace, node: NodeId, event: u32) -> bool {
 }
 
 /// Returns the entry of `baseline` for the same intervention, preferably at the same time.
-pub(super) fn usual_act<'b>(
+pub(super) fn usual_intervention<'b>(
     baseline: &'b Trace,
-    act: &PlannedIntervention,
+    intervention: &PlannedIntervention,
 ) -> Option<&'b PlannedIntervention> {
-    let same = baseline.acts.iter().filter(|it| it.text == act.text && it.event.is_some());
-    same.max_by_key(|it| (it.time == act.time, it.source == act.source))
+    let same = baseline
+        .interventions
+        .iter()
+        .filter(|it| it.text == intervention.text && it.event.is_some());
+    same.max_by_key(|it| (it.time == intervention.time, it.source == intervention.source))
 }
 
 fn message_hit<'t>(fault: &Addition, trace: &'t Trace) -> Option<(u32, Hit<'t>)> {
-    let Act::Message(name, kind) = fault.act else { return None };
+    let AnyIntervention::Message(name, kind) = fault.intervention else { return None };
     let message = fault.message(trace)?;
     match (kind, message.ending) {
         (MessageFault::Duplicate, _) => {
@@ -145,7 +155,7 @@ fn step_hit<'t>(trace: &'t Trace, stretch: &Stretch, event: u32) -> Option<Hit<'
     let node = record.node?;
     match record.kind {
         RecordKind::Command if stretch.kind == StretchKind::Down(node) => {
-            Some(Hit::Refused(node, &trace.acts[record.act? as usize]))
+            Some(Hit::Refused(node, &trace.interventions[record.intervention? as usize]))
         }
         RecordKind::Forced if stretch.kind == StretchKind::Slow(node) => Some(Hit::Written(node)),
         _ => None,
@@ -157,11 +167,14 @@ fn postponed<'t>(
     trace: &Trace,
     baseline: &Trace,
     stretch: &Stretch,
-    act: &'t PlannedIntervention,
+    intervention: &'t PlannedIntervention,
 ) -> Option<(u32, Hit<'t>)> {
-    let due = act.time.filter(|time| !act.skipped && is_during(trace, stretch, *time))?;
-    let usual = baseline.record(usual_act(baseline, act)?.event?);
+    let due = intervention
+        .time
+        .filter(|time| !intervention.skipped && is_during(trace, stretch, *time))?;
+    let usual = baseline.record(usual_intervention(baseline, intervention)?.event?);
     let node = usual.node.filter(|node| stretch.kind == StretchKind::Paused(*node))?;
-    let waits = usual.kind == RecordKind::Command && act.event.is_none_or(|it| it > stretch.from);
-    waits.then(|| (trace.event_at(due), Hit::Postponed(node, act)))
+    let waits =
+        usual.kind == RecordKind::Command && intervention.event.is_none_or(|it| it > stretch.from);
+    waits.then(|| (trace.event_at(due), Hit::Postponed(node, intervention)))
 }

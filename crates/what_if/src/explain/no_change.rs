@@ -8,7 +8,7 @@ use crate::compare::{Comparison, is_lasting};
 use crate::edits::Edits;
 use crate::edits::additions::Addition;
 use lesson::kit::words::{capitalize, counted};
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::live::duration;
 use lesson::run::Trace;
 use lesson::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
@@ -44,9 +44,10 @@ impl NoChange<'_> {
             let mut own = all.clone();
             own.retain(|(_, hit)| !hit.is_usual(self.baseline));
             may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
-            may_delay |= matches!(fault.act, Act::Command(..));
-            may_delay |= matches!(fault.act, Act::Message(_, MessageFault::Hold))
-                && fault.message(self.texts.trace).is_some();
+            may_delay |= matches!(fault.intervention, AnyIntervention::Command(..));
+            may_delay |=
+                matches!(fault.intervention, AnyIntervention::Message(_, MessageFault::Hold))
+                    && fault.message(self.texts.trace).is_some();
             sentences.extend(self.head_start(fault));
             if all.is_empty() {
                 sentences.extend(self.without_hits(fault));
@@ -113,7 +114,7 @@ impl NoChange<'_> {
                     "Each message across your {noun} is stopped by another fault anyway."
                 ));
             }
-            StretchKind::Cut(_) if matches!(fault.act, Act::Cut(..)) => {
+            StretchKind::Cut(_) if matches!(fault.intervention, AnyIntervention::Cut(..)) => {
                 (None, "message travels in the blocked direction".to_string())
             }
             StretchKind::Cut(_) => (None, "message has to cross it".to_string()),
@@ -145,10 +146,10 @@ impl NoChange<'_> {
     }
 
     fn without_interval(&self, fault: &Addition) -> Option<String> {
-        let kind = match fault.act {
-            Act::Message(_, kind) => kind,
-            Act::Command(..) => return Some(self.traffic()),
-            Act::CrashAfter(..) => {
+        let kind = match fault.intervention {
+            AnyIntervention::Message(_, kind) => kind,
+            AnyIntervention::Command(..) => return Some(self.traffic()),
+            AnyIntervention::CrashAfter(..) => {
                 return Some("The node never sends the message that would crash it.".to_string());
             }
             _ => return None,
@@ -259,11 +260,19 @@ impl NoChange<'_> {
                 }
             }
             Hit::Repeated(message) => texts.repetition(event, message),
-            Hit::Postponed(node, act) if act.event.is_some() && act.void.is_none() => {
-                format!("The step {} only waits until your pause ends.", texts.command(node, act))
+            Hit::Postponed(node, intervention)
+                if intervention.event.is_some() && intervention.void.is_none() =>
+            {
+                format!(
+                    "The step {} only waits until your pause ends.",
+                    texts.command(node, intervention)
+                )
             }
-            Hit::Refused(node, act) | Hit::Postponed(node, act) => {
-                format!("Your {noun} stops {}, but no result needs it.", texts.command(node, act))
+            Hit::Refused(node, intervention) | Hit::Postponed(node, intervention) => {
+                format!(
+                    "Your {noun} stops {}, but no result needs it.",
+                    texts.command(node, intervention)
+                )
             }
             Hit::Written(node) => {
                 let writes = counted(hits.len(), "write");

@@ -2,7 +2,7 @@
 //! longer happens, comes too early, or is ended too.
 
 use super::fault_texts::FaultTexts;
-use super::impact::usual_act;
+use super::impact::usual_intervention;
 use crate::edits::Edits;
 use crate::edits::additions::Addition;
 use lesson::live::duration;
@@ -39,8 +39,13 @@ impl<'t> Clashes<'t> {
             scripted.retain(|it| *it != own);
         }
         let mut it = Clashes { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
-        it.preempted = trace.acts.iter().filter_map(|act| it.preemption(act)).collect();
-        let early_repairs = trace.acts.iter().filter_map(|act| it.early_repair(act));
+        it.preempted = trace
+            .interventions
+            .iter()
+            .filter_map(|intervention| it.preemption(intervention))
+            .collect();
+        let early_repairs =
+            trace.interventions.iter().filter_map(|intervention| it.early_repair(intervention));
         let overreaches = edits.faults.iter().filter_map(|repair| it.overreach(repair));
         early_repairs.chain(it.omission()).chain(overreaches).collect()
     }
@@ -81,15 +86,15 @@ impl<'t> Clashes<'t> {
         Some(Clash { event: event.max(self.edits.onset()), text })
     }
 
-    fn preemption(&self, act: &PlannedIntervention) -> Option<u32> {
-        let event = self.newly_void(act)?;
+    fn preemption(&self, intervention: &PlannedIntervention) -> Option<u32> {
+        let event = self.newly_void(intervention)?;
         let is_stop = matches!(self.trace.fault_kind(event)?, FaultKind::Crash | FaultKind::Pause);
         (is_stop && self.has_stopped(self.trace.record(event).node?, event)).then_some(event)
     }
 
-    fn early_repair(&self, act: &PlannedIntervention) -> Option<Clash> {
-        let event = self.newly_void(act)?;
-        let usual_event = usual_act(self.baseline, act)?.event;
+    fn early_repair(&self, intervention: &PlannedIntervention) -> Option<Clash> {
+        let event = self.newly_void(intervention)?;
+        let usual_event = usual_intervention(self.baseline, intervention)?.event;
         let usual = self.baseline.stretches.iter().find(|it| it.to == usual_event)?;
         let mut same = self.scripted().filter(|it| it.kind == usual.kind);
         same.next().filter(|first| first.from > event)?;
@@ -126,9 +131,11 @@ impl<'t> Clashes<'t> {
     }
 
     /// Returns the event of a step of the script that has an effect only in the baseline.
-    fn newly_void(&self, act: &PlannedIntervention) -> Option<u32> {
-        let event = act.event.filter(|event| act.void.is_some() && !self.is_by_reader(*event))?;
-        usual_act(self.baseline, act)?.void.is_none().then_some(event)
+    fn newly_void(&self, intervention: &PlannedIntervention) -> Option<u32> {
+        let event = intervention
+            .event
+            .filter(|event| intervention.void.is_some() && !self.is_by_reader(*event))?;
+        usual_intervention(self.baseline, intervention)?.void.is_none().then_some(event)
     }
 
     /// Whether a crash or a pause of the reader has stopped `node` at `event`.

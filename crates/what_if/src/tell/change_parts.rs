@@ -83,7 +83,10 @@ impl Teller<'_> {
 
     fn tell_void_faults(&self, telling: &mut Telling) {
         for (number, fault) in self.edits.idle.iter().enumerate() {
-            let Some(why) = fault.planned(self.trace).and_then(|act| act.void) else { continue };
+            let Some(why) = fault.planned(self.trace).and_then(|intervention| intervention.void)
+            else {
+                continue;
+            };
             let title = label(format!("Your {} has no effect", fault.noun()));
             let part = ToldPart::new(numbered(VOID, number), fault.injected, title);
             let text = format!("“{}” changes nothing here, because {why}.", fault.description);

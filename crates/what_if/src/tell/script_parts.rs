@@ -4,25 +4,25 @@ use super::length::shorten;
 use super::{Teller, numbered};
 use crate::edits::additions::Addition;
 use crate::explain::fault_texts::FaultTexts;
-use lesson::link::intervention::{Act, Target};
+use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::trace::{Stretch, StretchKind};
 use lesson::telling::{Telling, ToldPart, label};
 
 const SCRIPTED_FAULT: &str = "other-fault";
 
 /// Returns the crash, the pause or the cut that begins `stretch`.
-fn act_of(stretch: &Stretch) -> Option<Act> {
+fn intervention_of(stretch: &Stretch) -> Option<AnyIntervention> {
     match &stretch.kind {
-        StretchKind::Down(node) => Some(Act::Crash(Target::Node(*node))),
-        StretchKind::Paused(node) => Some(Act::Pause(Target::Node(*node))),
+        StretchKind::Down(node) => Some(AnyIntervention::Crash(Target::Node(*node))),
+        StretchKind::Paused(node) => Some(AnyIntervention::Pause(Target::Node(*node))),
         StretchKind::Cut(pairs) => {
             let (sender, receiver) = *pairs.first()?;
             let blocked = pairs.iter().filter(|(from, _)| *from == sender);
             let far_side = blocked.map(|(_, to)| Target::Node(*to)).collect();
             if pairs.contains(&(receiver, sender)) {
-                return Some(Act::Split(vec![far_side]));
+                return Some(AnyIntervention::Split(vec![far_side]));
             }
-            Some(Act::Cut(vec![Target::Node(sender)], far_side))
+            Some(AnyIntervention::Cut(vec![Target::Node(sender)], far_side))
         }
         StretchKind::Skewed(_) | StretchKind::Slow(_) => None,
     }
@@ -45,7 +45,12 @@ impl Teller<'_> {
     }
 
     fn fault_behind(&self, stretch: &Stretch) -> Option<Addition> {
-        let index = self.trace.record(stretch.from).act? as usize;
-        Some(Addition::new(self.trace, index, act_of(stretch)?, &self.trace.acts[index]))
+        let index = self.trace.record(stretch.from).intervention? as usize;
+        Some(Addition::new(
+            self.trace,
+            index,
+            intervention_of(stretch)?,
+            &self.trace.interventions[index],
+        ))
     }
 }

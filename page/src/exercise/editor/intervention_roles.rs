@@ -19,11 +19,11 @@ const ROLES: [(Role, &str, &str); 2] =
 pub(super) fn roles(form: &Form) -> Html {
     let session = &form.panel.session;
     let roles = form.draft.roles(&session.link);
-    let own = session.trace.acts.iter().filter_map(|planned| match planned.source {
+    let own = session.trace.interventions.iter().filter_map(|planned| match planned.source {
         Source::Link(index) => Some(item(form, index, planned, *roles.get(index as usize)?)),
         Source::Script(_) | Source::Given(_) => None,
     });
-    let mut interventions = session.trace.acts.iter();
+    let mut interventions = session.trace.interventions.iter();
     let is_scripted = interventions
         .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
     let all = |role: Role, label: &'static str, test: &'static str| {
@@ -68,7 +68,7 @@ fn item(form: &Form, index: u32, planned: &PlannedIntervention, current_role: Ro
                 data-test={format!("role-{test}-{index}")} {onclick}>{ label }</button>
         }
     };
-    let remove = form.panel.send.reform(move |()| Action::RemoveAct(index));
+    let remove = form.panel.send.reform(move |()| Action::RemoveIntervention(index));
     html! {
         <li>
             <span class="grow">

@@ -62,7 +62,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
             <h3 class="budget-title">{ "Allowed interventions" }</h3>
             <ul class="budget" data-test="budget">{ for all.map(row) }</ul>
             // After a try, the feedback and the list of interventions need the room.
-            if panel.session.link.acts.is_empty() { <p class="hint">{ instructions }</p> }
+            if panel.session.link.interventions.is_empty() { <p class="hint">{ instructions }</p> }
         </>
     }
 }

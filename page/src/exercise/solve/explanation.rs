@@ -40,7 +40,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
                 } }</p>
             }
             if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
-                <MinimalityCheck link={Link { acts: Vec::new(), ..panel.session.hand_in() }}
+                <MinimalityCheck link={Link { interventions: Vec::new(), ..panel.session.hand_in() }}
                     count={used - 1} />
             }
             if !exercise.solved.is_empty() {

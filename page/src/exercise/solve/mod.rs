@@ -61,7 +61,7 @@ pub fn Solve(panel: &Panel) -> Html {
         };
     }
     let own: Vec<(u32, &PlannedIntervention)> =
-        session.trace.acts.iter().filter_map(own_intervention).collect();
+        session.trace.interventions.iter().filter_map(own_intervention).collect();
     // The explanation and the outcomes go below the settings. Above them, they would appear out of
     // view while the learner drags a slider.
     let has_settings = exercise.allows("set");

@@ -40,7 +40,7 @@ pub(super) fn item(panel: &Panel, index: u32, planned: &PlannedIntervention) -> 
                 if let Some(why) = why { <small>{ format!(" No effect: {why}.") }</small> }
             </span>
             <button class="button square small bare" aria-label={label.clone()} title={label}
-                data-test="take-back" onclick={panel.on(Action::RemoveAct(index))}>
+                data-test="take-back" onclick={panel.on(Action::RemoveIntervention(index))}>
                 { icon("cross") }</button>
         </li>
     }

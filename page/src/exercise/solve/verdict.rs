@@ -35,7 +35,11 @@ pub(super) fn verdict(panel: &Panel, attempt: &Attempt) -> Html {
 
 /// Whether the learner has tried something, and has seen that it does not solve the exercise.
 pub(super) fn has_failed(session: &Session, attempt: &Attempt) -> bool {
-    let has_acted = session.trace.acts.iter().any(|act| own_intervention(act).is_some());
+    let has_acted = session
+        .trace
+        .interventions
+        .iter()
+        .any(|intervention| own_intervention(intervention).is_some());
     (has_acted || attempt.spent.count > 0) && !attempt.is_solved() && !session.awaits_result()
 }
 

@@ -9,7 +9,7 @@ use super::action_bar::action_button;
 use crate::chunks::{LoadState, Place, Urgency, use_chunks};
 use crate::panel::Panel;
 use crate::stage::choices::{Effect, perform};
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use offers::{Offer, offers};
 use patternscope::patterns::catalog;
 use pick_list::PickList;
@@ -117,18 +117,20 @@ fn chooser(props: ChooserProps) -> Html {
     }
 }
 
-/// Returns the handler that carries out `act`, or else opens the menu of `target`.
+/// Returns the handler that carries out `intervention`, or else opens the menu of `target`.
 fn choose(
     panel: &Panel,
     close: &Callback<()>,
     target: Option<Target>,
-    act: Option<(Time, Act)>,
+    intervention: Option<(Time, AnyIntervention)>,
 ) -> Callback<MouseEvent> {
     let panel = panel.clone();
     close.reform(move |_| {
         panel.send.emit(Action::Hover(None));
-        match &act {
-            Some((time, act)) => perform(&panel, Effect::InPlace, act, Some(*time)),
+        match &intervention {
+            Some((time, intervention)) => {
+                perform(&panel, Effect::InPlace, intervention, Some(*time))
+            }
             None => panel.send.emit(Action::Select(target)),
         }
     })

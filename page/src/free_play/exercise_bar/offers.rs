@@ -17,7 +17,9 @@ impl Offer {
     /// Returns the pick that needs no list, because it is the only one and leads to a node's menu.
     pub fn only_menu(&self) -> Option<&Pick> {
         let has_form = matches!(self.control, Control::Command(_) | Control::Clock | Control::Disk);
-        self.picks.first().filter(|only| has_form && self.picks.len() == 1 && only.act.is_none())
+        self.picks
+            .first()
+            .filter(|only| has_form && self.picks.len() == 1 && only.intervention.is_none())
     }
 }
 
@@ -36,8 +38,9 @@ pub fn offers(session: &Session, usual: &[Button]) -> Vec<Offer> {
 fn look(control: Control, usual: &[Button]) -> (&str, Style) {
     match control {
         Control::Command(spec) => {
-            let does_it =
-                |it: &&Button| it.action.as_ref().is_some_and(|act| act.verb() == spec.verb);
+            let does_it = |it: &&Button| {
+                it.action.as_ref().is_some_and(|intervention| intervention.verb() == spec.verb)
+            };
             let same = usual.iter().find(does_it);
             // The usual label may name the preset arguments.
             let label = same.filter(|_| spec.args.is_empty()).map_or(spec.label, |it| &*it.label);
@@ -60,7 +63,7 @@ fn look(control: Control, usual: &[Button]) -> (&str, Style) {
 /// Returns the button's second line.
 fn detail<'p>(session: &Session, control: Control, picks: &'p [Pick]) -> &'p str {
     match (control, picks) {
-        (Control::Repair, []) if session.link.acts.is_empty() => "add a fault first",
+        (Control::Repair, []) if session.link.interventions.is_empty() => "add a fault first",
         (_, []) if control.verb().is_some_and(|verb| !session.has_room_for(verb)) => "none left",
         (_, []) => "not at this moment",
         (Control::Split, _) => "choose the sides",

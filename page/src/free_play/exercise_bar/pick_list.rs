@@ -24,9 +24,10 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     let line = |pick: &Pick| {
         let Highlight { enter, leave, .. } = panel.highlight(pick.target);
         let span = Span(WAITS_MS[*wait] * 1_000);
-        let act = pick.act.clone().map(|(time, act)| (time.after(span), act));
+        let intervention =
+            pick.intervention.clone().map(|(time, intervention)| (time.after(span), intervention));
         html! {
-            <button data-test="pick" onclick={choose(panel, close, pick.target, act)}
+            <button data-test="pick" onclick={choose(panel, close, pick.target, intervention)}
                 onpointerenter={enter} onpointerleave={leave}>{ &pick.label }</button>
         }
     };
@@ -45,7 +46,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     html! {
         <>
             if control.can_wait() {
-                <div class="pick-options">{ select("When", waits(session.act_time()), &wait) }</div>
+                <div class="pick-options">{ select("When", waits(session.intervention_time()), &wait) }</div>
             }
             if control.message_fault().is_some() && session.trace.letters.len() > UNFILTERED_MAX {
                 <div class="pick-options">

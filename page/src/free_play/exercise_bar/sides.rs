@@ -5,7 +5,7 @@ use super::{ChooserProps, choose};
 use crate::panel::{Highlight, Panel};
 use crate::text::time;
 use crate::widgets::node_picker::nodes;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use session::controls::{Filter, cut, picks, split};
 use sim::NodeId;
 use view::Target;
@@ -66,9 +66,14 @@ fn chips(panel: &Panel, label: &'static str, all: &[NodeId], chosen: &Chosen) ->
     }
 }
 
-fn submit(ChooserProps { panel, close, .. }: &ChooserProps, verb: &str, act: Option<Act>) -> Html {
-    let now = panel.session.act_time();
-    let onclick = act.map(|act| choose(panel, close, None, Some((now, act))));
+fn submit(
+    ChooserProps { panel, close, .. }: &ChooserProps,
+    verb: &str,
+    intervention: Option<AnyIntervention>,
+) -> Html {
+    let now = panel.session.intervention_time();
+    let onclick =
+        intervention.map(|intervention| choose(panel, close, None, Some((now, intervention))));
     html! {
         <div class="pick-submit">
             <button class="button primary" data-test="separate" disabled={onclick.is_none()}

@@ -5,13 +5,13 @@ use crate::stage::choices::action;
 use crate::stage::menu::duration_form::parse_duration;
 use crate::text;
 use crate::widgets::field::Select;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use sim::{Span, Time};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// The intervention that the fields describe, or the reason why they describe none.
-pub type Draft = Result<Act, String>;
+pub type Draft = Result<AnyIntervention, String>;
 
 pub fn labeled(label: &str, control: Html) -> Html {
     html! { <label class="add-field"><span>{ label }</span>{ control }</label> }
@@ -40,8 +40,8 @@ pub fn duration(typed: &str) -> Result<Span, String> {
 /// The form around `fields`, whose button adds `draft` at `time` or else at the current moment.
 pub fn form(panel: &Panel, draft: Draft, time: Option<Time>, fields: Html) -> Html {
     let session = &panel.session;
-    let action = draft.and_then(|act| {
-        let allowed = session.accepts(&act).then(|| action(session, &act, time));
+    let action = draft.and_then(|intervention| {
+        let allowed = session.accepts(&intervention).then(|| action(session, &intervention, time));
         allowed.ok_or_else(|| "The exercise does not allow this now.".to_string())
     });
     let obstacle = action.clone().err();
@@ -53,7 +53,7 @@ pub fn form(panel: &Panel, draft: Draft, time: Option<Time>, fields: Html) -> Ht
     let label = if session.playing {
         "Add it now".to_string()
     } else {
-        format!("Add it at {}", text::time(session.act_time()))
+        format!("Add it at {}", text::time(session.intervention_time()))
     };
     html! {
         <form {onsubmit}>

@@ -3,7 +3,7 @@
 use super::fields::{duration, form, labeled, menu, text_field};
 use crate::panel::Panel;
 use crate::stage::choices::message_name;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::trace::Message;
 use sim::fault::MessageFault;
 use yew::prelude::*;
@@ -55,5 +55,5 @@ pub fn MessageFields(Props { panel, kind }: &Props) -> Html {
     };
     let may_go_back = session.live.is_none() && *kind != MessageKind::Deliver;
     let time = session.fault_time(id, message).filter(|_| may_go_back);
-    form(panel, fault.map(|fault| Act::Message(message.name, fault)), time, fields)
+    form(panel, fault.map(|fault| AnyIntervention::Message(message.name, fault)), time, fields)
 }

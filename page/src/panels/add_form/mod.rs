@@ -69,7 +69,7 @@ fn offers(session: &Session) -> Vec<Offer> {
 pub fn AddForm(panel: &Panel) -> Html {
     let chosen = use_state(String::new);
     // More fields, or a longer list above them, must not push the button out of view.
-    use_effect_with((chosen.to_string(), panel.session.link.acts.len()), |_| {
+    use_effect_with((chosen.to_string(), panel.session.link.interventions.len()), |_| {
         scroll_into_view(".add-form:focus-within", (0.0, 8.0));
     });
     let offers = offers(&panel.session);

@@ -4,7 +4,7 @@ use super::fields::{form, labeled, menu};
 use crate::panel::Panel;
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
 use lesson::SortedSet;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::Trace;
 use sim::NodeId;
 use std::rc::Rc;
@@ -34,12 +34,12 @@ pub fn NetworkFields(Props { panel, kind }: &Props) -> Html {
     let is_whole = trace.stage().cuts(panel.session.cursor).is_empty();
     let draft = match kind {
         NetworkKind::Heal if is_whole => Err("No connection is cut at this moment."),
-        NetworkKind::Heal => Ok(Act::Heal),
+        NetworkKind::Heal => Ok(AnyIntervention::Heal),
         _ if chosen.is_empty() => Err("Choose the nodes on one side."),
         _ if others.is_empty() => Err("Leave a node for the other side."),
-        NetworkKind::Split => Ok(Act::split(chosen)),
-        NetworkKind::Cut if *direction == OUTGOING => Ok(Act::cut(chosen, others)),
-        NetworkKind::Cut => Ok(Act::cut(others, chosen)),
+        NetworkKind::Split => Ok(AnyIntervention::split(chosen)),
+        NetworkKind::Cut if *direction == OUTGOING => Ok(AnyIntervention::cut(chosen, others)),
+        NetworkKind::Cut => Ok(AnyIntervention::cut(others, chosen)),
     };
     let directions = html! {
         <>

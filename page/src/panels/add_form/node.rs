@@ -5,7 +5,7 @@ use crate::panel::Panel;
 use crate::stage::choices::status;
 use crate::stage::menu::clock_form;
 use crate::widgets::node_picker::node_select;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use sim::{NodeId, Status};
 use view::Target;
 use yew::prelude::*;
@@ -40,13 +40,15 @@ pub fn NodeFields(Props { panel, kind }: &Props) -> Html {
     let name = session.trace.name(node);
     let draft = match (kind, status(session, node)) {
         (NodeKind::Clock, _) => clock_form::read(&offset.trim().replace('−', "-"), rate.trim())
-            .map(|(offset, rate)| Act::Clock(node.into(), offset, rate))
+            .map(|(offset, rate)| AnyIntervention::Clock(node.into(), offset, rate))
             .ok_or_else(|| "Enter a time such as −2 s, and a speed such as 120%.".to_string()),
-        (NodeKind::Disk, _) => duration(&latency).map(|span| Act::Disk(node.into(), Some(span))),
-        (NodeKind::Crash, Status::Up | Status::Paused) => Ok(Act::crash(node)),
-        (NodeKind::Restart, Status::Down) => Ok(Act::restart(node)),
-        (NodeKind::Pause, Status::Up) => Ok(Act::pause(node)),
-        (NodeKind::Resume, Status::Paused) => Ok(Act::resume(node)),
+        (NodeKind::Disk, _) => {
+            duration(&latency).map(|span| AnyIntervention::Disk(node.into(), Some(span)))
+        }
+        (NodeKind::Crash, Status::Up | Status::Paused) => Ok(AnyIntervention::crash(node)),
+        (NodeKind::Restart, Status::Down) => Ok(AnyIntervention::restart(node)),
+        (NodeKind::Pause, Status::Up) => Ok(AnyIntervention::pause(node)),
+        (NodeKind::Resume, Status::Paused) => Ok(AnyIntervention::resume(node)),
         (_, Status::Up) => Err(format!("{name} is running at this moment.")),
         (_, Status::Paused) => Err(format!("{name} is paused at this moment.")),
         (_, Status::Down) => Err(format!("{name} is down at this moment.")),

@@ -28,7 +28,7 @@ pub fn RequestFields(Props { panel, spec }: &Props) -> Html {
     let draft = if arguments.lacks_option() {
         Err(format!("{} has nothing to choose from yet.", trace.name(to)))
     } else {
-        arguments.act.clone().ok_or_else(|| "Enter a whole number.".to_string())
+        arguments.intervention.clone().ok_or_else(|| "Enter a whole number.".to_string())
     };
     let label = if spec.args.iter().any(|it| it.label == "at") { "By" } else { "At" };
     let fields = html! {

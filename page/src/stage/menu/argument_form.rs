@@ -4,7 +4,7 @@
 use crate::stage::arguments::{Argument, use_arguments};
 use crate::text::capitalize;
 use crate::widgets::stop_slider::stop_slider;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::Trace;
 use lesson::{ArgKind, CommandSpec};
 use session::Session;
@@ -19,7 +19,7 @@ const CHIPS_MAX: usize = 4;
 #[derive(Properties, PartialEq)]
 pub struct Props {
     pub session: Rc<Session>,
-    pub send: Callback<Act>,
+    pub send: Callback<AnyIntervention>,
     pub spec: CommandSpec,
     pub node: NodeId,
 }

@@ -4,7 +4,7 @@
 use super::clock_dial::{ClockDial, Setting, format_offset};
 use super::duration_form::{DURATION, parse_duration};
 use crate::text;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use session::{Action, Session};
 use sim::time::parse_us;
 use sim::{LocalTime, NodeId};
@@ -98,7 +98,7 @@ fn ExactFields(ExactFieldsProps { props, preview }: &ExactFieldsProps) -> Html {
                 field.map_or_else(String::new, |field| field.value().trim().replace('−', "-"))
             };
             if let Some((offset_us, rate_ppm)) = read(&value(&offset), &value(&rate)) {
-                send.emit(session.add(&Act::Clock(node.into(), offset_us, rate_ppm)));
+                send.emit(session.add(&AnyIntervention::Clock(node.into(), offset_us, rate_ppm)));
             }
         })
     };

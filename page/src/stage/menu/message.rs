@@ -7,7 +7,7 @@ use crate::panel::Panel;
 use crate::stage::choices::{Choice, is_in_flight, message_choices};
 use crate::stage::choices::{message_name, status, suggested_delay};
 use crate::text::time;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use lesson::run::trace::Message;
 use session::{Action, Session};
 use sim::fault::MessageFault;
@@ -34,7 +34,7 @@ pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
 pub(super) fn can_delay(session: &Session, id: u32) -> bool {
     let Some(message) = session.trace.letters.get(id as usize) else { return false };
     (session.live.is_none() || is_in_flight(session, id))
-        && session.accepts(&Act::Message(message.name, MessageFault::Delay(Span(1))))
+        && session.accepts(&AnyIntervention::Message(message.name, MessageFault::Delay(Span(1))))
 }
 
 pub(super) fn has_one_click_action(session: &Session, id: u32) -> bool {
@@ -59,9 +59,11 @@ fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
     let mut tiles: Vec<Choice> = Vec::new();
     let mut lines = Vec::from_iter(can_delay(session, id).then(|| menu.opener(Form::Delay, &name)));
     for choice in message_choices(session, id, message) {
-        match choice.act {
-            Act::Message(_, MessageFault::Delay(_)) => {}
-            Act::Message(_, MessageFault::Deliver) => lines.push(menu.line(choice, &name)),
+        match choice.intervention {
+            AnyIntervention::Message(_, MessageFault::Delay(_)) => {}
+            AnyIntervention::Message(_, MessageFault::Deliver) => {
+                lines.push(menu.line(choice, &name))
+            }
             _ => tiles.push(choice),
         }
     }
@@ -85,7 +87,8 @@ fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
     } else {
         let name = message.name;
         let time = session.fault_time(id, message).filter(|_| session.live.is_none());
-        menu.perform(time).reform(move |span| Act::Message(name, MessageFault::Delay(span)))
+        menu.perform(time)
+            .reform(move |span| AnyIntervention::Message(name, MessageFault::Delay(span)))
     };
     let end = session.trace.end_time(message).filter(|end| is_exercise && *end > message.sent);
     let flight = end.map(|end| end.since(message.sent));

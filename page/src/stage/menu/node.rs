@@ -11,7 +11,7 @@ use crate::stage::choices::{Choice, Effect, node_choices, status};
 use crate::stage::effects::apply;
 use crate::text::capitalize;
 use lesson::CommandSpec;
-use lesson::live::{Act, Click};
+use lesson::live::{AnyIntervention, Click};
 use session::Session;
 use sim::time::TRUE_RATE_PPM;
 use sim::{NodeId, Span, Status};
@@ -79,18 +79,20 @@ pub(super) fn commands(session: &Session, node: NodeId) -> Vec<CommandSpec> {
     }
     let kind = session.trace.cast[node.index()].kind;
     let all = session.declared.commands.iter().filter(|spec| spec.to == kind);
-    all.filter(|spec| session.accepts(&Act::command(node, spec.verb, []))).copied().collect()
+    all.filter(|spec| session.accepts(&AnyIntervention::command(node, spec.verb, [])))
+        .copied()
+        .collect()
 }
 
 /// Returns the forms for the clock and the disk of `node`, if the session allows them.
 fn devices(session: &Session, node: NodeId) -> Vec<Form> {
     let mut all = Vec::new();
-    if session.accepts(&Act::Clock(node.into(), 0, TRUE_RATE_PPM)) {
+    if session.accepts(&AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)) {
         all.push(Form::Clock);
     }
     // Disk speed is irrelevant in a run without an fsync.
     let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
-    if uses_disk && session.accepts(&Act::Disk(node.into(), None)) {
+    if uses_disk && session.accepts(&AnyIntervention::Disk(node.into(), None)) {
         all.push(Form::Disk);
     }
     all
@@ -116,8 +118,8 @@ fn lines(menu: &Menu, node: NodeId) -> Vec<Html> {
     let mut branching = Vec::new();
     for spec in commands(session, node) {
         let choice = Choice::command(node, &spec);
-        let stays = menu.effect.of(session, &choice.act) == Effect::InPlace;
-        let is_same = |click: &Click| matches!(click, Click::Act(_, act) if *act == choice.act);
+        let stays = menu.effect.of(session, &choice.intervention) == Effect::InPlace;
+        let is_same = |click: &Click| matches!(click, Click::Intervention(_, intervention) if *intervention == choice.intervention);
         let line = match own.iter().position(is_same) {
             Some(index) => own_line(menu.panel, own.remove(index)),
             None if spec.args.is_empty() => menu.line(choice, name),
@@ -146,7 +148,7 @@ fn own_line(panel: &Panel, click: Click) -> Html {
 fn disk_form(Panel { session, send }: &Panel, node: NodeId) -> Html {
     let latency = session.trace.stage().disks(session.cursor)[node.index()];
     let session = session.clone();
-    let set = send.reform(move |latency| session.add(&Act::Disk(node.into(), latency)));
+    let set = send.reform(move |latency| session.add(&AnyIntervention::Disk(node.into(), latency)));
     html! {
         <DurationForm label="A write to disk (fsync) takes" button="Set disk" test_id="disk"
             suggested={latency.or(Some(SLOW_DISK))} submit={set.reform(Some)}>

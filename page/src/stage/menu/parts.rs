@@ -6,7 +6,7 @@ use crate::free_play::icons::{CLOCK, COPY, DISK, glyph, outline, tone};
 use crate::stage::choices::{Choice, Effect, perform};
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::nodes;
-use lesson::live::{Act, Style};
+use lesson::live::{AnyIntervention, Style};
 use session::Session;
 use sim::fault::MessageFault;
 use sim::{NodeId, Time};
@@ -14,20 +14,23 @@ use yew::prelude::*;
 
 impl Menu<'_> {
     /// Returns the callback that closes the menu and makes an intervention, at `time` or else now.
-    pub(super) fn perform(&self, time: Option<Time>) -> Callback<Act> {
+    pub(super) fn perform(&self, time: Option<Time>) -> Callback<AnyIntervention> {
         let (panel, effect) = (self.panel.clone(), self.effect);
-        Callback::from(move |act| perform(&panel, effect, &act, time))
+        Callback::from(move |intervention| perform(&panel, effect, &intervention, time))
     }
 
     /// The tiles of the faults and repairs of `subject`.
     pub(super) fn tiles(&self, choices: Vec<Choice>, subject: &str) -> Html {
         let tile = |choice: Choice| {
-            let sign = match choice.act {
-                Act::Message(_, MessageFault::Drop) => icon("cross"),
-                Act::Message(_, MessageFault::Duplicate) => outline(COPY),
+            let sign = match choice.intervention {
+                AnyIntervention::Message(_, MessageFault::Drop) => icon("cross"),
+                AnyIntervention::Message(_, MessageFault::Duplicate) => outline(COPY),
                 _ => glyph(choice.style),
             };
-            let class = classes!(tone(choice.style), (choice.act == Act::Heal).then_some("whole"));
+            let class = classes!(
+                tone(choice.style),
+                (choice.intervention == AnyIntervention::Heal).then_some("whole")
+            );
             self.button(choice, subject, class, sign)
         };
         html! {
@@ -45,8 +48,8 @@ impl Menu<'_> {
 
     fn button(&self, choice: Choice, subject: &str, class: Classes, sign: Html) -> Html {
         let spoken = choice.spoken(subject);
-        let Choice { label, test_id, act, time, .. } = choice;
-        let onclick = self.perform(time).reform(move |_: MouseEvent| act.clone());
+        let Choice { label, test_id, intervention, time, .. } = choice;
+        let onclick = self.perform(time).reform(move |_: MouseEvent| intervention.clone());
         html! {
             <button class={classes!("choice", class)} data-test={test_id} aria-label={spoken}
                 {onclick}>{ sign }{ label }</button>

@@ -10,7 +10,7 @@ use crate::stage::partition_gesture::CutLine;
 use crate::stage::scene::Fitted;
 use lesson::draw::Rect;
 use lesson::kit::words::listed;
-use lesson::live::{Act, Style};
+use lesson::live::{AnyIntervention, Style};
 use lesson::run::Trace;
 use sim::NodeId;
 use view::ring::overlay::Side;
@@ -40,7 +40,7 @@ impl CutMenu {
         let [first, second] = sides.map(|side| names(&session.trace, side));
         let label = format!("Split the network: {} from {}", listed(&first), listed(&second));
         // Both describe the same split, but an exercise may name the nodes that can be cut off.
-        let [split, mirrored] = sides.map(|side| Act::split(side.iter().copied()));
+        let [split, mirrored] = sides.map(|side| AnyIntervention::split(side.iter().copied()));
         let split = if session.accepts(&split) { split } else { mirrored };
         let set = self.set.clone();
         html! {
@@ -77,11 +77,11 @@ impl CutMenu {
         Some(Place::Beside(fitted, from.union(to)))
     }
 
-    fn on(&self, act: Act) -> Callback<MouseEvent> {
+    fn on(&self, intervention: AnyIntervention) -> Callback<MouseEvent> {
         let (panel, effect, set) = (self.panel.clone(), self.effect, self.set.clone());
         Callback::from(move |_| {
             set.set(None);
-            perform(&panel, effect, &act, None);
+            perform(&panel, effect, &intervention, None);
         })
     }
 
@@ -109,7 +109,7 @@ impl CutMenu {
             html! {
                 <button class="choice" data-test={test_id}
                     aria-label={format!("{label}: messages from {from} to {to} are lost")}
-                    onclick={self.on(Act::cut(sides[0].to_vec(), sides[1].to_vec()))}>
+                    onclick={self.on(AnyIntervention::cut(sides[0].to_vec(), sides[1].to_vec()))}>
                     { sign }{ label }</button>
             }
         };

@@ -119,9 +119,9 @@ pub fn go(page: &Page, link: &str) {
     page.exec(&format!("location.hash = {}", json!(format!("#/{link}"))));
 }
 
-/// Opens the custom exercise with `acts` by its address, and saves that run as the answer.
-pub fn save_run(page: &Page, acts: &str) {
-    go(page, &format!("{CUSTOM_EXERCISE}&do={acts}"));
+/// Opens the custom exercise with `interventions` by its address, and saves that run as the answer.
+pub fn save_run(page: &Page, interventions: &str) {
+    go(page, &format!("{CUSTOM_EXERCISE}&do={interventions}"));
     page.click(&by_test_id("save-run"));
 }
 

@@ -100,7 +100,7 @@ fn the_result_of_an_exercise_shows_a_retry_twice_and_then_fast_forwards() {
     for _ in 0..5 {
         session = watch(&session, Action::Step(1)).1;
     }
-    let (clips, end) = watch(&session, Action::AddAct("crash.N2".to_string()));
+    let (clips, end) = watch(&session, Action::AddIntervention("crash.N2".to_string()));
     assert!(clips[0].awaits_result() && !end.awaits_result());
     assert!(clips.iter().any(Session::is_fast_forwarding) && total_ms(&clips) <= 20_000.0);
 }

@@ -111,7 +111,9 @@ fn is_drawn(session: &Session, event: u32, room: Room) -> bool {
 /// Whether `event` is told although the scene may not show it.
 fn is_always_told(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
-    let is_void = record.act.is_some_and(|act| trace.acts[act as usize].void.is_some());
+    let is_void = record
+        .intervention
+        .is_some_and(|intervention| trace.interventions[intervention as usize].void.is_some());
     record.kind == RecordKind::Fault || is_void || trace.stretches.iter().any(|it| it.from == event)
 }
 

@@ -67,8 +67,9 @@ fn an_exercise_shows_two_lost_retries_each_time_that_its_result_plays() {
     for _ in 0..5 {
         session = watch(&session, Action::Step(1)).1;
     }
-    let (first_time, end) = watch(&session, Action::AddAct("crash.N2".into()));
-    let crash = end.trace.acts.iter().filter_map(|act| act.event).max().unwrap();
+    let (first_time, end) = watch(&session, Action::AddIntervention("crash.N2".into()));
+    let crash =
+        end.trace.interventions.iter().filter_map(|intervention| intervention.event).max().unwrap();
     let (second_time, _) = watch(&press(&end, Action::Go(crash)), Action::TogglePlay);
     for clips in [first_time, second_time] {
         let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);

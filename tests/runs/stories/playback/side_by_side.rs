@@ -80,14 +80,14 @@ fn faults(playback: &Playback) -> Vec<String> {
             continue;
         };
         faults.extend(pace_faults(&frames));
-        let acts = |frame: &Frame| {
+        let interventions = |frame: &Frame| {
             let leads = playback.actor(frame.ms).unwrap_or(0) == index;
             leads && playback.is_moving(index, frame.ms - 0.1)
         };
-        let ways = frames.chunk_by(|one, next| acts(one) == acts(next));
-        faults.extend(ways.filter(|way| acts(&way[0])).filter_map(standstill));
+        let ways = frames.chunk_by(|one, next| interventions(one) == interventions(next));
+        faults.extend(ways.filter(|way| interventions(&way[0])).filter_map(standstill));
         let is_idle = |frame: &&Frame| playback.is_idle(index, frame.ms);
-        if frames.iter().filter(is_idle).any(|it| acts(it) || has_halo(&it.scene)) {
+        if frames.iter().filter(is_idle).any(|it| interventions(it) || has_halo(&it.scene)) {
             faults.push(format!("side {index} draws the eye while the other plays"));
         }
         if playback.moment(index, playback.end).0 < side.outcome.event {

@@ -33,8 +33,8 @@ fn the_line_that_applies_a_message_again_is_marked() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn a_retry_after_a_lost_reply_comes_before_the_wrong_total() {
     let source = solution(ChargeOnce, "starter");
-    let acts = "2ms.drop.A-c1.1 5ms.pay.c1.k1.40 400ms.total.c2";
-    let trace = play(ChargeOnce, &source, acts);
+    let interventions = "2ms.drop.A-c1.1 5ms.pay.c1.k1.40 400ms.total.c2";
+    let trace = play(ChargeOnce, &source, interventions);
     let repeat = repeat_in(&trace, &source).expect("the retry");
     assert_eq!(trace.record(repeat.event).time.0, 215_000);
     assert!(repeat.warning.text.ends_with("disk.total 40 → 80"), "{}", repeat.warning.text);
@@ -59,7 +59,7 @@ fn a_failure_with_another_cause_has_no_repeat() {
           reply(msg, { receipt: msg.key });
         });
         on('total', (msg) => reply(msg, { total: disk.total }));";
-    let acts = "2ms.drop.A-c1.1 5ms.pay.c1.k1.40 300ms.pay.c1.k2.40 400ms.total.c2";
-    assert_eq!(repeat_in(&play(ChargeOnce, source, acts), source), None);
+    let interventions = "2ms.drop.A-c1.1 5ms.pay.c1.k1.40 300ms.pay.c1.k2.40 400ms.total.c2";
+    assert_eq!(repeat_in(&play(ChargeOnce, source, interventions), source), None);
     assert_eq!(marked_line(OrderNumbers, "starter"), None);
 }

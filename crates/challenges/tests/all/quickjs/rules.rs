@@ -8,18 +8,19 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::PropertyStatus;
 
-/// Plays `source` for 3.5 s with the interventions in `acts`, which spaces separate.
-pub(super) fn play(challenge: Challenge, source: &str, acts: &str) -> Trace {
+/// Plays `source` for 3.5 s with the interventions in `interventions`, which spaces separate.
+pub(super) fn play(challenge: Challenge, source: &str, interventions: &str) -> Trace {
     install_engine();
-    let acts = acts.split_whitespace().map(String::from).collect();
-    let link = Link { acts, at: Some("3.5s".to_string()), ..opening_link(challenge, source) };
+    let interventions = interventions.split_whitespace().map(String::from).collect();
+    let link =
+        Link { interventions, at: Some("3.5s".to_string()), ..opening_link(challenge, source) };
     let trace = lesson().run(&link);
     assert_eq!(trace.complaints, []);
     trace
 }
 
-fn broken(challenge: Challenge, source: &str, acts: &str) -> Option<&'static str> {
-    failure(&play(challenge, source, acts)).map(|failure| failure.violation.guarantee)
+fn broken(challenge: Challenge, source: &str, interventions: &str) -> Option<&'static str> {
+    failure(&play(challenge, source, interventions)).map(|failure| failure.violation.guarantee)
 }
 
 #[test]
@@ -49,7 +50,7 @@ fn a_server_is_not_blamed_for_its_crash_or_a_lost_client_message() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn progress_is_required_only_after_a_calm_period() {
     let silent = "on('read', () => {}); on('write', () => {});";
-    for (acts, expected) in [
+    for (interventions, expected) in [
         ("100ms.split.B 200ms.heal 690ms.read.c1.A", None),
         ("100ms.split.B 200ms.heal 710ms.read.c1.A", Some(ANSWERS)),
         ("100ms.read.c1.A 900ms.pause.C", None),
@@ -57,7 +58,7 @@ fn progress_is_required_only_after_a_calm_period() {
         ("100ms.crash.B 100ms.crash.C 710ms.read.c1.A", None),
         ("100ms.crash.B 710ms.read.c1.B", None),
     ] {
-        assert_eq!(broken(Register, silent, acts), expected, "{acts}");
+        assert_eq!(broken(Register, silent, interventions), expected, "{interventions}");
     }
 }
 
@@ -69,8 +70,8 @@ fn a_late_message_is_a_fault_until_it_arrives() {
     for (fault, expected) in
         [("delay.A-B.1.100ms", Some(CONVERGES)), ("delay.A-B.1.900ms", None), ("hold.A-B.1", None)]
     {
-        let acts = format!("5ms.like.c1.A 16ms.{fault} 1.5s.count.c1.B");
-        assert_eq!(broken(LikeCounter, code, &acts), expected, "{fault}");
+        let interventions = format!("5ms.like.c1.A 16ms.{fault} 1.5s.count.c1.B");
+        assert_eq!(broken(LikeCounter, code, &interventions), expected, "{fault}");
     }
 }
 
@@ -81,9 +82,12 @@ fn a_refusal_after_an_effect_has_been_seen_is_a_violation() {
         on('write', (msg) => { disk.value = msg.value; memory.msg = msg; after(200, 'no'); });
         on('no', () => refuse(memory.msg));
         on('read', (msg) => reply(msg, disk));";
-    let acts = "1ms.split.C 5ms.write.c1.A.soy";
-    assert_eq!(broken(Register, code, acts), None);
-    assert_eq!(broken(Register, code, &format!("{acts} 50ms.read.c2.A")), Some(LINEARIZABLE));
+    let interventions = "1ms.split.C 5ms.write.c1.A.soy";
+    assert_eq!(broken(Register, code, interventions), None);
+    assert_eq!(
+        broken(Register, code, &format!("{interventions} 50ms.read.c2.A")),
+        Some(LINEARIZABLE)
+    );
 }
 
 #[test]
@@ -95,10 +99,10 @@ fn a_total_between_the_bounds_must_be_a_sum_of_payments() {
              on('total', (msg) => reply(msg, {{ total: {total} }}));"
         )
     };
-    let acts = "5ms.pay.c1.k1.10 6ms.pay.c2.k2.25 50ms.total.c1 90ms.crash.A";
+    let interventions = "5ms.pay.c1.k1.10 6ms.pay.c2.k2.25 50ms.total.c1 90ms.crash.A";
     let expected = [(0, Some(CHARGE_KEPT)), (10, None), (20, Some(CHARGED_ONCE)), (35, None)];
     for (total, expected) in expected {
-        assert_eq!(broken(ChargeOnce, &code(total), acts), expected, "{total}");
+        assert_eq!(broken(ChargeOnce, &code(total), interventions), expected, "{total}");
     }
 }
 
@@ -137,16 +141,20 @@ fn a_run_beyond_the_assumptions_is_not_judged() {
     let code = "memory = { suspects: [] }; on('beat', () => {});
         on('go', () => { memory.suspects = ['A']; });
         on('start', () => { after(900, 'go'); if (me === 'A') send(['B', 'B', 'B'], 'beat'); });";
-    for (acts, is_judged) in [
+    for (interventions, is_judged) in [
         ("1ms.drop.A-B.1 1ms.drop.A-B.3", true),
         ("2ms.drop.A-B.1 2ms.drop.A-B.3 2ms.drop.A-B.2", false),
         ("2ms.delay.A-B.1.309ms", true),
         ("2ms.delay.A-B.1.310ms", false),
         ("2ms.split.A", false),
     ] {
-        let trace = play(FailureDetector, code, acts);
+        let trace = play(FailureDetector, code, interventions);
         let accuracy = trace.verdicts.iter().find(|it| it.name == ACCURATE).unwrap();
-        assert_eq!(!matches!(accuracy.standing, PropertyStatus::Unjudged(_)), is_judged, "{acts}");
+        assert_eq!(
+            !matches!(accuracy.standing, PropertyStatus::Unjudged(_)),
+            is_judged,
+            "{interventions}"
+        );
     }
 }
 

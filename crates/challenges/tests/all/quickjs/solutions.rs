@@ -6,7 +6,7 @@ use challenges::check::{Cost, Failed, RUNS, Test, Verdict, Version};
 use challenges::guarantees::*;
 use fault_search::Scenario;
 use lesson::link::Link;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 
 /// The guarantees of which a solution breaks one, and the verbs of which its failure needs one.
 type Reason = (&'static [&'static str], &'static [&'static str]);
@@ -117,13 +117,14 @@ fn wrong_solutions_fail(challenge: Challenge) {
     let mut problems = Vec::new();
     for (name, (guarantees, verbs)) in names.chain(subtle).take(effort::by_level(1, 8, 8)) {
         let failed = failure_of(challenge, &solution(challenge, name));
-        let has = |verb| failed.link.acts.iter().any(|text| text.contains(&format!(".{verb}.")));
+        let has =
+            |verb| failed.link.interventions.iter().any(|text| text.contains(&format!(".{verb}.")));
         let is_expected = guarantees.contains(&failed.guarantee.as_str())
             && (verbs.is_empty() || verbs.iter().any(has))
             && (name != "starter" || failed.seed.is_some());
         let is_short = failed.guarantee == BUDGET || failed.requests + failed.faults <= 12;
         if !is_expected || !is_short {
-            problems.push(format!("{name}: {failed} {:?}", failed.link.acts));
+            problems.push(format!("{name}: {failed} {:?}", failed.link.interventions));
         }
         if failed.guarantee != BUDGET {
             assert_replays(&failed);
@@ -136,10 +137,12 @@ fn wrong_solutions_fail(challenge: Challenge) {
 pub(crate) fn assert_replays(failed: &Failed) {
     let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
     assert_eq!(trace.complaints, []);
-    for (time, act) in Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).acts {
-        let Act::Message(name, _) = act else { continue };
+    for (time, intervention) in
+        Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).interventions
+    {
+        let AnyIntervention::Message(name, _) = intervention else { continue };
         let letter = trace.letters.iter().find(|it| it.name == name).expect("the message exists");
-        assert!(trace.record(letter.sent_by).time <= time, "{:?}", failed.link.acts);
+        assert!(trace.record(letter.sent_by).time <= time, "{:?}", failed.link.interventions);
     }
     let failure = challenges::failure(&trace).expect("the link fails");
     let violation = &failure.violation;

@@ -48,8 +48,11 @@ fn version_1_makes_its_released_number_of_requests_and_faults() {
 fn version_1_finds_its_released_failure() {
     let verdict = first_version(ChargeOnce, "wrong-1", 1_000).finish();
     let Verdict::Failed(failed) = verdict else { panic!("{verdict}") };
-    let acts = "21ms.delay.c2-A.1.684ms 21ms.pay.c2.k3.40 310ms.crash.A 312ms.restart.A";
-    assert_eq!((failed.seed, failed.link.acts.join(" ").as_str()), (Some(11), acts));
+    let interventions = "21ms.delay.c2-A.1.684ms 21ms.pay.c2.k3.40 310ms.crash.A 312ms.restart.A";
+    assert_eq!(
+        (failed.seed, failed.link.interventions.join(" ").as_str()),
+        (Some(11), interventions)
+    );
 }
 
 #[test]

@@ -58,8 +58,12 @@ impl VariantSearch {
             let mut id = entry.identity.id.clone();
             for (link, is_solved) in replayed(entry, task) {
                 id = link.exercise.as_deref().and_then(student_of).map(str::to_string).or(id);
-                let work = Link { params: link.params, acts: link.acts, ..Link::of(&link.pattern) };
-                let is_empty = work.acts.is_empty() && work.params.is_empty();
+                let work = Link {
+                    params: link.params,
+                    interventions: link.interventions,
+                    ..Link::of(&link.pattern)
+                };
+                let is_empty = work.interventions.is_empty() && work.params.is_empty();
                 if is_solved {
                     search.solvers.entry(work.to_string()).or_insert(at);
                 } else if !is_empty && !grader.list.hand_ins[at].is_id_contested {

@@ -85,8 +85,8 @@ impl Plan {
         };
         let is_task = |text: &str| {
             let link = Link::parse(text);
-            let is_solution =
-                !link.acts.is_empty() || link.exercise.is_some() && !link.params.is_empty();
+            let is_solution = !link.interventions.is_empty()
+                || link.exercise.is_some() && !link.params.is_empty();
             let is_known =
                 self.sheet.items.iter().filter_map(Item::link).any(|it| name(it) == name(&link));
             !is_solution && !is_known && (link.exercise.is_some() || link.goal.is_some())

@@ -12,7 +12,7 @@ use crate::exercise::{Altered, Exercise, Vocabulary};
 use lesson::AnyLesson;
 use lesson::link::intervention::canonicalize;
 use lesson::link::{LENGTH_MAX, Link, TOO_LONG};
-use lesson::run::limits::ACTS_MAX;
+use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trace::{Actor, Trace};
 use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
@@ -112,7 +112,7 @@ impl Judge {
 
     /// Whether `link` is a hand-in for this exercise, and has no errors.
     pub(crate) fn understands(&self, catalog: &Catalog, link: &Link) -> bool {
-        self.accepts(link) && link.acts.len() <= ACTS_MAX && {
+        self.accepts(link) && link.interventions.len() <= INTERVENTIONS_MAX && {
             let named = link.exercise.clone().and_then(|id| self.exercise_by_id(catalog, id));
             let run = named.as_ref().unwrap_or(&self.exercise).run(link);
             self.lesson.run_within(&run, 1).complaints.is_empty()
@@ -137,7 +137,7 @@ impl Judge {
     pub(crate) fn similarity(&self, link: &Link) -> usize {
         let Exercise { id, start, .. } = &self.exercise;
         let is_given = |intervention: &String| {
-            link.given.contains(intervention) || link.acts.contains(intervention)
+            link.given.contains(intervention) || link.interventions.contains(intervention)
         };
         let signals = [
             link.exercise.as_ref() == Some(id),
@@ -161,7 +161,7 @@ impl Judge {
         [
             link.pattern == start.pattern,
             self.accepts(link),
-            !link.acts.is_empty() || is_changed,
+            !link.interventions.is_empty() || is_changed,
             link.exercise.is_some(),
         ]
     }
@@ -241,9 +241,9 @@ impl Judge {
 
     /// Replays the student's link `typed` against `exercise`, and writes the result to `judgment`.
     fn judge(&mut self, exercise: &Exercise, mut typed: Link, judgment: &mut Judgment) {
-        if typed.acts.len().max(typed.given.len()) > ACTS_MAX {
-            judgment.row.interventions = u32::try_from(typed.acts.len()).ok();
-            judgment.row.reason = format!("more than {ACTS_MAX} interventions");
+        if typed.interventions.len().max(typed.given.len()) > INTERVENTIONS_MAX {
+            judgment.row.interventions = u32::try_from(typed.interventions.len()).ok();
+            judgment.row.reason = format!("more than {INTERVENTIONS_MAX} interventions");
             return;
         }
         typed.given = canonical(self.lesson, &exercise.start, &typed.given);
@@ -262,7 +262,7 @@ impl Judge {
         let key = format!("{}{normalized}", exercise.id);
         let outcome = self.outcomes.get(&key).cloned().unwrap_or_else(|| self.run(exercise, &run));
         self.outcomes.insert(key, outcome.clone());
-        sort_by_key(&mut normalized.acts, Clone::clone);
+        sort_by_key(&mut normalized.interventions, Clone::clone);
 
         let row = &mut judgment.row;
         let first = self.first_lines.get(&normalized.to_string()).copied();
@@ -297,12 +297,12 @@ impl Judge {
         {
             missing = Some("this variant is already solved at its start".to_string());
         }
-        let acts = link
-            .acts
+        let interventions = link
+            .interventions
             .iter()
             .map(|intervention| canonicalize(&commands, &trace.cast, intervention))
             .collect();
-        let link = Link { acts, ..link.clone() };
+        let link = Link { interventions, ..link.clone() };
         let solution = Solution::new(&link, &trace, &exercise.start, &baseline.event_times);
         let solution = Solution { is_solved: missing.is_none(), ..solution };
         Outcome { count: spent.count, failure: missing, solution: Some(Rc::new(solution)) }

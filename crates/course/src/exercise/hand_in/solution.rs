@@ -13,7 +13,7 @@ use sim::sorted::{SortedSet, sort_by_key};
 use sim::time::parse_us;
 
 /// Maximum number of interventions that are compared.
-const ACTS_MAX: usize = 64;
+const INTERVENTIONS_MAX: usize = 64;
 
 /// The likely origin of a choice. The variants are ordered by how suspicious it is if two students
 /// share such a choice, least suspicious first.
@@ -100,15 +100,15 @@ impl Solution {
 /// Returns the times of the events that are not the student's own interventions, in microseconds
 /// and in ascending order.
 pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
-    let is_own = |index: u32| matches!(trace.acts[index as usize].source, Source::Link(_));
-    let others = trace.records.iter().filter(|record| !record.act.is_some_and(is_own));
+    let is_own = |index: u32| matches!(trace.interventions[index as usize].source, Source::Link(_));
+    let others = trace.records.iter().filter(|record| !record.intervention.is_some_and(is_own));
     let mut times: Vec<u64> = others.map(|record| record.time.0).collect();
     times.dedup();
     times
 }
 
-/// Returns up to `ACTS_MAX` of the student's interventions that had an effect, each as its time in
-/// microseconds and its text, sorted by time.
+/// Returns up to `INTERVENTIONS_MAX` of the student's interventions that had an effect, each as its
+/// time in microseconds and its text, sorted by time.
 fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
@@ -117,10 +117,10 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
         let mut names = trace.letters.iter().map(|sent| sent.name);
         names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
     };
-    let applied = trace.acts.iter().filter(|it| it.event.is_some() && it.void.is_none());
+    let applied = trace.interventions.iter().filter(|it| it.event.is_some() && it.void.is_none());
     let all = applied.filter_map(|planned| {
         let Source::Link(index) = planned.source else { return None };
-        let text = link.acts.get(index as usize)?;
+        let text = link.interventions.get(index as usize)?;
         let (time, intervention) =
             split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
         // The same partition can be written in many ways in a link. Use its description from the
@@ -130,7 +130,7 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
             _ => (time.0, intervention.to_string()),
         })
     });
-    let mut all: Vec<(u64, String)> = all.take(ACTS_MAX).collect();
+    let mut all: Vec<(u64, String)> = all.take(INTERVENTIONS_MAX).collect();
     sort_by_key(&mut all, Clone::clone);
     all
 }

@@ -53,9 +53,10 @@ impl<'e> Interleavings<'e> {
     /// Returns `None` if a student could produce a run that the model checks would miss.
     pub(super) fn new(lesson: &dyn AnyLesson, exercise: &'e Exercise) -> Option<Self> {
         let values = lesson.params().resolve(&exercise.start.params).0;
-        let Trace { verdicts, acts, complaints, cast, .. } = lesson.run_within(&exercise.start, 1);
+        let Trace { verdicts, interventions, complaints, cast, .. } =
+            lesson.run_within(&exercise.start, 1);
         let has_script =
-            acts.iter().any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
+            interventions.iter().any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
         if has_script || !complaints.is_empty() || !exercise.wrong.is_empty() {
             return None;
         }

@@ -70,7 +70,11 @@ impl Source {
 /// Returns the milliseconds from the last intervention up to `event`, or from the start, to it.
 pub(super) fn wait_until(trace: &Trace, event: u32) -> f64 {
     let end = trace.record(event).time;
-    let times = trace.acts.iter().filter(|act| !act.skipped).filter_map(|act| act.time);
+    let times = trace
+        .interventions
+        .iter()
+        .filter(|intervention| !intervention.skipped)
+        .filter_map(|intervention| intervention.time);
     let start = times.filter(|time| *time <= end).max();
     (end.0 - start.unwrap_or_default().0) as f64 / 1_000.0
 }

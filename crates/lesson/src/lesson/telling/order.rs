@@ -11,7 +11,7 @@ use sim::{NodeId, Time};
 pub struct Order<'t, L: Lesson> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
     pub key: String,
-    pub act: &'t PlannedIntervention,
+    pub intervention: &'t PlannedIntervention,
     pub node: NodeId,
     pub command: &'t L::Command,
     /// The time at which it is due, unless it waits for a condition that never holds.
@@ -36,23 +36,35 @@ impl<'t, L: Lesson> Order<'t, L> {
         let mut all: Vec<Self> = Vec::new();
         for is_from_link in [false, true] {
             for &(index, node, ref command) in &replay.commands {
-                let act = &trace.acts[index as usize];
-                if act.skipped || matches!(act.source, Source::Link(_)) != is_from_link {
+                let intervention = &trace.interventions[index as usize];
+                if intervention.skipped
+                    || matches!(intervention.source, Source::Link(_)) != is_from_link
+                {
                     continue;
                 }
-                let repeats = all.iter().filter(|it| it.act.text == act.text).count();
-                let key = format!("{} {}", act.text, repeats + 1);
-                let due = due_event(trace, act);
-                all.push(Order { key, act, node, command, time: act.time, event: act.event, due });
+                let repeats =
+                    all.iter().filter(|it| it.intervention.text == intervention.text).count();
+                let key = format!("{} {}", intervention.text, repeats + 1);
+                let due = due_event(trace, intervention);
+                all.push(Order {
+                    key,
+                    intervention,
+                    node,
+                    command,
+                    time: intervention.time,
+                    event: intervention.event,
+                    due,
+                });
             }
         }
         all
     }
 }
 
-fn due_event(trace: &Trace, act: &PlannedIntervention) -> u32 {
-    let on_time = act.event.filter(|event| Some(trace.record(*event).time) == act.time);
-    on_time.or(act.time.map(|time| trace.event_at(time))).unwrap_or(trace.last())
+fn due_event(trace: &Trace, intervention: &PlannedIntervention) -> u32 {
+    let on_time =
+        intervention.event.filter(|event| Some(trace.record(*event).time) == intervention.time);
+    on_time.or(intervention.time.map(|time| trace.event_at(time))).unwrap_or(trace.last())
 }
 
 impl<'r, L: Lesson> Run<'r, L> {

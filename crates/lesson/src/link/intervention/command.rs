@@ -56,8 +56,12 @@ pub struct OptionalCommand {
 impl OptionalCommand {
     /// Whether an intervention of `link` is this command.
     pub fn is_used_in(&self, link: &Link) -> bool {
-        let mut acts = link.given.iter().chain(&link.acts).filter_map(|act| split_time(act));
-        acts.any(|(_, rest)| rest.split('.').next() == Some(self.verb))
+        let mut interventions = link
+            .given
+            .iter()
+            .chain(&link.interventions)
+            .filter_map(|intervention| split_time(intervention));
+        interventions.any(|(_, rest)| rest.split('.').next() == Some(self.verb))
     }
 }
 

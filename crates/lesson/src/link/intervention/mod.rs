@@ -1,6 +1,6 @@
 //! The syntax of interventions (timed commands and faults) in links, such as `12ms.crash.E`. Also
 //! converts loose spellings to the canonical one. The parser is in `strict.rs`, with `lenient.rs`
-//! as a fallback. Outside links, an intervention is the typed value of `act.rs`.
+//! as a fallback. Outside links, an intervention is the typed value of `any_intervention.rs`.
 //!
 //! An intervention is a time, a verb and arguments, separated by dots. The examples below show each
 //! verb, without the time. A to E are node codes, and `A-B.3` names the third message from A to B.
@@ -26,12 +26,12 @@
 //! write.A.penicillin    a command of the pattern: its verb, its target node and its arguments
 //! ```
 
-mod act;
+mod any_intervention;
 mod command;
 mod lenient;
 mod strict;
 
-pub use act::{Act, Target};
+pub use any_intervention::{AnyIntervention, Target};
 pub use command::OptionalCommand;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
@@ -43,14 +43,14 @@ use crate::link::actor::Actor;
 use sim::time::Time;
 use strict::{parse_strict, parse_strict_live};
 
-impl Act {
+impl AnyIntervention {
     /// Parses an intervention with its time. The error is a message for the user.
     pub fn parse(
         commands: &[CommandSpec],
         cast: &[Actor],
         text: &str,
-    ) -> Result<(Time, Act), String> {
-        parse_with_fallback(&|| commands.to_vec(), cast, text).map(|it| (it.time, it.act))
+    ) -> Result<(Time, AnyIntervention), String> {
+        parse_with_fallback(&|| commands.to_vec(), cast, text).map(|it| (it.time, it.intervention))
     }
 
     /// Like [`parse`](Self::parse), but also accepts the roles and switches of a live run.
@@ -58,9 +58,10 @@ impl Act {
         commands: &[CommandSpec],
         cast: &[Actor],
         text: &str,
-    ) -> Result<(Time, Act), String> {
+    ) -> Result<(Time, AnyIntervention), String> {
         parse_strict_live(&|| commands.to_vec(), cast, text).or_else(|why| {
-            Act::parse(commands, cast, text).map_err(|it| if text.contains('@') { why } else { it })
+            AnyIntervention::parse(commands, cast, text)
+                .map_err(|it| if text.contains('@') { why } else { it })
         })
     }
 }
@@ -80,7 +81,7 @@ pub fn canonicalize(commands: &[CommandSpec], cast: &[Actor], text: &str) -> Str
 
 pub(crate) struct Parsed {
     pub(crate) time: Time,
-    pub(crate) act: Act,
+    pub(crate) intervention: AnyIntervention,
     /// The canonical text, if the input had to be rewritten.
     canonical: Option<String>,
     pub(crate) warning: Option<String>,
@@ -93,7 +94,9 @@ pub(crate) fn parse_with_fallback(
     text: &str,
 ) -> Result<Parsed, String> {
     let why = match parse_strict(specs, cast, text) {
-        Ok((time, act)) => return Ok(Parsed { time, act, canonical: None, warning: None }),
+        Ok((time, intervention)) => {
+            return Ok(Parsed { time, intervention, canonical: None, warning: None });
+        }
         Err(why) => why,
     };
     let normalized = lenient::normalize(specs, cast, text).ok_or(why)?;
@@ -102,8 +105,8 @@ pub(crate) fn parse_with_fallback(
         Some(guesses) => format!("{guesses}; {why}"),
         None => why,
     };
-    let (time, act) = parse_strict(specs, cast, &normalized.text).map_err(with_guesses)?;
-    Ok(Parsed { time, act, canonical: Some(normalized.text), warning: normalized.warning })
+    let (time, intervention) = parse_strict(specs, cast, &normalized.text).map_err(with_guesses)?;
+    Ok(Parsed { time, intervention, canonical: Some(normalized.text), warning: normalized.warning })
 }
 
 type Specs<'s> = &'s dyn Fn() -> Vec<CommandSpec>;

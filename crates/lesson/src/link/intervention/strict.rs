@@ -1,7 +1,7 @@
 //! Parses interventions in canonical syntax, such as `12ms.crash.A`, and formats the errors. Limits
 //! times, clock rates, message numbers and the length of a command's text arguments.
 
-use super::{Act, Arg, ArgKind, ArgSpec, CommandSpec, Specs, Target};
+use super::{AnyIntervention, Arg, ArgKind, ArgSpec, CommandSpec, Specs, Target};
 use crate::link::actor::Actor;
 use crate::link::spelling::{did_you_mean, is_invisible};
 use sim::fault::{MessageFault, MessageName};
@@ -15,7 +15,7 @@ pub const VERBS: &[&str] = &[
 
 const WORD_LENGTH_MAX: usize = 40;
 
-type Timed = Result<(Time, Act), String>;
+type Timed = Result<(Time, AnyIntervention), String>;
 
 pub(super) fn parse_strict(specs: Specs<'_>, cast: &[Actor], text: &str) -> Timed {
     Parser { cast, is_live: false }.timed(specs, text)
@@ -26,14 +26,14 @@ pub(super) fn parse_strict_live(specs: Specs<'_>, cast: &[Actor], text: &str) ->
 }
 
 /// Parses the interventions that only a live run has.
-fn live_control(text: &str) -> Option<Act> {
+fn live_control(text: &str) -> Option<AnyIntervention> {
     Some(match text {
-        "repair" => Act::Repair,
-        "traffic.off" => Act::Traffic(None),
-        "traffic.on" => Act::Traffic(Some(1)),
-        "traffic.on.2" => Act::Traffic(Some(2)),
-        "chaos.on" => Act::ChaosOn,
-        "chaos.off" => Act::ChaosOff,
+        "repair" => AnyIntervention::Repair,
+        "traffic.off" => AnyIntervention::Traffic(None),
+        "traffic.on" => AnyIntervention::Traffic(Some(1)),
+        "traffic.on.2" => AnyIntervention::Traffic(Some(2)),
+        "chaos.on" => AnyIntervention::ChaosOn,
+        "chaos.off" => AnyIntervention::ChaosOff,
         _ => return None,
     })
 }
@@ -61,19 +61,19 @@ impl Parser<'_> {
     fn timed(&self, specs: Specs<'_>, text: &str) -> Timed {
         let (time, rest) =
             split_time(text).ok_or("it does not start with a time, as in 12ms.crash.A")?;
-        if let Some(act) = live_control(rest).filter(|_| self.is_live) {
-            return Ok((time, act));
+        if let Some(intervention) = live_control(rest).filter(|_| self.is_live) {
+            return Ok((time, intervention));
         }
         let (verb, rest) = rest.split_once('.').unwrap_or((rest, ""));
-        let act = match verb {
+        let intervention = match verb {
             "crash" => self.crash(rest)?,
-            "restart" => Act::Restart(self.target(rest)?),
-            "pause" => Act::Pause(self.target(rest)?),
-            "resume" => Act::Resume(self.target(rest)?),
-            "heal" => Act::Heal,
-            "split" => {
-                Act::Split(rest.split('.').map(|it| self.targets(it)).collect::<Result<_, _>>()?)
-            }
+            "restart" => AnyIntervention::Restart(self.target(rest)?),
+            "pause" => AnyIntervention::Pause(self.target(rest)?),
+            "resume" => AnyIntervention::Resume(self.target(rest)?),
+            "heal" => AnyIntervention::Heal,
+            "split" => AnyIntervention::Split(
+                rest.split('.').map(|it| self.targets(it)).collect::<Result<_, _>>()?,
+            ),
             "cut" => self.one_way(rest)?,
             "clock" => self.clock(rest)?,
             "disk" => self.disk(rest)?,
@@ -88,7 +88,7 @@ impl Parser<'_> {
                 self.command(spec.ok_or_else(|| self.unknown_verb_error(verb, &specs))?, rest)?
             }
         };
-        Ok((time, act))
+        Ok((time, intervention))
     }
 
     fn node(&self, code: &str) -> Result<NodeId, String> {
@@ -114,21 +114,21 @@ impl Parser<'_> {
         codes.split(',').map(|code| self.target(code)).collect()
     }
 
-    fn crash(&self, rest: &str) -> Result<Act, String> {
+    fn crash(&self, rest: &str) -> Result<AnyIntervention, String> {
         let Some((code, sends)) = rest.split_once('.') else {
-            return Ok(Act::Crash(self.target(rest)?));
+            return Ok(AnyIntervention::Crash(self.target(rest)?));
         };
         let sends = sends.parse().map_err(|_| "the message count must be a number")?;
-        Ok(Act::CrashAfter(self.target(code)?, sends))
+        Ok(AnyIntervention::CrashAfter(self.target(code)?, sends))
     }
 
-    fn one_way(&self, rest: &str) -> Result<Act, String> {
+    fn one_way(&self, rest: &str) -> Result<AnyIntervention, String> {
         let (from, to) =
             rest.split_once('-').ok_or("write a cut as A,B-C, meaning from A and B to C")?;
-        Ok(Act::Cut(self.targets(from)?, self.targets(to)?))
+        Ok(AnyIntervention::Cut(self.targets(from)?, self.targets(to)?))
     }
 
-    fn clock(&self, rest: &str) -> Result<Act, String> {
+    fn clock(&self, rest: &str) -> Result<AnyIntervention, String> {
         let usage = "give a node, an offset and a rate, as in clock.A.-1.5s,120%";
         let (code, setting) = rest.split_once('.').ok_or(usage)?;
         let (offset, rate) = setting.split_once(',').ok_or(usage)?;
@@ -145,10 +145,10 @@ impl Parser<'_> {
             .ok()
             .filter(|ppm| (TRUE_RATE_PPM / 10..=TRUE_RATE_PPM * 10).contains(ppm));
         let ppm = ppm.ok_or("a clock's rate must be between 10% and 1000%")?;
-        Ok(Act::Clock(self.target(code)?, sign * us, ppm))
+        Ok(AnyIntervention::Clock(self.target(code)?, sign * us, ppm))
     }
 
-    fn disk(&self, rest: &str) -> Result<Act, String> {
+    fn disk(&self, rest: &str) -> Result<AnyIntervention, String> {
         let usage = "give a node and the duration of a forced write, as in disk.A.500ms or \
                     disk.A.normal";
         let (code, setting) = rest.split_once('.').ok_or(usage)?;
@@ -156,7 +156,7 @@ impl Parser<'_> {
             "normal" => None,
             _ => Some(Span(parse_us(setting).ok_or(usage)?)),
         };
-        Ok(Act::Disk(self.target(code)?, span))
+        Ok(AnyIntervention::Disk(self.target(code)?, span))
     }
 
     fn message_name(&self, ends: &str, ordinal: &str) -> Result<MessageName, String> {
@@ -166,21 +166,21 @@ impl Parser<'_> {
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
     }
 
-    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<Act, String> {
+    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<AnyIntervention, String> {
         let (ends, ordinal) = rest.split_once('.').unwrap_or((rest, ""));
-        Ok(Act::Message(self.message_name(ends, ordinal)?, fate))
+        Ok(AnyIntervention::Message(self.message_name(ends, ordinal)?, fate))
     }
 
-    fn delay(&self, rest: &str) -> Result<Act, String> {
+    fn delay(&self, rest: &str) -> Result<AnyIntervention, String> {
         let mut parts = rest.splitn(3, '.');
         let mut part = || parts.next().unwrap_or("");
         let name = self.message_name(part(), part())?;
         let us =
             parse_us(part()).ok_or("it does not end with the length of the delay, such as 8ms")?;
-        Ok(Act::Message(name, MessageFault::Delay(Span(us))))
+        Ok(AnyIntervention::Message(name, MessageFault::Delay(Span(us))))
     }
 
-    fn command(&self, spec: &CommandSpec, rest: &str) -> Result<Act, String> {
+    fn command(&self, spec: &CommandSpec, rest: &str) -> Result<AnyIntervention, String> {
         let mut parts = rest.splitn(spec.args.len() + 1, '.');
         let code = parts.next().unwrap_or("");
         let to = self.target(code)?;
@@ -194,7 +194,7 @@ impl Parser<'_> {
         }
         match parts.next() {
             Some(_) => Err("it has too many arguments".to_string()),
-            None => Ok(Act::Command(to, spec.verb, args)),
+            None => Ok(AnyIntervention::Command(to, spec.verb, args)),
         }
     }
 

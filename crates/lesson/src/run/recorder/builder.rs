@@ -22,7 +22,7 @@ use crate::run::clocks::ClockHistory;
 use crate::run::countdowns::CountdownHistory;
 use crate::run::digest::{Corrections, extend_chain};
 use crate::run::fault_kinds::FaultKind;
-use crate::run::limits::ACTS_MAX;
+use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
     Actor, Announcement, Ending, Message, PlannedIntervention, PropertyStatus, Record, RecordKind,
@@ -164,14 +164,15 @@ impl TraceBuilder {
         self.interventions[number as usize].unread = Some(why);
     }
 
-    /// Adds a complaint if there are more than `ACTS_MAX` interventions.
+    /// Adds a complaint if there are more than `INTERVENTIONS_MAX` interventions.
     pub(super) fn report_excess(&mut self, interventions: &[(Source, &String)]) {
-        if let Some((_, first)) = interventions.get(ACTS_MAX) {
-            let excess = match interventions.len() - ACTS_MAX - 1 {
+        if let Some((_, first)) = interventions.get(INTERVENTIONS_MAX) {
+            let excess = match interventions.len() - INTERVENTIONS_MAX - 1 {
                 0 => "this one is".to_string(),
                 more => format!("this and {more} more are"),
             };
-            let why = format!("a run takes at most {ACTS_MAX} interventions; {excess} left out");
+            let why =
+                format!("a run takes at most {INTERVENTIONS_MAX} interventions; {excess} left out");
             self.complaints.push(Complaint::new(first, &why));
         }
     }
@@ -234,7 +235,7 @@ impl TraceBuilder {
             notes: details.notes,
             chip,
             clock: details.clock,
-            act: step.intervention,
+            intervention: step.intervention,
             lines: step.lines,
             breaks: Vec::new(),
             chain: extend_chain(chained, &step.facts(details.states)),
@@ -298,7 +299,7 @@ impl TraceBuilder {
             bars: self.bars.all,
             beats: parts,
             verdicts: details.verdicts,
-            acts: self.interventions,
+            interventions: self.interventions,
             complaints: truncate_complaints(self.complaints),
             algorithm: details.algorithm,
             charts: details.charts,

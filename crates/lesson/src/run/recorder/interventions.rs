@@ -10,7 +10,7 @@ use crate::lesson::story::{Cue, Moment};
 use crate::lesson::text::describe_intervention;
 use crate::link::Link;
 use crate::link::complaint::Complaint;
-use crate::run::limits::ACTS_MAX;
+use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::trace::Source;
 use sim::fault::Intervention;
 use sim::simulation::{Priority, Simulation, Step};
@@ -26,7 +26,7 @@ pub(super) struct PendingCue<L: Lesson> {
 }
 
 /// A triggered script line: its intervention, the delay before it applies, and its index in
-/// `Trace::acts`.
+/// `Trace::interventions`.
 pub(super) type TriggeredCue<L> = (Intervention<L>, Span, u32);
 
 /// Removes and returns the script lines that `moment` triggers.
@@ -86,8 +86,8 @@ impl<L: Lesson> Recorder<'_, L> {
 
     pub(super) fn plan_link(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
         let given = (0..).map(Source::Given).zip(&link.given);
-        let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.acts)).collect();
-        for (source, text) in all.iter().copied().take(ACTS_MAX) {
+        let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.interventions)).collect();
+        for (source, text) in all.iter().copied().take(INTERVENTIONS_MAX) {
             match intervention::parse_with_warning(self.lesson, &self.builder.cast, text) {
                 Ok((time, intervention, warning)) => {
                     let warning = warning.map(|warning| Complaint::new(text, &warning));

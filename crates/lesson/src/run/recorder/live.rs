@@ -11,7 +11,7 @@ use crate::lesson::telling::link_params;
 use crate::link::Link;
 use crate::live::{self, Continue, LOOKAHEAD_S, LiveRun, Play, Typed};
 use crate::run::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
-use crate::run::limits::ACTS_MAX;
+use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::past::Past;
 use crate::run::trace::{Source, Trace};
 use sim::simulation::End;
@@ -144,8 +144,8 @@ impl<L: Lesson> Recorder<'_, L> {
     /// Reports the actions that the schedule left out: those without a time, and those beyond the
     /// limit.
     fn report_untimed(&mut self, link: &Link) {
-        let all: Vec<_> = (0..).map(Source::Link).zip(&link.acts).collect();
-        for (source, text) in all.iter().take(ACTS_MAX) {
+        let all: Vec<_> = (0..).map(Source::Link).zip(&link.interventions).collect();
+        for (source, text) in all.iter().take(INTERVENTIONS_MAX) {
             if crate::link::intervention::split_time(text).is_none() {
                 let why = "it does not start with a time, as in 12ms.crash.A";
                 self.builder.add_invalid(*source, text, why.to_string());

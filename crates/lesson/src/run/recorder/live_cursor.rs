@@ -7,7 +7,8 @@ use crate::lesson::story::Moment;
 use crate::lesson::text::{capitalize, describe_intervention};
 use crate::link::{Complaint, Link};
 use crate::live::{
-    self, Act, Action, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style, Switch,
+    self, Action, AnyIntervention, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style,
+    Switch,
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
 use crate::run::trace::{self, PropertyStatus, Record};
@@ -102,12 +103,14 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
 
     async fn record(&mut self, mut step: Step<L>) {
         self.now = step.time;
-        let posted = step.act.and_then(|number| number.checked_sub(FIRST_POSTED));
+        let posted = step.intervention.and_then(|number| number.checked_sub(FIRST_POSTED));
         let (listed, entry) = match posted {
             Some(index) => self.posted[index as usize],
-            None => (step.act, step.act.and_then(|_| self.add_script_entry(&step))),
+            None => {
+                (step.intervention, step.intervention.and_then(|_| self.add_script_entry(&step)))
+            }
         };
-        step.act = listed;
+        step.intervention = listed;
         self.journal.begin_step(step.index, step.time, entry);
         if matches!(step.event, Some(Event::Command { .. })) {
             // The command may have waited at a paused node.
@@ -116,9 +119,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let (world, flights) = (self.simulation.world(), self.simulation.flights());
         let moment = Moment { protocol: self.recorder.lesson, world, step: &step, flights };
         self.observer.observe(&moment, &mut self.journal);
-        for (delay, act) in std::mem::take(&mut self.journal.follow_ups) {
+        for (delay, intervention) in std::mem::take(&mut self.journal.follow_ups) {
             if self.schedule.is_on(Switch::Traffic) {
-                self.schedule.generate(step.time.after(delay), Source::Traffic, act);
+                self.schedule.generate(step.time.after(delay), Source::Traffic, intervention);
             }
         }
         let (event, outcome) = (step.index, step.applied.outcome);
@@ -174,19 +177,25 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         match self.schedule.take(time) {
             Some(Due::Turn(switch)) => self.take_turn(switch),
             Some(Due::Generated(Source::Traffic, _)) if !self.schedule.is_on(Switch::Traffic) => {}
-            Some(Due::Generated(source, act)) => {
-                if let Err(why) = self.carry_out(source, None, &act) {
+            Some(Due::Generated(source, intervention)) => {
+                if let Err(why) = self.carry_out(source, None, &intervention) {
                     let builder = &mut self.recorder.builder;
                     builder
                         .complaints
-                        .push(Complaint::new(&act.text_at(time, &builder.cast), &why));
+                        .push(Complaint::new(&intervention.text_at(time, &builder.cast), &why));
                 }
             }
             Some(Due::Listed(index, whole)) => {
                 let (source, builder) = (trace::Source::Link(index), &self.recorder.builder);
                 let listed = builder.interventions.len() as u32;
-                let act = Act::parse_live(&self.recorder.lesson.commands(), &builder.cast, &whole);
-                match act.and_then(|(_, act)| self.carry_out(Source::Learner, Some(listed), &act)) {
+                let intervention = AnyIntervention::parse_live(
+                    &self.recorder.lesson.commands(),
+                    &builder.cast,
+                    &whole,
+                );
+                match intervention.and_then(|(_, intervention)| {
+                    self.carry_out(Source::Learner, Some(listed), &intervention)
+                }) {
                     Ok(text) => {
                         self.recorder.builder.add_intervention(source, text, Some(time));
                     }
@@ -214,21 +223,26 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 (Source::Chaos, dice.between(15_000, 25_000), P::chaos(lesson, world, &mut dice))
             }
         };
-        for (delay, act) in actions {
+        for (delay, intervention) in actions {
             if source == Source::Chaos {
                 let end = self.now.after(delay).after(P::SETUP.screen_ms(AFTERMATH_MS));
                 self.journal.chaos_until = self.journal.chaos_until.max(end);
             }
-            self.schedule.generate(self.now.after(delay), source, act);
+            self.schedule.generate(self.now.after(delay), source, intervention);
         }
         self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.screen_ms(gap_ms))));
     }
 
     /// Carries out an action, and returns its description for the list of interventions.
-    fn carry_out(&mut self, by: Source, listed: Option<u32>, act: &Act) -> Result<String, String> {
+    fn carry_out(
+        &mut self,
+        by: Source,
+        listed: Option<u32>,
+        any: &AnyIntervention,
+    ) -> Result<String, String> {
         let (lesson, world) = (self.recorder.lesson, self.simulation.world());
         let cast = &self.recorder.builder.cast;
-        match Action::read::<P>(lesson, cast, world, act)? {
+        match Action::read::<P>(lesson, cast, world, any)? {
             Action::One(intervention) => {
                 let (style, general) = live::title::<L, P>(&intervention, cast);
                 let title = P::title(lesson, world, &intervention).unwrap_or(general);

@@ -16,7 +16,7 @@ use crate::lesson::{Lesson, Run};
 use crate::link::Link;
 use crate::link::params::{Value, Values};
 use crate::run::incremental::{block_on, retry_until_complete, yield_now};
-use crate::run::limits::{ACTS_MAX, EVENTS_MAX};
+use crate::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
 use crate::run::trace::{PropertyStatus, Verdict};
 use sim::Lines;
 use sim::fault::Intervention;
@@ -235,7 +235,9 @@ impl<L: Lesson> Plan<L> {
         let cast = LazyCell::new(|| cast(lesson));
         let mut numbers = 0..;
         let (mut interventions, mut waiting) = (Vec::new(), Vec::new());
-        for (text, number) in link.given.iter().chain(&link.acts).take(ACTS_MAX).zip(&mut numbers) {
+        for (text, number) in
+            link.given.iter().chain(&link.interventions).take(INTERVENTIONS_MAX).zip(&mut numbers)
+        {
             if let Ok((time, intervention)) = intervention::parse(lesson, &cast, text) {
                 interventions.push(((time, Priority::Person), intervention, number));
             }

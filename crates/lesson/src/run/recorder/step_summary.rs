@@ -60,7 +60,7 @@ impl<'m> StepSummary<'m> {
             index: step.index,
             time: step.time,
             cause: step.cause,
-            intervention: step.act,
+            intervention: step.intervention,
             message: step.flight,
             sent: &step.sent,
             outcome: step.applied.outcome,

@@ -9,7 +9,7 @@ use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
-use crate::link::intervention::Act;
+use crate::link::intervention::AnyIntervention;
 use crate::run::trace::{Actor, PropertyStatus, Verdict};
 use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
 use sim::protocol::Effect;
@@ -86,8 +86,8 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.excused.clear();
     }
 
-    fn post(&mut self, time: Time, act: &Act) -> bool {
-        let Ok(intervention) = intervention::resolve(self.lesson, &self.cast, act) else {
+    fn post(&mut self, time: Time, any: &AnyIntervention) -> bool {
+        let Ok(intervention) = intervention::resolve(self.lesson, &self.cast, any) else {
             return false;
         };
         self.simulation.post((time, Priority::Person), intervention, 0, None);

@@ -6,7 +6,8 @@ use crate::engine::message::{Dollars, Note, Source};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
 use lesson::kit::names::named;
 use lesson::live::{
-    Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
+    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task,
+    duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use pieces::free_play::{Observer, Verdict, Wording, unless_down};
@@ -102,7 +103,7 @@ impl Play<Caching> for FreePlay {
         let read = Button::new("read", "Read the price", Style::Read);
         let write = Button::new("write", "Change the price", Style::Request);
         let crowd = Button::new("crowd", "Send a crowd", Style::Read);
-        let rush = Act::command(SERVER_A, "rush", [Arg::Number(CROWD.into())]);
+        let rush = AnyIntervention::command(SERVER_A, "rush", [Arg::Number(CROWD.into())]);
         let price = next_price(shot.world);
         vec![
             at(SERVER_A, read.does(read_at(SERVER_A), "Ana, at Server A")),
@@ -118,13 +119,13 @@ impl Play<Caching> for FreePlay {
             "shopper-B" => ("Ben", SERVER_B),
             _ => return None,
         };
-        Some(Click::Act(format!("Read the price as {name}"), read_at(server)))
+        Some(Click::Intervention(format!("Read the price as {name}"), read_at(server)))
     }
 
     fn menu(_: &Caching, shot: &Shot<'_, Caching>, node: NodeId) -> Vec<Click> {
         if node == CACHE && shot.world.reaches(SERVER_B, CACHE) {
-            let block = Act::cut([SERVER_B], [CACHE]);
-            return vec![Click::Act("Block the messages from Server B".into(), block)];
+            let block = AnyIntervention::cut([SERVER_B], [CACHE]);
+            return vec![Click::Intervention("Block the messages from Server B".into(), block)];
         }
         Vec::new()
     }
@@ -138,14 +139,19 @@ impl Play<Caching> for FreePlay {
         Some(format!("asked {} to {command}", named("Server", *server)))
     }
 
-    fn traffic(&mut self, _: &Caching, world: &World<Caching>, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        _: &Caching,
+        world: &World<Caching>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         self.turns += 1;
         let server = if dice.one_in(2) { SERVER_A } else { SERVER_B };
-        let mut acts = vec![read_at(server)];
+        let mut interventions = vec![read_at(server)];
         if self.turns.is_multiple_of(READS_PER_WRITE) {
-            acts.push(change_to(next_price(world)));
+            interventions.push(change_to(next_price(world)));
         }
-        acts
+        interventions
     }
 
     fn observe(&mut self, now: &Moment<'_, Caching>, journal: &mut Journal) {
@@ -176,9 +182,9 @@ fn cache_button(settings: &Caching, shot: &Shot<'_, Caching>) -> Button {
     }
     if shot.status(CACHE) == Status::Down {
         let restart = Button::new("cache", "Restart the cache", Style::Repair);
-        return restart.does(Act::restart(CACHE), "it starts empty");
+        return restart.does(AnyIntervention::restart(CACHE), "it starts empty");
     }
-    crash.does(Act::crash(CACHE), "erases its memory")
+    crash.does(AnyIntervention::crash(CACHE), "erases its memory")
 }
 
 /// Returns the next price of the cycle $40, $30, $20, $10, $50.
@@ -187,10 +193,10 @@ fn next_price(world: &World<Caching>) -> Dollars {
     if price > 10 { price - 10 } else { 50 }
 }
 
-fn read_at(server: NodeId) -> Act {
-    Act::command(server, "read", [])
+fn read_at(server: NodeId) -> AnyIntervention {
+    AnyIntervention::command(server, "read", [])
 }
 
-fn change_to(price: Dollars) -> Act {
-    Act::command(SERVER_B, "write", [Arg::Number(price.into())])
+fn change_to(price: Dollars) -> AnyIntervention {
+    AnyIntervention::command(SERVER_B, "write", [Arg::Number(price.into())])
 }

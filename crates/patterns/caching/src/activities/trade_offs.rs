@@ -19,9 +19,9 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     happenings: &[],
 };
 
-/// Returns a run that has only `acts`, and whose scenes stop at its last read.
-fn scenario(title: &str, acts: &str) -> Scenario<Caching> {
-    Scenario::new(title, format!("skip=all&do={acts}"))
+/// Returns a run that has only `interventions`, and whose scenes stop at its last read.
+fn scenario(title: &str, interventions: &str) -> Scenario<Caching> {
+    Scenario::new(title, format!("skip=all&do={interventions}"))
         .told_by(|run| at_last::<Caching>(run, "shown"))
 }
 

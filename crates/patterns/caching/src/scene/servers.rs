@@ -72,8 +72,11 @@ fn is_turned_away(view: &View<'_>, server: NodeId) -> bool {
     let trace = view.shot.trace;
     let read = Command::Read.to_string();
     let latest = trace.records[..=view.shot.event as usize].iter().rev().find_map(|record| {
-        let act = trace.acts.get(record.act? as usize)?;
-        act.text.contains(&read).then_some(act.void.is_some() && record.node == Some(server))
+        let intervention = trace.interventions.get(record.intervention? as usize)?;
+        intervention
+            .text
+            .contains(&read)
+            .then_some(intervention.void.is_some() && record.node == Some(server))
     });
     latest == Some(true)
 }

@@ -13,9 +13,9 @@ use testing::{excuse, free_play, rules};
 
 testing::use_library!(caching);
 
-/// Runs only the interventions `acts`, which further settings may follow.
-fn run(acts: &str) -> Claim {
-    Claim::link::<Caching>(&format!("skip=all&do={acts}"))
+/// Runs only the interventions `interventions`, which further settings may follow.
+fn run(interventions: &str) -> Claim {
+    Claim::link::<Caching>(&format!("skip=all&do={interventions}"))
 }
 
 #[test]

@@ -7,8 +7,8 @@ use crate::engine::algorithm::RULES;
 
 const HOLDER_CRASHES: &str = "100ms.read.A~150ms.crash.A~200ms.restart.A~1s.read.B~10s.read.B";
 
-fn excuse(acts: &str, guarantee: &str) -> Option<String> {
-    testing::excuse::<Caching>(&format!("skip=all&do={acts}"), guarantee)
+fn excuse(interventions: &str, guarantee: &str) -> Option<String> {
+    testing::excuse::<Caching>(&format!("skip=all&do={interventions}"), guarantee)
 }
 
 #[test]
@@ -17,15 +17,15 @@ fn a_lease_that_never_expires_breaks_the_promise_of_an_answer() {
     crash.breaks(&[]).metrics(&[("failed_reads", 1)]);
     crash.with("off=lease-expiry").breaks(&[ANSWERED]).metrics(&[("failed_reads", 3)]);
     for other in ["", "~500ms.crash.D", "~2s.pause.B~6s.resume.B", "~0.clock.B.0s,1000%"] {
-        let acts = format!("{HOLDER_CRASHES}{other}&leases=on&off=lease-expiry");
-        assert_eq!(excuse(&acts, ANSWERED), None, "{other}");
+        let interventions = format!("{HOLDER_CRASHES}{other}&leases=on&off=lease-expiry");
+        assert_eq!(excuse(&interventions, ANSWERED), None, "{other}");
     }
 }
 
 #[test]
 fn a_timeout_is_excused_by_what_its_read_waited_for() {
     let crowd = "100ms.rush.A.20~100ms.rush.B.20";
-    for (acts, cause) in [
+    for (interventions, cause) in [
         ("0.crash.D~100ms.read.A&leases=on&off=lease-expiry", "was down"),
         ("0.pause.D~100ms.read.A&cache=off", "was paused"),
         ("0.drop.A-D.1~100ms.read.A", "lost or delayed"),
@@ -33,8 +33,8 @@ fn a_timeout_is_excused_by_what_its_read_waited_for() {
         (crowd, "in line"),
         ("100ms.read.B~150ms.pause.B", "stays paused"),
     ] {
-        let why = excuse(acts, ANSWERED);
-        assert!(why.as_ref().is_some_and(|it| it.contains(cause)), "{acts}: {why:?}");
+        let why = excuse(interventions, ANSWERED);
+        assert!(why.as_ref().is_some_and(|it| it.contains(cause)), "{interventions}: {why:?}");
     }
     run(crowd).with("leases=on").breaks(&[]);
     assert_eq!(excuse(&format!("{crowd}&leases=on&off=wait"), ANSWERED), None);
@@ -57,17 +57,17 @@ fn one_valid_lease_does_not_mean_one_open_query() {
 
 #[test]
 fn a_miss_can_outlive_its_token_unless_the_cache_checks_it() {
-    for acts in [
+    for interventions in [
         "200ms.read.B~210ms.write.A.25~250ms.read.A",
         "0.delay.A-C.2.500ms~100ms.read.A~300ms.write.B.30~400ms.read.B",
         "0.delay.A-C.2.2s~100ms.read.A~1.5s.read.B",
         "0.pause.D~100ms.read.A~1.2s.read.B~1.5s.resume.D",
         "100ms.read.A~130ms.crash.C~140ms.restart.C~150ms.read.B",
     ] {
-        run(acts).count("stored", 2);
-        assert!(excuse(acts, ONE_FILL).is_some(), "{acts}");
-        assert_eq!(excuse(&format!("{acts}&leases=on&off=check-token"), ONE_FILL), None);
-        run(acts).with("leases=on").count("stored", 1).breaks(&[]);
+        run(interventions).count("stored", 2);
+        assert!(excuse(interventions, ONE_FILL).is_some(), "{interventions}");
+        assert_eq!(excuse(&format!("{interventions}&leases=on&off=check-token"), ONE_FILL), None);
+        run(interventions).with("leases=on").count("stored", 1).breaks(&[]);
     }
 }
 
@@ -87,8 +87,8 @@ fn a_fault_excuses_only_the_staleness_that_it_adds() {
         ("200ms.pause.C~7s.resume.C", "leases=on", true),
         ("200ms.pause.C~7s.resume.C", "leases=on&off=lease-expiry", true),
     ] {
-        let acts = format!("{faults}~{sale}&{settings}");
-        assert_eq!(excuse(&acts, BOUNDED).is_some(), is_excused, "{acts}");
+        let interventions = format!("{faults}~{sale}&{settings}");
+        assert_eq!(excuse(&interventions, BOUNDED).is_some(), is_excused, "{interventions}");
     }
 }
 

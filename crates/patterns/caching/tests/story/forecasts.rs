@@ -23,7 +23,7 @@ fn page_before_expiry(sequel: &Sequel, read: &str) -> &'static str {
     let expiry = with_note(sequel.trace, "expired").last().expect("an expiry").time;
     let start = Time(expiry.0 - Span::ms(20).0);
     let mut link = sequel.link.clone();
-    link.acts.push(format!("{}.{read}", start.exact()));
+    link.interventions.push(format!("{}.{read}", start.exact()));
     page(&caching::guide::lesson().run(&link), start)
 }
 

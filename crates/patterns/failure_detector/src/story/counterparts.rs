@@ -3,12 +3,16 @@
 
 use crate::Detector;
 use crate::engine::message::FIRST;
-use lesson::live::{Act, Target};
+use lesson::live::{AnyIntervention, Target};
 use lesson::{Arg, Values};
 use sim::{NodeId, Span};
 
-/// Implements [`Lesson::adapt_act`](lesson::Lesson::adapt_act).
-pub(crate) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+/// Implements [`Lesson::adapt_intervention`](lesson::Lesson::adapt_intervention).
+pub(crate) fn adapt(
+    old: &AnyIntervention,
+    same: Option<AnyIntervention>,
+    values: [&Values; 2],
+) -> Option<AnyIntervention> {
     match values.map(|it| it.choice::<Detector>("detector")) {
         [Detector::Phi, Detector::Swim] => for_members(old, values[1].count("members")),
         [Detector::Swim, Detector::Phi] => for_services(old, values[1].count("services")),
@@ -17,42 +21,47 @@ pub(crate) fn adapt(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Optio
 }
 
 /// Implements [`Lesson::duration_of`](lesson::Lesson::duration_of).
-pub(crate) fn duration(act: &Act) -> Option<Span> {
-    let Act::Command(_, "gc", args) = act else { return None };
+pub(crate) fn duration(intervention: &AnyIntervention) -> Option<Span> {
+    let AnyIntervention::Command(_, "gc", args) = intervention else { return None };
     let [Arg::Number(ms)] = args[..] else { return None };
     Some(Span::ms(ms.unsigned_abs()))
 }
 
-fn for_members(act: &Act, members: u32) -> Option<Act> {
+fn for_members(intervention: &AnyIntervention, members: u32) -> Option<AnyIntervention> {
     let member = |service: &Target| {
         let index = service.node()?.0.checked_sub(FIRST)?;
         (u32::from(index) < members).then(|| NodeId(index).into())
     };
-    match act.map_targets(&member)? {
-        Act::Command(it, "stop", _) => Some(Act::Crash(it)),
-        Act::Command(it, "gc", _) => Some(Act::Pause(it)),
-        Act::Command(it, "restore", _) => Some(Act::Restart(it)),
+    match intervention.map_targets(&member)? {
+        AnyIntervention::Command(it, "stop", _) => Some(AnyIntervention::Crash(it)),
+        AnyIntervention::Command(it, "gc", _) => Some(AnyIntervention::Pause(it)),
+        AnyIntervention::Command(it, "restore", _) => Some(AnyIntervention::Restart(it)),
         other => if_shared(other),
     }
 }
 
-fn for_services(act: &Act, services: u32) -> Option<Act> {
+fn for_services(intervention: &AnyIntervention, services: u32) -> Option<AnyIntervention> {
     let service = |member: &Target| {
         let index = member.node()?.0;
         (u32::from(index) < services).then(|| NodeId(FIRST + index).into())
     };
-    match act.map_targets(&service)? {
+    match intervention.map_targets(&service)? {
         // The orchestrator can replace a stopped process, but not a crashed machine.
-        Act::Crash(it) => Some(Act::command(it, "stop", [])),
-        Act::Restart(it) => Some(Act::command(it, "restore", [])),
+        AnyIntervention::Crash(it) => Some(AnyIntervention::command(it, "stop", [])),
+        AnyIntervention::Restart(it) => Some(AnyIntervention::command(it, "restore", [])),
         other => if_shared(other),
     }
 }
 
-/// Returns `act` if it means the same to both detectors. They have no message, no single connection
-/// and no command in common.
-fn if_shared(act: Act) -> Option<Act> {
-    let is_own =
-        matches!(act, Act::Command(..) | Act::Message(..) | Act::Cut(..) | Act::CrashAfter(..));
-    (!is_own).then_some(act)
+/// Returns `intervention` if it means the same to both detectors. They have no message, no single
+/// connection and no command in common.
+fn if_shared(intervention: AnyIntervention) -> Option<AnyIntervention> {
+    let is_own = matches!(
+        intervention,
+        AnyIntervention::Command(..)
+            | AnyIntervention::Message(..)
+            | AnyIntervention::Cut(..)
+            | AnyIntervention::CrashAfter(..)
+    );
+    (!is_own).then_some(intervention)
 }

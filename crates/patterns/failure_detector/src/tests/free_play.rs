@@ -43,22 +43,25 @@ fn every_setting_changes_the_scoreboard() {
 fn faults_follow_a_change_of_the_detector_and_back() {
     let mut game = Game::open(lesson(), "");
     game.press("crash").act("split.S2").act("pause.S3").wait(1.0).press("repair");
-    let acts = game.link.acts.clone();
+    let interventions = game.link.interventions.clone();
     game.act("jitter.S4").act("hold.S1-M.20").act("crash.M").set("detector", "swim");
-    let faults = game.link.acts.iter().map(|it| it.split_once("s.").expect("a time").1);
+    let faults = game.link.interventions.iter().map(|it| it.split_once("s.").expect("a time").1);
     assert_eq!(faults.collect::<Vec<_>>(), ["crash.M1", "split.M2", "pause.M3", "repair"]);
     game.press("cut").act("split.M8").set("detector", "phi");
-    assert_eq!(game.link.acts, acts);
+    assert_eq!(game.link.interventions, interventions);
 }
 
 #[test]
 fn a_timed_pause_becomes_a_pause_and_a_resume() {
     for (seconds, last) in [(9.0, "13s.resume.M2"), (0.5, "resume.M2")] {
         let mut game = Game::open(lesson(), "");
-        game.link.acts.push("11s.gc.S2.2000".to_string());
+        game.link.interventions.push("11s.gc.S2.2000".to_string());
         game.now = sim::Time(11_000_000);
         game.wait(seconds).set("detector", "swim");
-        assert!(game.link.acts[0] == "11s.pause.M2" && game.link.acts[1].ends_with(last));
+        assert!(
+            game.link.interventions[0] == "11s.pause.M2"
+                && game.link.interventions[1].ends_with(last)
+        );
         assert!(game.live().last_action <= game.now);
     }
 }

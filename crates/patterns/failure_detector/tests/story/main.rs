@@ -11,22 +11,22 @@ use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns a query for the first chapter's run with further interventions.
 macro_rules! problem_with {
-    ($acts:literal) => {
+    ($interventions:literal) => {
         concat!(
             "model=timeout&timeout=1.5s&latency=constant&workload=empty&",
             "note=chapter.1&do=2.1s.slow.S2~",
-            $acts
+            $interventions
         )
     };
 }
 
 /// Returns a query for the third chapter's run with further interventions.
 macro_rules! limit_with {
-    ($acts:literal) => {
+    ($interventions:literal) => {
         concat!(
             "latency=constant&workload=empty&note=chapter.3&",
             "do=3.7s.crash.S2~3.7s.gc.S3.2000~",
-            $acts
+            $interventions
         )
     };
 }

@@ -47,7 +47,7 @@ fn a_command_moves_prices_after_the_periodic_updates_have_reached_their_limit() 
 #[test]
 fn a_price_move_beyond_the_limit_for_commands_is_not_announced() {
     let trace = run(&format!("{MANY_ROWS}&do={}", ["5s.tick.FA1.-1"; 41].join("~")));
-    let event = |index: usize| trace.record(trace.acts[index].event.expect("it happened"));
+    let event = |index: usize| trace.record(trace.interventions[index].event.expect("it happened"));
     assert_eq!([39, 40].map(|at| event(at).notes[0].fact), ["has-new-prices", "updates-no-more"]);
     assert_eq!([39, 40].map(|at| event(at).text.contains("fall")), [true, false]);
 }

@@ -10,8 +10,8 @@ use crate::engine::algorithm::RULES;
 use lesson::run::trace::{PropertyStatus, Trace};
 use testing::{assert_holds, assert_violated, excuse, promised, property_status, rules};
 
-fn scripted(settings: &str, acts: &str) -> Trace {
-    run(&format!("{settings}&latency=constant&skip=all&do={acts}"))
+fn scripted(settings: &str, interventions: &str) -> Trace {
+    run(&format!("{settings}&latency=constant&skip=all&do={interventions}"))
 }
 
 #[test]
@@ -75,15 +75,15 @@ fn every_read_is_compared_with_the_bound() {
 
 #[test]
 fn the_central_copy_has_to_try_every_replica_too() {
-    let acts = "9s.crash.FB2~11s.ask.M";
-    assert_violated(&scripted("centralised=on&off=next-replica", acts), TRIED);
-    assert_holds(&scripted("centralised=on", acts), TRIED);
+    let interventions = "9s.crash.FB2~11s.ask.M";
+    assert_violated(&scripted("centralised=on&off=next-replica", interventions), TRIED);
+    assert_holds(&scripted("centralised=on", interventions), TRIED);
 }
 
 #[test]
 fn a_later_timestamp_does_not_make_old_prices_newer() {
-    let acts = "0.clock.FB1.60s,100%~0.delay.FB1-FB2.1.3s~2s.clock.FB1.0,100%~5s.ask.M";
-    let trace = scripted("replicas=2", acts);
+    let interventions = "0.clock.FB1.60s,100%~0.delay.FB1-FB2.1.3s~2s.clock.FB1.0,100%~5s.ask.M";
+    let trace = scripted("replicas=2", interventions);
     assert_violated(&trace, FORWARD);
     assert!(promised(&trace, FORWARD).is_err());
 }

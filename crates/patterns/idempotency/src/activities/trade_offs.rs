@@ -40,9 +40,9 @@ const PRICE: f64 = 40.0;
 const OUTAGE: &str = "~100ms.crash.S";
 const LOSSES: &[(&str, &str)] = &[("5%", "5%"), ("20%", "20%"), ("50%", "50%")];
 
-/// Returns the query in which Ana is the only customer and pays once, followed by `acts`.
-fn purchase(acts: &str) -> String {
-    format!("customers=1&skip=all&do={}.pay.Ana{acts}", START.exact())
+/// Returns the query in which Ana is the only customer and pays once, followed by `interventions`.
+fn purchase(interventions: &str) -> String {
+    format!("customers=1&skip=all&do={}.pay.Ana{interventions}", START.exact())
 }
 
 /// Returns the query of a purchase whose first `count` requests are lost.
@@ -78,9 +78,9 @@ fn requests() -> Figure {
     Figure::metric("requests", Unit::Number)
 }
 
-fn charges(change: &Change<'_>, id: &'static str, fault: &str, acts: &str) -> Effect {
+fn charges(change: &Change<'_>, id: &'static str, fault: &str, interventions: &str) -> Effect {
     let figure = Figure::metric("charges", Unit::Dollars).times(PRICE);
-    Effect::new(id, title(change, fault), purchase(acts), figure, tell_charges)
+    Effect::new(id, title(change, fault), purchase(interventions), figure, tell_charges)
 }
 
 fn keys(change: &Change<'_>) -> Effects {

@@ -229,12 +229,13 @@ impl LostReply {
 
 /// Whether the service ends down, after a restart that found it still running.
 pub(super) fn has_missed_restart(run: &Run) -> bool {
-    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
+    let void = run.trace.interventions.iter().filter(|intervention| intervention.void.is_some());
     let is_early = |event| {
         run.trace.record(event).node == Some(SERVICE)
             && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
     };
-    run.end.status(SERVICE) == Status::Down && void.filter_map(|act| act.event).any(is_early)
+    run.end.status(SERVICE) == Status::Down
+        && void.filter_map(|intervention| intervention.event).any(is_early)
 }
 
 /// Counts the charges for the wanted purchases that never get a parcel.

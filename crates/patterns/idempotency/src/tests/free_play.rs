@@ -81,7 +81,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
 fn a_click_on_the_key_decides_whether_a_doubled_request_charges_twice() {
     let mut game = Game::open(lesson(), "");
     let menu = game.press("pay").wait(0.5).menu("Ana");
-    let [Click::Act(_, double)] = &menu[..] else { panic!("{menu:?}") };
+    let [Click::Intervention(_, double)] = &menu[..] else { panic!("{menu:?}") };
     let double = double.text(&game.trace.cast);
     game.act(&double).wait(10.0);
     assert_eq!(game.score("charges"), "1");

@@ -9,7 +9,7 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{BEN, DATABASE, clerk, name};
 use crate::engine::rows::Row;
 use crate::scene::color_of;
-use lesson::live::{Act, Button, Dice, Journal, Play, Setup, Style, Task};
+use lesson::live::{AnyIntervention, Button, Dice, Journal, Play, Setup, Style, Task};
 use lesson::{Arg, Moment, Shot};
 use pieces::free_play::{MessageFaults, Outages, unless_down};
 use sim::{Intervention, NodeId, Span, Time, World};
@@ -57,7 +57,7 @@ pub(crate) struct FreePlay {
     /// By node id.
     feeds: [ClerkFeed; 4],
     /// The later requests of Traffic's turn with their delays, until the next step schedules them.
-    planned: Vec<(Span, Act)>,
+    planned: Vec<(Span, AnyIntervention)>,
 }
 
 impl Play<Isolation> for FreePlay {
@@ -102,7 +102,12 @@ impl Play<Isolation> for FreePlay {
         Some(format!("asked {} to {command}", name(*clerk)))
     }
 
-    fn traffic(&mut self, it: &Isolation, world: &World<Isolation>, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        it: &Isolation,
+        world: &World<Isolation>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         // A blocked clerk gets no customers, so that no queue grows during an outage.
         let mut free = it.0.clerk_ids().to_vec();
         free.retain(|id| {
@@ -120,8 +125,8 @@ impl Play<Isolation> for FreePlay {
     }
 
     fn observe(&mut self, now: &Moment<'_, Isolation>, journal: &mut Journal) {
-        for (delay, act) in self.planned.drain(..) {
-            journal.follow_up(delay, act);
+        for (delay, intervention) in self.planned.drain(..) {
+            journal.follow_up(delay, intervention);
         }
         self.observe_faults(now, journal);
         for &clerk in now.protocol.0.clerk_ids() {
@@ -176,8 +181,9 @@ fn needs_end(world: &World<Isolation>, node: NodeId) -> bool {
 }
 
 fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5]) -> [Button; 5] {
-    let button = |id, label, style, act| {
-        let button = Button::new(id, label, style).does(act, format!("for {}", name(clerk)));
+    let button = |id, label, style, intervention| {
+        let button =
+            Button::new(id, label, style).does(intervention, format!("for {}", name(clerk)));
         let button = unless_down(button, shot.status(clerk), "computer");
         Button { row: Some((clerk, color_of(clerk))), ..button }
     };
@@ -187,7 +193,12 @@ fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5])
     };
     let [read, adult, kid, commit, rollback] = ids;
     [
-        button(read, "Read", Style::Read, Act::command(clerk, "read", [Arg::Word("all".into())])),
+        button(
+            read,
+            "Read",
+            Style::Read,
+            AnyIntervention::command(clerk, "read", [Arg::Word("all".into())]),
+        ),
         // Unlike `add`, a sale counts the seats first.
         button(adult, "+1 adult", Style::Request, sell(clerk, Row::Adults, 1)),
         button(kid, "+1 kid", Style::Request, sell(clerk, Row::Kids, 1)),
@@ -196,10 +207,10 @@ fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5])
     ]
 }
 
-fn sell(clerk: NodeId, row: Row, tickets: i64) -> Act {
-    Act::command(clerk, "sell", [Arg::Word(row.name().into()), Arg::Number(tickets)])
+fn sell(clerk: NodeId, row: Row, tickets: i64) -> AnyIntervention {
+    AnyIntervention::command(clerk, "sell", [Arg::Word(row.name().into()), Arg::Number(tickets)])
 }
 
-fn command(clerk: NodeId, verb: &'static str) -> Act {
-    Act::command(clerk, verb, [])
+fn command(clerk: NodeId, verb: &'static str) -> AnyIntervention {
+    AnyIntervention::command(clerk, verb, [])
 }

@@ -50,7 +50,7 @@ fn with_row(outcome: Outcome, clerk: NodeId, number: u32, cell: &str) -> Outcome
 /// Returns the commands for `clerk`, including those that it never saw.
 fn commands<'r>(run: &Run<'r>, clerk: NodeId) -> impl Iterator<Item = &'r PlannedIntervention> {
     let all = run.orders().into_iter();
-    all.filter(move |order| order.node == clerk).map(|order| order.act)
+    all.filter(move |order| order.node == clerk).map(|order| order.intervention)
 }
 
 fn never_started(run: &Run, clerk: NodeId) -> Outcome {

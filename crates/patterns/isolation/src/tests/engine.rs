@@ -126,13 +126,16 @@ fn the_state_does_not_grow_with_the_number_of_boats() {
              ~{second}500ms.commit.A~{second}600ms.commit.B"
         )
     };
-    let acts = (1..=100).map(boat).collect::<Vec<_>>().join("~");
+    let interventions = (1..=100).map(boat).collect::<Vec<_>>().join("~");
     let mut commits = 0;
-    testing::moments::<Isolation>(&format!("level=serializable&skip=all&do={acts}"), |now| {
-        let database = database(now.world);
-        assert!(database.table.rows.iter().all(|versions| versions.len() <= 2));
-        assert!(database.transactions.all.len() <= 2 && now.world.history().records.len() <= 8);
-        commits = now.world.history().tally.commits;
-    });
+    testing::moments::<Isolation>(
+        &format!("level=serializable&skip=all&do={interventions}"),
+        |now| {
+            let database = database(now.world);
+            assert!(database.table.rows.iter().all(|versions| versions.len() <= 2));
+            assert!(database.transactions.all.len() <= 2 && now.world.history().records.len() <= 8);
+            commits = now.world.history().tally.commits;
+        },
+    );
     assert_eq!(commits, 300);
 }

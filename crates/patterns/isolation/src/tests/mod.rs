@@ -17,9 +17,9 @@ use testing::rules;
 
 testing::use_library!(isolation);
 
-/// Runs only the interventions `acts`, which further settings may follow.
-fn run(acts: &str) -> Claim {
-    Claim::link::<Isolation>(&format!("skip=all&do={acts}"))
+/// Runs only the interventions `interventions`, which further settings may follow.
+fn run(interventions: &str) -> Claim {
+    Claim::link::<Isolation>(&format!("skip=all&do={interventions}"))
 }
 
 #[test]

@@ -21,27 +21,32 @@ fn pick(dice: &mut Dice, all: &[&'static str]) -> &'static str {
 /// Returns the query of a schedule for three clerks. Every third has faults.
 fn schedule(seed: u64, level: Level) -> String {
     let dice = &mut Dice::new(seed, 0, 0);
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     for _ in 0..dice.between(6, 30) {
         let clerk = pick(dice, &["A", "B", "C"]);
         let row = pick(dice, &Row::NAMES);
         let number = dice.between(1, 3);
         match dice.between(0, if seed.is_multiple_of(3) { 15 } else { 13 }) {
-            0 => acts.push(format!("read.{clerk}.all")),
-            1..=3 => acts.push(format!("read.{clerk}.{row}")),
-            4 | 5 => acts.push(format!("sell.{clerk}.{row}.{number}")),
-            6 => acts.push(format!("set.{clerk}.{row}.{number}")),
-            7 | 8 => acts.push(format!("add.{clerk}.{row}.{}{number}", pick(dice, &["", "-"]))),
-            9..=12 => acts.push(format!("commit.{clerk}")),
-            13 => acts.push(format!("rollback.{clerk}")),
+            0 => interventions.push(format!("read.{clerk}.all")),
+            1..=3 => interventions.push(format!("read.{clerk}.{row}")),
+            4 | 5 => interventions.push(format!("sell.{clerk}.{row}.{number}")),
+            6 => interventions.push(format!("set.{clerk}.{row}.{number}")),
+            7 | 8 => {
+                interventions.push(format!("add.{clerk}.{row}.{}{number}", pick(dice, &["", "-"])))
+            }
+            9..=12 => interventions.push(format!("commit.{clerk}")),
+            13 => interventions.push(format!("rollback.{clerk}")),
             _ => {
                 let node = pick(dice, &[clerk, "D"]);
-                acts.extend([format!("crash.{node}"), format!("restart.{node}")]);
+                interventions.extend([format!("crash.{node}"), format!("restart.{node}")]);
             }
         }
     }
-    acts.extend(["commit.A", "commit.B", "commit.C"].map(String::from));
-    let timed: Vec<String> = (1..).zip(acts).map(|(at, act)| format!("{at}00ms.{act}")).collect();
+    interventions.extend(["commit.A", "commit.B", "commit.C"].map(String::from));
+    let timed: Vec<String> = (1..)
+        .zip(interventions)
+        .map(|(at, intervention)| format!("{at}00ms.{intervention}"))
+        .collect();
     let network = if seed.is_multiple_of(3) { "&loss=3%&dup=20%" } else { "" };
     format!(
         "level={}&for_update={}&retry={}&clerks=3&seed={seed}{network}&skip=all&do={}",

@@ -9,17 +9,17 @@ const LOST_UPDATE: &str = "sell.A.adults.2 sell.B.adults.2 commit.A commit.B";
 const WRITE_SKEW: &str = "read.A.all read.B.all sell.A.kids.2 sell.B.adults.2 commit.A commit.B";
 const DEADLOCK: &str = "sell.A.adults.1 sell.B.kids.1 sell.A.kids.1 sell.B.adults.1";
 
-/// Returns the scene at the time `ms` of a run with one of `acts` every 100 ms.
-fn scene(settings: &str, acts: &str, ms: u64, room: Room) -> Scene {
+/// Returns the scene at the time `ms` of a run with one of `interventions` every 100 ms.
+fn scene(settings: &str, interventions: &str, ms: u64, room: Room) -> Scene {
     let timed: Vec<_> =
-        (1..).zip(acts.split(' ')).map(|(at, it)| format!("{at}00ms.{it}")).collect();
+        (1..).zip(interventions.split(' ')).map(|(at, it)| format!("{at}00ms.{it}")).collect();
     let trace = testing::run::<Isolation>(&format!("{settings}&skip=all&do={}", timed.join("~")));
     let event = trace.event_at(sim::Time(ms * 1_000));
     trace.stage().scene(&trace, event, room, &Direction::default()).expect("a scene")
 }
 
-fn summary(settings: &str, acts: &str, ms: u64) -> String {
-    scene(settings, acts, ms, Room::Narrow).summary
+fn summary(settings: &str, interventions: &str, ms: u64) -> String {
+    scene(settings, interventions, ms, Room::Narrow).summary
 }
 
 #[track_caller]
@@ -58,7 +58,8 @@ fn a_statement_in_flight_comes_last_and_its_result_waits_for_the_reply() {
 
 #[test]
 fn only_an_absent_row_is_inserted() {
-    let acts = "set.A.dogs.1 add.A.dogs.1 add.B.dogs.2 commit.A commit.B add.A.dogs.-1 read.A.cats";
+    let interventions =
+        "set.A.dogs.1 add.A.dogs.1 add.B.dogs.2 commit.A commit.B add.A.dogs.-1 read.A.cats";
     let statements = [
         "INSERT INTO tickets VALUES ('dogs', 1).",
         "UPDATE tickets SET n = n + 1 WHERE",
@@ -66,7 +67,10 @@ fn only_an_absent_row_is_inserted() {
         "UPDATE tickets SET n = n - 1 WHERE",
         "'cats' FOR UPDATE, returns no rows",
     ];
-    assert_in_order(&summary("level=read-committed&for_update=on", acts, 800), &statements);
+    assert_in_order(
+        &summary("level=read-committed&for_update=on", interventions, 800),
+        &statements,
+    );
 }
 
 #[test]
@@ -100,15 +104,16 @@ fn a_deadlock_stays_until_a_member_begins_a_new_transaction() {
 
 #[test]
 fn a_deadlock_of_three_includes_a_rejected_locking_read() {
-    let acts = "read.A.adults read.B.kids set.C.dogs.1 read.A.kids set.B.dogs.2 read.C.all";
+    let interventions =
+        "read.A.adults read.B.kids set.C.dogs.1 read.A.kids set.B.dogs.2 read.C.all";
     let cycle =
         ["Cy was aborted", "Ben's lock on kids", "Cy's lock on dogs", "Ana's lock on adults"];
-    assert_in_order(&summary("clerks=3&for_update=on", acts, 650), &cycle);
+    assert_in_order(&summary("clerks=3&for_update=on", interventions, 650), &cycle);
 }
 
 #[test]
 fn a_clerk_who_has_given_up_no_longer_waits() {
-    let acts = "sell.A.adults.2 sell.B.adults.2 pause.D";
-    assert!(summary("level=snapshot", acts, 400).contains("(Ben waits)"));
-    assert!(summary("level=snapshot", acts, 13_000).contains("(Ben waited)"));
+    let interventions = "sell.A.adults.2 sell.B.adults.2 pause.D";
+    assert!(summary("level=snapshot", interventions, 400).contains("(Ben waits)"));
+    assert!(summary("level=snapshot", interventions, 13_000).contains("(Ben waited)"));
 }

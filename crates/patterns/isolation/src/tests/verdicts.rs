@@ -6,15 +6,15 @@ use testing::{assert_holds, assert_violated, promised};
 
 #[test]
 fn an_earlier_add_does_not_hide_a_lost_update() {
-    let after_add = |acts| {
+    let after_add = |interventions| {
         run(&format!(
-            "100ms.read.A.all~200ms.set.B.kids.0~300ms.commit.B~400ms.add.A.kids.1{acts}\
+            "100ms.read.A.all~200ms.set.B.kids.0~300ms.commit.B~400ms.add.A.kids.1{interventions}\
              ~600ms.commit.A&level=read-committed"
         ))
     };
     assert_violated(after_add("~500ms.set.A.kids.2").trace(), NO_LOST_UPDATE);
-    for acts in ["", "~450ms.read.A.kids~500ms.set.A.kids.2", "~500ms.sell.A.kids.1"] {
-        assert_holds(after_add(acts).trace(), NO_LOST_UPDATE);
+    for interventions in ["", "~450ms.read.A.kids~500ms.set.A.kids.2", "~500ms.sell.A.kids.1"] {
+        assert_holds(after_add(interventions).trace(), NO_LOST_UPDATE);
     }
 }
 

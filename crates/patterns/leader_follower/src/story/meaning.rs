@@ -72,7 +72,7 @@ fn is_slow_copy(run: &Run, index: usize) -> bool {
         message.name.to == run.settings.last_replica()
             && matches!(payload, Message::Replicate { .. })
     });
-    let is_scripted = run.trace.acts.iter().all(|act| !act.skipped);
+    let is_scripted = run.trace.interventions.iter().all(|intervention| !intervention.skipped);
     is_scripted && run.settings.workload == Workload::Story && first == Some(index)
 }
 

@@ -39,7 +39,7 @@ fn a_page_of_a_lagging_follower_is_called_older() {
 #[test]
 fn a_second_split_lists_the_groups_that_exist() {
     let trace = run("0.split.Ana~10ms.split.B~100ms.save.Ana.elm");
-    let second = &trace.acts[1];
+    let second = &trace.interventions[1];
     for text in [&second.text, &trace.record(second.event.expect("it happened")).text] {
         let (_, groups) = text.trim_end_matches('.').split_once(": ").expect("a list of groups");
         let groups: Vec<&str> = groups.split(" | ").collect();

@@ -16,17 +16,17 @@ pub(super) fn failing_holder(lease: &Lease) -> Option<String> {
     if !lease.is_leased() || lease.workload != Workload::Story {
         return None;
     }
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     // Node B asks a fifth of the retry timeout after Node A, so its request may arrive first.
     let is_race = lease.latency != Latency::Constant && lease.retry.0 / 5 < lease.delay.0 / 2;
     if is_race && lease.coordinators() == 1 {
-        acts.push(format!("0.delay.B-L.1.{}", lease.delay.times(2).exact()));
+        interventions.push(format!("0.delay.B-L.1.{}", lease.delay.times(2).exact()));
     }
     if Margin::of(lease) == Margin::Exceeded && lease.coordinators() == 1 && lease.nodes == 2 {
-        acts.push(cut_off_holder(lease));
-        return Some(format!("skip=all&do={}", acts.join("~")));
+        interventions.push(cut_off_holder(lease));
+        return Some(format!("skip=all&do={}", interventions.join("~")));
     }
-    Some(format!("do={}", acts.first()?))
+    Some(format!("do={}", interventions.first()?))
 }
 
 /// Cuts Node A off instead of crashing it, because only a running node can use a lease for too
@@ -37,7 +37,7 @@ fn cut_off_holder(lease: &Lease) -> String {
     let last_renewal = (length * 2 / 5).div_ceil(interval) * interval;
     let longest_delay = lease.delay.0 * 3 / 2;
     let update = last_renewal + length + 4 * longest_delay;
-    let acts = [
+    let interventions = [
         (length / 5, "update.A.95"),
         (length * 3 / 10, "read.T1.A"),
         (length * 7 / 20, "read.T2.B"),
@@ -46,7 +46,7 @@ fn cut_off_holder(lease: &Lease) -> String {
         (update, "update.B.96"),
         (update + lease.work.0 + longest_delay, "read.T1.A"),
     ];
-    timed(&acts.map(|(us, act)| (us.next_multiple_of(1_000), act)))
+    timed(&interventions.map(|(us, intervention)| (us.next_multiple_of(1_000), intervention)))
 }
 
 /// Chapter 3: pauses Node A between its check and its write, until Node B has taken over. The
@@ -60,7 +60,7 @@ pub(super) fn paused_holder(lease: &Lease) -> Option<String> {
     let update = (lease.delay.0 * 41 / 10).min(true_term(lease).0 * 65 / 100);
     let step = (lease.lease.0 / 10).max(5 * lease.delay.0 + lease.work.0);
     let after_expiry = |steps: u64| lease.lease.0 + steps * step;
-    let acts = timed(&[
+    let interventions = timed(&[
         (update, "update.A.95"),
         (update + lease.work.0 / 2, "pause.A"),
         (after_expiry(2), "update.B.96"),
@@ -69,7 +69,7 @@ pub(super) fn paused_holder(lease: &Lease) -> Option<String> {
         (after_expiry(7), "read.T1.A"),
         (after_expiry(8), "read.T2.B"),
     ]);
-    Some(format!("skip=all&do={acts}"))
+    Some(format!("skip=all&do={interventions}"))
 }
 
 /// The script of chapter 3 that stored links have. It must not change.
@@ -92,7 +92,9 @@ pub(super) fn released_pause(lease: &Lease) -> Option<String> {
 }
 
 /// Joins interventions, each with its time in microseconds.
-fn timed(acts: &[(u64, &str)]) -> String {
-    let texts = acts.iter().map(|(us, act)| format!("{}.{act}", Span(*us).exact()));
+fn timed(interventions: &[(u64, &str)]) -> String {
+    let texts = interventions
+        .iter()
+        .map(|(us, intervention)| format!("{}.{intervention}", Span(*us).exact()));
     texts.collect::<Vec<_>>().join("~")
 }

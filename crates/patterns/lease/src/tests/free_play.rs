@@ -61,7 +61,7 @@ fn a_slow_clock_makes_a_second_holder_when_the_first_is_cut_off() {
     let mut game = Game::open(lesson(), "");
     assert_eq!(game.press("cut").wait(15.0).score("overlaps"), "0");
     assert_eq!(game.set("skew", "-50%").score("overlaps"), "1");
-    assert_eq!(game.set("coordinator", "replicated").link.acts.len(), 1);
+    assert_eq!(game.set("coordinator", "replicated").link.interventions.len(), 1);
 }
 
 #[test]

@@ -7,7 +7,7 @@ use crate::engine::message::{Customer, Message, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, SHOP};
 use lesson::live::{
-    Act, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
+    AnyIntervention, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
 };
 use lesson::run::Trace;
 use lesson::{Arg, Moment, Shot, Tone};
@@ -91,13 +91,13 @@ impl Play<MessageQueue> for FreePlay {
     };
 
     fn buttons(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<Button> {
-        let request = |id, label: &'static str, act, target: String| {
-            let button = Button::new(id, label, Style::Request).does(act, target);
+        let request = |id, label: &'static str, intervention, target: String| {
+            let button = Button::new(id, label, Style::Request).does(intervention, target);
             unless_down(button, shot.status(SHOP), "shop")
         };
         let customer = next_customer(shot.world);
         let from = format!("from {}", customer.name());
-        let rush = Act::command(SHOP, "rush", [Arg::Number(RUSH.into())]);
+        let rush = AnyIntervention::command(SHOP, "rush", [Arg::Number(RUSH.into())]);
         let crash = Button::new("crash", "Crash a packer", Style::Crash);
         let is_alive = |it: &_| shot.status(settings.node_of(*it)) != Status::Down;
         let busy = settings.packer_ids().find(|it| shot.world.job(settings.node_of(*it)).is_some());
@@ -107,7 +107,7 @@ impl Play<MessageQueue> for FreePlay {
             request("poison", "Send a bad address", order("poison", customer), from),
             match busy.or_else(|| settings.packer_ids().find(is_alive)) {
                 Some(packer) => {
-                    crash.does(Act::crash(settings.node_of(packer)), packer.to_string())
+                    crash.does(AnyIntervention::crash(settings.node_of(packer)), packer.to_string())
                 }
                 None => crash.unavailable("all are down"),
             },
@@ -127,7 +127,12 @@ impl Play<MessageQueue> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, _: &MessageQueue, world: &World<MessageQueue>, _: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        _: &MessageQueue,
+        world: &World<MessageQueue>,
+        _: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         if world.is_up(SHOP) { vec![order("order", next_customer(world))] } else { Vec::new() }
     }
 
@@ -167,8 +172,8 @@ fn next_customer(world: &World<MessageQueue>) -> Customer {
     Customer::ALL[world.shop().orders.len() % Customer::ALL.len()]
 }
 
-fn order(verb: &'static str, customer: Customer) -> Act {
-    Act::command(SHOP, verb, [Arg::Word(customer.name().to_string())])
+fn order(verb: &'static str, customer: Customer) -> AnyIntervention {
+    AnyIntervention::command(SHOP, verb, [Arg::Word(customer.name().to_string())])
 }
 
 const WORDING: Wording<MessageQueue> = Wording {

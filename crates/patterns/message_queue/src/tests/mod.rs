@@ -17,8 +17,8 @@ fn link(query: &str) -> Claim {
 }
 
 /// Runs these interventions without the default ones.
-fn acts(acts: &str) -> Claim {
-    link(&format!("skip=all&do={acts}"))
+fn interventions(interventions: &str) -> Claim {
+    link(&format!("skip=all&do={interventions}"))
 }
 
 fn part(id: &str) -> Claim {
@@ -73,7 +73,7 @@ fn the_moment_of_the_commit_decides_between_a_loss_and_a_repeat() {
     first.times("committed", &[250]).metrics(&[("parcels", 0), ("lag", 0)]).breaks(&[HANDLED]);
     first.with("commit=after").metrics(&[("parcels", 1)]).breaks(&[]);
     experiment("commit-last").metrics(&[("parcels", 2)]).breaks(&[ONCE]);
-    acts("100ms.order.S.Ana~975ms.crash.P1").metrics(&[("parcels", 1), ("repeats", 1)]);
+    interventions("100ms.order.S.Ana~975ms.crash.P1").metrics(&[("parcels", 1), ("repeats", 1)]);
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn the_last_parcel_ships_when_the_closed_forms_say() {
 fn orders_survive_an_outage_of_any_node() {
     for node in ["S", "B", "P1", "D"] {
         for crash in [format!("120ms.crash.{node}"), format!("0.crash.{node}.1")] {
-            let run = acts(&format!("{crash}~100ms.rush.S.6~30s.restart.{node}"));
+            let run = interventions(&format!("{crash}~100ms.rush.S.6~30s.restart.{node}"));
             run.metrics(&[("parcels", 6), ("lag", 0)]).breaks(&[]);
         }
     }
@@ -132,7 +132,7 @@ fn only_faults_that_no_group_survives_excuse_a_waiting_order() {
 
 #[test]
 fn a_second_fault_does_not_take_the_blame_for_a_rule_that_is_off() {
-    for (rule, acts, is_excused) in [
+    for (rule, interventions, is_excused) in [
         ("rebalance", "0.cut.P3-D~0.crash.P1~100ms.order.S.Ana", false),
         ("rebalance", "0.crash.P1~100ms.order.S.Ana~2s.crash.D~3s.crash.B", false),
         ("rebalance", "0.crash.P1~0.clock.B.0s,1000%~100ms.order.S.Ana", false),
@@ -141,7 +141,7 @@ fn a_second_fault_does_not_take_the_blame_for_a_rule_that_is_off() {
         ("rebalance", "0.cut.P1-D~100ms.order.S.Ana", true),
         ("rebalance", "0.crash.D~100ms.order.S.Ana~10s.crash.P1", true),
     ] {
-        let query = format!("skip=all&packers=3&off={rule}&do={acts}");
+        let query = format!("skip=all&packers=3&off={rule}&do={interventions}");
         assert_eq!(excuse::<MessageQueue>(&query, HANDLED).is_some(), is_excused, "{query}");
     }
 }
@@ -159,7 +159,8 @@ fn offsets_are_not_judged_without_a_queue() {
 
 #[test]
 fn a_packer_that_the_group_has_removed_has_no_partition() {
-    acts("0.split.P1~100ms.order.S.Ana").metrics(&[("rebalances", 1), ("idle_packers", 1)]);
+    interventions("0.split.P1~100ms.order.S.Ana")
+        .metrics(&[("rebalances", 1), ("idle_packers", 1)]);
 }
 
 #[test]
@@ -168,7 +169,8 @@ fn a_run_lasts_until_a_replaced_packer_has_rejoined() {
         [("pause.P1", "resume.P1"), ("crash.P1", "restart.P1"), ("split.P1", "heal")]
     {
         for (settings, seconds) in [("session=2s", 6), ("session=10s", 20), ("commit=before", 6)] {
-            let run = acts(&format!("100ms.order.S.Ana~600ms.{fault}~{seconds}s.{repair}"));
+            let run =
+                interventions(&format!("100ms.order.S.Ana~600ms.{fault}~{seconds}s.{repair}"));
             run.with(settings).metrics(&[("rebalances", 2)]);
         }
     }
@@ -186,7 +188,7 @@ fn random_faults_break_no_promised_guarantee() {
 #[test]
 fn committing_first_never_ships_twice_even_without_dedup() {
     for seed in 0..effort::cases(50) {
-        let run = acts("100ms.rush.S.12~1s.pause.P1~5s.resume.P1")
+        let run = interventions("100ms.rush.S.12~1s.pause.P1~5s.resume.P1")
             .with(&format!("commit=before&off=dedup&loss=20%&dup=20%&seed={seed}"));
         run.metrics(&[("repeats", 0)]);
     }

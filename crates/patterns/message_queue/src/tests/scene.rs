@@ -1,6 +1,6 @@
 //! Tests that the scene shows causes: of a repeat, of a blocked partition and of a loss.
 
-use super::{acts, part};
+use super::{interventions, part};
 use crate::MessageQueue;
 use lesson::draw::{Item, Scene};
 use testing::scenes::part_scenes;
@@ -25,11 +25,11 @@ fn a_repeat_is_shown_with_its_cause() {
 #[test]
 fn a_repeat_is_not_blamed_on_a_pause_or_a_crash_that_did_not_cause_it() {
     // A crash of the broker ends each run before the next commit.
-    acts("100ms.order.S.Ana~600ms.cut.P1-B~3s.crash.B")
+    interventions("100ms.order.S.Ana~600ms.cut.P1-B~3s.crash.B")
         .shows(&["Packer 1 lost its partition before its commit, so Packer 2 got Ana 1 too"]);
-    acts("100ms.order.S.Ana~980ms.crash.P1~1.2s.restart.P1~1.5s.crash.B")
+    interventions("100ms.order.S.Ana~980ms.crash.P1~1.2s.restart.P1~1.5s.crash.B")
         .shows(&["Packer 1 crashed before its commit, so it got Ana 1 again"]);
-    acts("100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1~5.2s.crash.B")
+    interventions("100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~5s.resume.P1~5.2s.crash.B")
         .with("off=fence")
         .shows(&["The flag moved back, so Ana 2 was handed out again"]);
 }
@@ -56,7 +56,7 @@ fn only_a_poison_message_has_a_skull() {
 
 #[test]
 fn a_full_dock_keeps_its_lost_and_repeated_parcels_in_view() {
-    let run = acts("100ms.order.S.Ana~980ms.crash.P1~5s.rush.S.12");
+    let run = interventions("100ms.order.S.Ana~980ms.crash.P1~5s.rush.S.12");
     run.with("off=dedup").shows(&["again", "Dock: 14 parcels"]);
     run.with("commit=before").shows(&["Ana 1", "Dock: 12 parcels"]);
 }

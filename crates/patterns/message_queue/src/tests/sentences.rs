@@ -3,7 +3,7 @@
 /// Returns the captions and notes of a run with these interventions.
 fn told(script: &str) -> String {
     let mut all = Vec::new();
-    for record in &super::acts(script).trace().records {
+    for record in &super::interventions(script).trace().records {
         all.push(record.text.clone());
         all.extend(record.notes.iter().map(|note| note.text.clone()));
     }

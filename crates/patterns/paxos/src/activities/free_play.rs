@@ -9,7 +9,8 @@ use crate::engine::proposer::TRIES_MAX;
 use crate::engine::protocol::attempt;
 use crate::text::captions::message_title;
 use lesson::live::{
-    Act, Button, Click, Dice, EntryId, Journal, Play, ScoreName, Setup, Style, Task, duration,
+    AnyIntervention, Button, Click, Dice, EntryId, Journal, Play, ScoreName, Setup, Style, Task,
+    duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use pieces::free_play::{Observer, Verdict, Wording, unless_down};
@@ -113,7 +114,7 @@ pub(crate) struct FreePlay {
     /// The car and the feed's entry of each robot's latest proposal, until it adopts a color.
     entries: [Option<(Car, EntryId)>; 2],
     /// Traffic's second proposal for its latest car, with its delay, until it is scheduled.
-    rival: Option<(Span, Act)>,
+    rival: Option<(Span, AnyIntervention)>,
 }
 
 impl Play<Paxos> for FreePlay {
@@ -131,7 +132,7 @@ impl Play<Paxos> for FreePlay {
     fn buttons(Paxos(settings): &Paxos, shot: &Shot<'_, Paxos>) -> Vec<Button> {
         let crash = Button::new("crash", "Crash an acceptor", Style::Crash);
         let crash = match acceptors(settings.n).find(|id| shot.status(*id) != Status::Down) {
-            Some(id) => crash.does(Act::crash(id), shot.trace.name(id)),
+            Some(id) => crash.does(AnyIntervention::crash(id), shot.trace.name(id)),
             None => crash.unavailable("all are down"),
         };
         vec![propose_button(shot, MIA), propose_button(shot, TOM), next_car_button(shot), crash]
@@ -140,7 +141,7 @@ impl Play<Paxos> for FreePlay {
     fn click(_: &Paxos, shot: &Shot<'_, Paxos>, key: &str) -> Option<Click> {
         let robot = ROBOTS.into_iter().find(|robot| person(*robot) == key)?;
         let label = format!("Propose {} as {key}", favorite(robot));
-        Some(Click::Act(label, propose_button(shot, robot).action?))
+        Some(Click::Intervention(label, propose_button(shot, robot).action?))
     }
 
     fn title(_: &Paxos, _: &World<Paxos>, action: &Intervention<Paxos>) -> Option<String> {
@@ -148,7 +149,12 @@ impl Play<Paxos> for FreePlay {
         Some(format!("asked {}'s robot to {command}", person(*robot)))
     }
 
-    fn traffic(&mut self, _: &Paxos, world: &World<Paxos>, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        _: &Paxos,
+        world: &World<Paxos>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let Some(car) = next_car(world) else { return Vec::new() };
         let [first, second] = if dice.one_in(2) { [MIA, TOM] } else { [TOM, MIA] };
         self.rival = Some((Span::ms(dice.between(0, GAP_MAX_MS)), order(second, car)));
@@ -235,6 +241,10 @@ fn favorite(robot: NodeId) -> Paint {
     if robot == MIA { Paint::Gold } else { Paint::Purple }
 }
 
-fn order(robot: NodeId, car: Car) -> Act {
-    Act::command(robot, "order", [Arg::Word(favorite(robot).to_string()), Arg::Number(car.into())])
+fn order(robot: NodeId, car: Car) -> AnyIntervention {
+    AnyIntervention::command(
+        robot,
+        "order",
+        [Arg::Word(favorite(robot).to_string()), Arg::Number(car.into())],
+    )
 }

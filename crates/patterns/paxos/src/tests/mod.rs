@@ -92,7 +92,7 @@ fn promised_guarantees_hold_under_random_faults() {
         if number % 3 > 0 {
             base = base.with_param("protocol", None);
         }
-        base.acts.push(format!("{}ms.propose.T.purple", 60 + number * 7 % 240));
+        base.interventions.push(format!("{}ms.propose.T.purple", 60 + number * 7 % 240));
         let opening = lesson().run_within(&base, 60);
         let link = support::with_random_interventions(lesson(), &base, &opening, 12, &mut rng);
         let run = testing::measure_and_check::<Paxos>(&link);

@@ -8,8 +8,8 @@ pub const ALL: &[Forecast] = &[Forecast { key: "next-car", check }];
 
 fn check(sequel: &Sequel) -> Result<(), String> {
     let is_painted_after = |faults: &[&str]| {
-        let acts = [faults, &["order.M.gold.2", "order.T.purple.2"]].concat();
-        let later = sequel.with(&acts, Span::seconds(3));
+        let interventions = [faults, &["order.M.gold.2", "order.T.purple.2"]].concat();
+        let later = sequel.with(&interventions, Span::seconds(3));
         times_of(&later, "painted").len() == times_of(sequel.trace, "painted").len() + 2
     };
     let cell = if !is_painted_after(&[]) {

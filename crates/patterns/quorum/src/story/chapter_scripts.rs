@@ -19,13 +19,14 @@ pub(super) fn stale_read(quorum: &Quorum) -> Option<String> {
     // The scenario crashes the last clinic if N ≥ 3, and slows the one before it if N ≥ 5.
     let already_old = (u16::from(n >= 3) + u16::from(n >= 5)).min(n - w);
     let holders = n - r.max(already_old);
-    let mut acts: Vec<String> = (holders..n - already_old).map(|to| delay(0, to, 1, 60)).collect();
+    let mut interventions: Vec<String> =
+        (holders..n - already_old).map(|to| delay(0, to, 1, 60)).collect();
     for holder in 0..holders {
         // Clinic A has also sent the write to the reader, and the reader has sent itself the read.
         let reply = if holder == 0 || holder == reader { 2 } else { 1 };
-        acts.push(delay(holder, reader, reply, 20));
+        interventions.push(delay(holder, reader, reply, 20));
     }
-    Some(format!("do={}", acts.join("~")))
+    Some(format!("do={}", interventions.join("~")))
 }
 
 /// Returns the link of chapter 2 in which the read misses the write, if the quorums allow that.
@@ -50,17 +51,18 @@ pub(super) fn outage(quorum: &Quorum) -> Option<String> {
         return None;
     }
     let (holders, reader) = minority_and_reader(n);
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     for holder in (0..holders).filter(|_| n > 1) {
         // Clinic A has also sent the write over this connection.
         let second_reply = if holder == 0 { 3 } else { 2 };
-        acts.push(delay(holder, reader, second_reply, 30));
+        interventions.push(delay(holder, reader, second_reply, 30));
     }
     let down = || (0..).zip((holders..n).map(letter));
-    acts.extend(down().map(|(index, clinic)| format!("{}ms.crash.{clinic}", 1 + index)));
-    acts.push(WRITE.to_string());
-    acts.extend(down().map(|(index, clinic)| format!("{}ms.restart.{clinic}", 120 + index)));
-    Some(with_two_reads(&acts, reader))
+    interventions.extend(down().map(|(index, clinic)| format!("{}ms.crash.{clinic}", 1 + index)));
+    interventions.push(WRITE.to_string());
+    interventions
+        .extend(down().map(|(index, clinic)| format!("{}ms.restart.{clinic}", 120 + index)));
+    Some(with_two_reads(&interventions, reader))
 }
 
 /// The first further run of chapter 3.
@@ -78,18 +80,18 @@ pub(super) fn write_back_query(n: u16, r: u16, w: u16) -> &'static str {
 /// reaches only W clinics, and those reply last to the second read.
 fn least_write_back(n: u16, w: u16) -> String {
     let (minority, reader) = minority_and_reader(n);
-    let mut acts: Vec<String> = (minority.min(w)..n).map(|to| lose(0, to, 2)).collect();
-    acts.extend((w..n).map(|to| lose(reader, to, if to == reader { 3 } else { 2 })));
+    let mut interventions: Vec<String> = (minority.min(w)..n).map(|to| lose(0, to, 2)).collect();
+    interventions.extend((w..n).map(|to| lose(reader, to, if to == reader { 3 } else { 2 })));
     for holder in (0..w).filter(|_| w < n) {
         let second_reply = match holder {
             0 => 5,
             _ if holder == reader => 6,
             _ => 3,
         };
-        acts.push(delay(holder, reader, second_reply, 7));
+        interventions.push(delay(holder, reader, second_reply, 7));
     }
-    acts.push(WRITE.to_string());
-    with_two_reads(&acts, reader)
+    interventions.push(WRITE.to_string());
+    with_two_reads(&interventions, reader)
 }
 
 /// The second further run of chapter 3: without a Clinic D, Doctor 2 writes at the last clinic.
@@ -109,9 +111,9 @@ pub(super) fn minority_and_reader(n: u16) -> (u16, u16) {
     (minority, (minority + 1).min(n - 1))
 }
 
-fn with_two_reads(acts: &[String], reader: u16) -> String {
+fn with_two_reads(interventions: &[String], reader: u16) -> String {
     let reader = letter(reader);
-    format!("do={}~130ms.read.{reader}~180ms.read.{reader}&skip=all", acts.join("~"))
+    format!("do={}~130ms.read.{reader}~180ms.read.{reader}&skip=all", interventions.join("~"))
 }
 
 fn delay(from: u16, to: u16, number: u16, ms: u16) -> String {

@@ -187,10 +187,10 @@ fn random_query(number: u64) -> String {
     let mut rng = seeded_rng(0xadd1, number);
     let [r, w] = [(); 2].map(|()| 1 + below(&mut rng, 2));
     let more = pick(&mut rng, &["", "&write_back=on", "&handoff=sloppy", "&loss=20%"]);
-    let mut acts = Vec::new();
+    let mut interventions = Vec::new();
     for (at, verb) in ["split", "heal", "crash", "", "", "", "", "", ""].into_iter().enumerate() {
         let (time, node) = (below(&mut rng, 150), pick(&mut rng, &["A", "B", "C"]));
-        acts.push(match (verb, below(&mut rng, 5)) {
+        interventions.push(match (verb, below(&mut rng, 5)) {
             ("split", _) => format!("{}ms.split.{node}", time / 4),
             ("heal", _) => format!("{time}ms.heal"),
             ("crash", _) => format!("{time}ms.crash.{node}~{}ms.restart.{node}", time + 20),
@@ -199,7 +199,7 @@ fn random_query(number: u64) -> String {
             _ => format!("{}ms.read.{node}", time + 30),
         });
     }
-    format!("n=3&r={r}&w={w}{more}&seed={number}&skip=all&do={}", acts.join("~"))
+    format!("n=3&r={r}&w={w}{more}&seed={number}&skip=all&do={}", interventions.join("~"))
 }
 
 #[test]

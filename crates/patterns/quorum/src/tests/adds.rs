@@ -55,7 +55,7 @@ fn the_story_says_which_of_two_charts_is_kept_and_why() {
         ("do=1ms.crash.E", "confirmed", "“iron”, because its timestamp is later"),
     ] {
         let query = match settings.strip_prefix("do=") {
-            Some(act) => format!("{}~{act}", experiment::<Quorum>("add-at-once")),
+            Some(intervention) => format!("{}~{intervention}", experiment::<Quorum>("add-at-once")),
             None => at_once(settings),
         };
         let trace = run(&query);
@@ -166,7 +166,7 @@ fn complete_holds_under_faults_where_it_is_promised_and_breaks_only_if_an_entry_
         for name in ["timeout", "delay", "latency"].into_iter().filter(|_| number % 8 < 2) {
             base = base.with_param(name, None);
         }
-        base.acts.push("0.add.A.lab.first".to_string());
+        base.interventions.push("0.add.A.lab.first".to_string());
         let link = with_faults(lesson(), &base, 1_000, &mut rng);
         let trace = lesson().run(&link);
         let is_broken = matches!(property_status(&trace, COMPLETE), PropertyStatus::Broken(..));
@@ -205,9 +205,9 @@ fn traffic_adds_entries_only_after_the_first_add() {
 
 #[test]
 fn a_write_is_not_called_blocked_while_it_can_still_succeed() {
-    let blocked = |acts: &str| {
-        let trace = run(&format!("w=5&{CALM}&do=0.write.A.latex~{acts}"));
-        let event = trace.acts.iter().filter_map(|it| it.event).max().expect("a fault");
+    let blocked = |interventions: &str| {
+        let trace = run(&format!("w=5&{CALM}&do=0.write.A.latex~{interventions}"));
+        let event = trace.interventions.iter().filter_map(|it| it.event).max().expect("a fault");
         let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
         scene?.item("result-0").map(|it| it.texts()[0].content.clone())
     };

@@ -32,11 +32,11 @@ fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
     let mut all = with_random_interventions(quorum, &base, &busy, 12, &mut rng);
-    all.acts.retain(|it| !it.contains(".clock.") && !it.contains(".write."));
+    all.interventions.retain(|it| !it.contains(".clock.") && !it.contains(".write."));
     let code = |at: u64| char::from(b'A' + at as u8);
     for at in 0..4 + below(&mut rng, 20) {
         let (time, clinic) = (below(&mut rng, 120_000), code(below(&mut rng, n)));
-        all.acts.push(match below(&mut rng, 2) {
+        all.interventions.push(match below(&mut rng, 2) {
             0 => format!("{time}us.write.{clinic}.w{at}"),
             _ => format!("{time}us.read.{clinic}"),
         });

@@ -5,7 +5,7 @@ use testing::run;
 
 fn caption_of_last_intervention(interventions: &str) -> String {
     let trace = run::<Quorum>(&format!("n=3&skip=all&do={interventions}"));
-    let last = trace.acts.iter().filter_map(|it| it.event).max().expect("an intervention");
+    let last = trace.interventions.iter().filter_map(|it| it.event).max().expect("an intervention");
     trace.record(last).text.clone()
 }
 

@@ -61,7 +61,7 @@ fn the_read_misses_a_confirmed_write_exactly_when_the_quorums_need_not_overlap()
         let misses = is_confirmed(trace) && answers(trace) == [false];
         assert_eq!(misses, r + w <= n, "{link}");
         assert_eq!(is_confirmed(trace), w < n || n < 3, "{link}");
-        assert_eq!(link.acts.is_empty(), r + w > n, "{link}");
+        assert_eq!(link.interventions.is_empty(), r + w > n, "{link}");
         assert_eq!(session.complaints().count(), 0, "{link}");
         if misses {
             assert!(part(&session, "quorums-overlap").cues.contains(&"apart"), "{link}");
@@ -79,16 +79,16 @@ fn the_read_misses_a_confirmed_write_exactly_when_the_quorums_need_not_overlap()
 #[test]
 fn the_delays_go_when_r_is_raised_again() {
     let lowered = set(&chapter(2), "r", 2);
-    assert_eq!(lowered.link.acts.len(), 3);
+    assert_eq!(lowered.link.interventions.len(), 3);
     let raised = set(&lowered, "r", 3);
-    assert!(raised.link.acts.is_empty() && !raised.is_changed(), "{}", raised.link);
+    assert!(raised.link.interventions.is_empty() && !raised.is_changed(), "{}", raised.link);
     assert_eq!(raised.trace.digest(), chapter(2).trace.digest());
 }
 
 #[test]
 fn a_stored_link_without_delays_keeps_its_run_and_calls_its_fresh_read_luck() {
     let stored = open("w=2&note=chapter.2");
-    assert!(stored.link.acts.is_empty());
+    assert!(stored.link.interventions.is_empty());
     let lesson = catalog().get("quorum").expect("the pattern");
     assert_eq!(stored.trace.digest(), lesson.run(&Link::parse("quorum?w=2")).digest());
     assert_eq!(answers(&stored.trace), [true]);
@@ -156,7 +156,7 @@ fn with_faults(start: &Session, times: [&str; 3]) -> Vec<Session> {
         for clinic in ["A", "B", "C", "D", "E"] {
             for fault in ["crash.?", "split.?", "pause.?", "cut.?-D", "cut.A-?", "drop.?-D.1"] {
                 let mut link = start.link.clone();
-                link.acts.push(format!("{time}.{}", fault.replace('?', clinic)));
+                link.interventions.push(format!("{time}.{}", fault.replace('?', clinic)));
                 all.push(Session::open(&catalog(), link).expect("the pattern"));
             }
         }

@@ -50,7 +50,7 @@ pub(crate) fn cart_on_phone(store: &Sharding, shot: &Shot<'_, Sharding>) -> Key 
 }
 
 fn is_by_learner(shot: &Shot<'_, Sharding>, event: u32) -> bool {
-    shot.trace.record(event).act.is_some()
+    shot.trace.record(event).intervention.is_some()
 }
 
 /// Returns the latest command's request whose event `accepts` allows, and the index of its note.

@@ -12,8 +12,8 @@ use lesson::telling::{Telling, labels};
 pub(super) fn two_views(store: &Sharding) -> Option<String> {
     let cart = store.moving_cart();
     let spare = letter(store.grown_map().joined()?);
-    let acts = format!("100ms.view.R.{cart}~200ms.join.K.{spare}~400ms.view.R.{cart}");
-    ((cart, spare) != (63, 'D')).then(|| format!("do={acts}&skip=all"))
+    let interventions = format!("100ms.view.R.{cart}~200ms.join.K.{spare}~400ms.view.R.{cart}");
+    ((cart, spare) != (63, 'D')).then(|| format!("do={interventions}&skip=all"))
 }
 
 /// Chapter 2: the default script, with another cart.

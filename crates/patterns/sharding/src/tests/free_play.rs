@@ -59,7 +59,8 @@ fn random_timeouts_and_resend_intervals_break_no_guarantee() {
     for number in 0..effort::by_level(8, 40, 400) {
         let mut link = random_link(lesson(), Rules::AllOn, &mut seeded_rng(0x5a4f, number));
         link = link.with_param("carts", Some("12"));
-        link.acts.extend(["50ms.leave.K.A", "60ms.crash.B", "1s.restart.B"].map(String::from));
+        link.interventions
+            .extend(["50ms.leave.K.A", "60ms.crash.B", "1s.restart.B"].map(String::from));
         let trace = lesson().run(&link);
         assert_eq!(
             (check_invariants(&trace), violated_guarantee(&trace)),
@@ -80,7 +81,9 @@ fn a_clickable_part_is_drawn_above_its_owner() {
 fn the_menu_of_a_node_removes_it_and_adds_it_again() {
     let mut game = Game::open(lesson(), "");
     for expected in ["leave.K.B", "join.K.B"] {
-        let [lesson::live::Click::Act(_, action)] = &game.menu("B")[..] else { panic!("one line") };
+        let [lesson::live::Click::Intervention(_, action)] = &game.menu("B")[..] else {
+            panic!("one line")
+        };
         assert_eq!(action.text(&game.trace.cast), expected);
         game.act(expected).wait(30.0);
     }
@@ -104,10 +107,10 @@ fn a_cart_has_moved_only_once_it_has_arrived() {
 #[test]
 fn actions_follow_the_spare_node_and_anas_cart() {
     let mut game = Game::open(lesson(), "");
-    let acts = game.press("add").press("resize").press("crash").link.acts.clone();
+    let interventions = game.press("add").press("resize").press("crash").link.interventions.clone();
     let expected = ["0.add.R.2.tea", "0.join.K.H", "0.crash.@owner2"];
-    assert_eq!(game.set("nodes", "7").link.acts, expected);
-    assert_eq!(game.set("nodes", "3").link.acts, acts);
+    assert_eq!(game.set("nodes", "7").link.interventions, expected);
+    assert_eq!(game.set("nodes", "3").link.interventions, interventions);
 }
 
 #[test]

@@ -77,7 +77,7 @@ fn busy_store(number: u64) -> Link {
             2 | 3 => format!("add.R.{key}.item{item}"),
             _ => format!("view.R.{key}"),
         };
-        link.acts.push(format!("{}ms.{intervention}", 1 + below(&mut rng, 1_200)));
+        link.interventions.push(format!("{}ms.{intervention}", 1 + below(&mut rng, 1_200)));
     }
     link
 }

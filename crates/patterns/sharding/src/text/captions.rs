@@ -28,7 +28,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *node, *timer)),
         (Event::Command { node: APP, command }, Outcome::Done) => {
             // The Traffic of free play also gives commands, which are not Ana's.
-            let shopper = if now.step.act.is_some() { "Ana" } else { "A shopper" };
+            let shopper = if now.step.intervention.is_some() { "Ana" } else { "A shopper" };
             return Some(format!("{shopper} wants to {command}."));
         }
         (Event::Command { node, command: Command::Change(change) }, Outcome::Done) => {

@@ -88,7 +88,7 @@ fn an_entry_of_the_old_leader_is_overwritten() {
         let feed = game.feed().concat();
         assert!(feed.contains("overwritten") && feed.contains("because no majority"), "{feed}");
         assert_eq!(game.score("answered"), "1");
-        assert_eq!(game.set("replication", "none").link.acts.len(), 3);
+        assert_eq!(game.set("replication", "none").link.interventions.len(), 3);
     }
 }
 

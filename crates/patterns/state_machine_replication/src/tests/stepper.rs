@@ -34,7 +34,7 @@ impl Script {
         let mut simulation = Simulation::new(raft, raft.network(), 1, bounds);
         let actor = |role: sim::Role| Actor { code: role.code, name: role.name, kind: role.kind };
         let cast: Vec<Actor> = raft.cast().into_iter().map(actor).collect();
-        for (number, text) in (0..).zip(&self.link.acts) {
+        for (number, text) in (0..).zip(&self.link.interventions) {
             let (time, intervention) = parse(raft, &cast, text).expect("an intervention");
             simulation.post((time, Priority::Person), intervention, number, None);
         }

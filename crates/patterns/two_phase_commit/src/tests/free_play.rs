@@ -70,9 +70,9 @@ fn repeated_sends_empty_the_account() {
 fn earlier_sends_keep_their_amount_and_follow_the_banks() {
     let mut game = Game::open(lesson(), "");
     game.press("send").wait(15.0);
-    assert_eq!(game.set("participants", "4").link.acts, ["0.share.C.N1.1000"]);
+    assert_eq!(game.set("participants", "4").link.interventions, ["0.share.C.N1.1000"]);
     assert_eq!(game.set("amount", "3000").score("committed"), "1");
-    assert_eq!(game.set("participants", "2").link.acts, ["0.transfer.C.N1.N2.1000"]);
+    assert_eq!(game.set("participants", "2").link.interventions, ["0.transfer.C.N1.N2.1000"]);
 }
 
 #[test]

@@ -47,8 +47,10 @@ fn loses_a_like(trace: &Trace, event: u32) -> bool {
 /// Returns the query that plays `rounds`. Each begins when the messages of the last have arrived.
 fn script(values: &Values, rounds: impl IntoIterator<Item = Vec<String>>) -> String {
     let gap = (2 * values.span("delay").0).div_ceil(1_000).max(10);
-    let timed = (1..).zip(rounds).flat_map(|(round, acts)| {
-        acts.into_iter().map(move |act| format!("{}ms.{act}", round * gap))
+    let timed = (1..).zip(rounds).flat_map(|(round, interventions)| {
+        interventions
+            .into_iter()
+            .map(move |intervention| format!("{}ms.{intervention}", round * gap))
     });
     format!("skip=all&latency=constant&gossip=off&do={}", timed.collect::<Vec<_>>().join("~"))
 }

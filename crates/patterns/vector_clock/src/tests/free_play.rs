@@ -106,7 +106,7 @@ fn traffic_has_only_the_users_of_the_setting() {
 fn the_likes_of_removed_servers_and_users_go_to_the_remaining_ones() {
     let mut game = Game::open(lesson(), "servers=6&users=8");
     game.press("split").press("like-1").press("like-2").set("servers", "5").set("users", "2");
-    assert_eq!(game.link.acts, ["0.split.S5", "0.like.S1.B", "0.like.S5.B"]);
+    assert_eq!(game.link.interventions, ["0.split.S5", "0.like.S1.B", "0.like.S5.B"]);
 }
 
 #[test]

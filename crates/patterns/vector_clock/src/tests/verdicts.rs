@@ -16,17 +16,20 @@ fn different_servers_that_are_all_alone_have_not_converged() {
 
 #[test]
 fn the_clock_condition_covers_every_kind_of_event() {
-    for (rule, acts) in [
+    for (rule, interventions) in [
         ("merge-clock", "10ms.comment.S1.A.hi~50ms.comment.S2.B.yes"),
         ("count-events", "10ms.comment.S1.A.hi"),
         ("count-events", "10ms.like.S1.A~10ms.like.S1.B"),
         ("count-events", "10ms.like.S1.A~20ms.sync.S1"),
         ("count-events", "10ms.unlike.S1.A~20ms.unlike.S1.A"),
     ] {
-        let query = format!("gossip=off&skip=all&do={acts}");
+        let query = format!("gossip=off&skip=all&do={interventions}");
         assert_holds(&run(&query), ORDERED);
         let trace = run(&format!("{query}&off={rule}"));
-        assert!(matches!(property_status(&trace, ORDERED), PropertyStatus::Broken(2, _)), "{acts}");
+        assert!(
+            matches!(property_status(&trace, ORDERED), PropertyStatus::Broken(2, _)),
+            "{interventions}"
+        );
     }
     assert_holds(&run("off=count-events&gossip=off&skip=all&do=10ms.double.S1.A"), ORDERED);
 }

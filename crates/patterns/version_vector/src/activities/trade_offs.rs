@@ -43,8 +43,10 @@ const TWO_CLERKS: &str = "Two clerks read at Warehouse A, and then each records 
 /// replies to the last have arrived. Commas separate the interventions of one round.
 fn script(values: &Values, rounds: &str) -> String {
     let gap = (3 * values.span("delay").0).div_ceil(1_000).max(10);
-    let timed = (1..).zip(rounds.split_whitespace()).flat_map(|(round, acts)| {
-        acts.split(',').map(move |act| format!("{}ms.{act}", round * gap))
+    let timed = (1..).zip(rounds.split_whitespace()).flat_map(|(round, interventions)| {
+        interventions
+            .split(',')
+            .map(move |intervention| format!("{}ms.{intervention}", round * gap))
     });
     format!("skip=all&latency=constant&sync=off&do={}", timed.collect::<Vec<_>>().join("~"))
 }

@@ -75,8 +75,11 @@ fn is_isolated(run: &Run, event: u32) -> bool {
 }
 
 fn partition(run: &Run, story: &mut Telling) -> Option<()> {
-    let acts = run.trace.acts.iter().filter(|act| act.time == Some(SPLIT));
-    let event = acts.filter_map(|act| act.event).find(|event| is_isolated(run, *event))?;
+    let interventions =
+        run.trace.interventions.iter().filter(|intervention| intervention.time == Some(SPLIT));
+    let event = interventions
+        .filter_map(|intervention| intervention.event)
+        .find(|event| is_isolated(run, *event))?;
     story.part("partition", event, "The network splits").focus(AT_A).say(format!(
         "A [[network partition]] cuts [[Warehouse A]] off from {}. No message can cross it in \
          either direction.",

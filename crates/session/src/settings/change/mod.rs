@@ -136,7 +136,7 @@ impl Session {
         link.with = None;
         if let Some(run) = trace.live() {
             link.at.clone_from(&self.link.at);
-            if self.act_time().after(run.setup.screen_ms(REACH_MS)) > run.horizon {
+            if self.intervention_time().after(run.setup.screen_ms(REACH_MS)) > run.horizon {
                 trace =
                     trace.continued(&link).or_else(|| catalog.run(&link)).map_or(trace, Rc::new);
             }
@@ -146,9 +146,9 @@ impl Session {
         typed.extend(names);
         let is_removed =
             |source| applied.removed.iter().any(|it| source == Source::Link(*it as u32));
-        let gone = earlier.trace.acts.iter().filter(|it| is_removed(it.source));
+        let gone = earlier.trace.interventions.iter().filter(|it| is_removed(it.source));
         removed.extend(gone.map(|it| it.text.clone()));
-        let (after, changed_at) = (self.link.experiment(), self.act_time());
+        let (after, changed_at) = (self.link.experiment(), self.intervention_time());
         let adapted = applied.adapted;
         let before = Before {
             link,
@@ -181,7 +181,7 @@ impl Session {
         let trace = Rc::new(lesson.run(&link));
         if self.live.is_none() {
             // That run has other events and messages, so only the time carries over.
-            link.at = link.at.map(|_| trace.event_at(self.act_time()).to_string());
+            link.at = link.at.map(|_| trace.event_at(self.intervention_time()).to_string());
             link.select = None;
         }
         self.before = Some(Rc::new(Before {
@@ -193,7 +193,7 @@ impl Session {
             removed: Vec::new(),
             adapted: 0,
             has_adapted: false,
-            changed_at: self.act_time(),
+            changed_at: self.intervention_time(),
             interrupted_at: None,
             is_older: false,
             is_restored: true,
@@ -204,7 +204,8 @@ impl Session {
 
     /// Whether a change of settings adapted the script, which was that of `earlier`.
     fn has_other_script(&self, earlier: &Link) -> bool {
-        let is_same = earlier.acts == self.link.acts && earlier.skips == self.link.skips;
+        let is_same =
+            earlier.interventions == self.link.interventions && earlier.skips == self.link.skips;
         self.live.is_none() && !is_same
     }
 
@@ -213,8 +214,9 @@ impl Session {
     /// alone. Only the card calls this, so the extra run does not delay the scene.
     pub(crate) fn comparable_run(&self, before: &Before) -> Rc<Trace> {
         let lesson = self.lesson.filter(|_| self.has_other_script(&before.link));
-        let (acts, skips) = (self.link.acts.clone(), self.link.skips.clone());
-        let run = lesson.map(|lesson| lesson.run(&Link { acts, skips, ..before.link.clone() }));
+        let (interventions, skips) = (self.link.interventions.clone(), self.link.skips.clone());
+        let run =
+            lesson.map(|lesson| lesson.run(&Link { interventions, skips, ..before.link.clone() }));
         let fitting = run.filter(|trace| trace.complaints.is_empty());
         fitting.map_or_else(|| before.trace.clone(), Rc::new)
     }

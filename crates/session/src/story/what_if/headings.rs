@@ -1,7 +1,7 @@
 //! The heading lines of the **What if** card: one for each fault, request or switched-off rule.
 
 use crate::Session;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use sim::fault::MessageFault;
@@ -68,7 +68,8 @@ fn plain(mark: Mark, text: String) -> Heading {
 }
 
 fn is_remedy(fault: &Addition) -> bool {
-    fault.is_repair() || matches!(fault.act, Act::Message(_, MessageFault::Deliver))
+    fault.is_repair()
+        || matches!(fault.intervention, AnyIntervention::Message(_, MessageFault::Deliver))
 }
 
 /// Says who ends a fault at `event`. Returns `None` if another fault of the reader replaces it.

@@ -1,7 +1,7 @@
 //! The page's labels for the card's columns and buttons. They name the kind of the reader's change.
 
 use super::WhatIf;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault;
 use what_if::Addition;
 
@@ -38,10 +38,10 @@ impl WhatIf {
 }
 
 fn kind(fault: &Addition) -> &'static str {
-    match fault.act {
-        Act::Message(_, MessageFault::Drop) => "loss",
-        Act::Message(_, MessageFault::Duplicate) => "duplicate",
-        Act::Message(_, MessageFault::Delay(_) | MessageFault::Hold) => "delay",
+    match fault.intervention {
+        AnyIntervention::Message(_, MessageFault::Drop) => "loss",
+        AnyIntervention::Message(_, MessageFault::Duplicate) => "duplicate",
+        AnyIntervention::Message(_, MessageFault::Delay(_) | MessageFault::Hold) => "delay",
         _ => fault.noun(),
     }
 }

@@ -6,7 +6,7 @@ use crate::story::origin::Origin;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::link::intervention::{Act, split_time};
+use lesson::link::intervention::{AnyIntervention, split_time};
 use lesson::run::trace::RecordKind;
 use lesson::telling::ADDED_FAULTS;
 use sim::time::Time;
@@ -21,11 +21,16 @@ impl Session {
         self.follows() && self.place.is_in_chapter()
     }
 
-    /// Whether `act` is a fault or a repair that stays in this run's story.
-    pub fn keeps(&self, act: &Act) -> bool {
-        let needs_free_play =
-            matches!(act, Act::Repair | Act::Traffic(_) | Act::ChaosOn | Act::ChaosOff);
-        let is_fault = self.lesson.is_some_and(|lesson| !is_request(lesson, act));
+    /// Whether `intervention` is a fault or a repair that stays in this run's story.
+    pub fn keeps(&self, intervention: &AnyIntervention) -> bool {
+        let needs_free_play = matches!(
+            intervention,
+            AnyIntervention::Repair
+                | AnyIntervention::Traffic(_)
+                | AnyIntervention::ChaosOn
+                | AnyIntervention::ChaosOff
+        );
+        let is_fault = self.lesson.is_some_and(|lesson| !is_request(lesson, intervention));
         self.keeps_faults() && is_fault && !needs_free_play
     }
 
@@ -33,23 +38,24 @@ impl Session {
     /// Returns `None` if [`Session::update`] does all that is needed.
     pub fn link_with_fault(&self, catalog: &Catalog, action: &Action) -> Option<Link> {
         let is_at_cursor = match action {
-            Action::AddAct(_) | Action::SetClock(..) => true,
+            Action::AddIntervention(_) | Action::SetClock(..) => true,
             Action::Insert(_)
             | Action::Arrive(..)
-            | Action::EditAct(..)
-            | Action::RemoveAct(_)
+            | Action::EditIntervention(..)
+            | Action::RemoveIntervention(_)
             | Action::Switch(..) => false,
             _ => return None,
         };
         let edited = self.leads_to(action).filter(|_| self.keeps_faults())?;
         if is_at_cursor {
-            return self.at_addition(catalog, self.keeping_requests(edited, self.act_time())?);
+            return self
+                .at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?);
         }
         let link = self.keeping_requests(edited.clone(), Time(0))?;
         if link.same_run_in_any_order(&edited) {
             return None;
         }
-        let event = self.lesson?.run(&link).event_at(self.act_time());
+        let event = self.lesson?.run(&link).event_at(self.intervention_time());
         Some(Link { at: Some(event.to_string()), ..link })
     }
 
@@ -78,14 +84,15 @@ impl Session {
     fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
         let next = self.open_next(catalog, link)?;
         let edits = next.place.edits()?;
-        let is_new = |it: &Addition| !self.link.acts.contains(&next.link.acts[it.index]);
+        let is_new =
+            |it: &Addition| !self.link.interventions.contains(&next.link.interventions[it.index]);
         let (_, chapter) = next.chapter()?;
         let id = edits.faults.iter().rposition(is_new).map(|number| numbered(ADDED_FAULTS, number));
         let at = match chapter.parts.iter().position(|part| Some(part.id) == id) {
             Some(index) => chapter.moment_of(index),
             None => {
                 let event = edits.additions().find(|it| is_new(it)).map(|it| it.event);
-                event.unwrap_or_else(|| next.trace.event_at(self.act_time())).to_string()
+                event.unwrap_or_else(|| next.trace.event_at(self.intervention_time())).to_string()
             }
         };
         Some(Link { at: Some(at), ..next.link })
@@ -105,10 +112,13 @@ impl WhatIf {
             it.index == latest.index || (are_repairs && time_of(it) == time_of(latest))
         };
         let undone: Vec<&Addition> = self.edits.additions().filter(is_undone).collect();
-        let acts = session.link.acts.iter().enumerate();
-        let acts = acts.filter(|(index, _)| undone.iter().all(|it| it.index != *index));
-        let edited =
-            Link { acts: acts.map(|(_, act)| act.clone()).collect(), ..session.link.clone() };
+        let interventions = session.link.interventions.iter().enumerate();
+        let interventions =
+            interventions.filter(|(index, _)| undone.iter().all(|it| it.index != *index));
+        let edited = Link {
+            interventions: interventions.map(|(_, intervention)| intervention.clone()).collect(),
+            ..session.link.clone()
+        };
         let is_last = undone.len() == self.edits.additions().count();
         let since = if is_last { Time(0) } else { time_of(latest) };
         let link = session.keeping_requests(edited, since)?;
@@ -130,7 +140,7 @@ impl WhatIf {
 
     /// Returns the link that repairs the reader's faults at the cursor.
     pub fn repaired(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
-        let now = session.act_time();
+        let now = session.intervention_time();
         let repairs = self.repairs(session);
         let mut edited = session.link.clone();
         // A repair that the reader made at a later moment moves here.
@@ -138,15 +148,19 @@ impl WhatIf {
             .edits
             .faults
             .iter()
-            .filter(|it| it.injected > session.cursor && repairs.contains(&it.act));
+            .filter(|it| it.injected > session.cursor && repairs.contains(&it.intervention));
         for later in superseded {
-            edited.acts.retain(|act| *act != session.link.acts[later.index]);
+            edited
+                .interventions
+                .retain(|intervention| *intervention != session.link.interventions[later.index]);
         }
-        edited.acts.extend(repairs.iter().map(|act| act.text_at(now, &session.trace.cast)));
+        edited.interventions.extend(
+            repairs.iter().map(|intervention| intervention.text_at(now, &session.trace.cast)),
+        );
         session.at_addition(catalog, session.keeping_requests(edited, now)?)
     }
 
-    fn repairs(&self, session: &Session) -> Vec<Act> {
+    fn repairs(&self, session: &Session) -> Vec<AnyIntervention> {
         let mut all = Vec::new();
         for fault in self.edits.faults.iter().filter(|fault| fault.event <= session.cursor) {
             let is_over = fault.end(&session.trace).is_some_and(|end| end <= session.cursor);
@@ -167,14 +181,14 @@ impl WhatIf {
     pub fn moved_earlier(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
         let time = self.earlier_time(session)?;
         let index = self.edits.faults.last()?.index;
-        let (_, fault) = split_time(&session.link.acts[index])?;
+        let (_, fault) = split_time(&session.link.interventions[index])?;
         let edited = session.with_intervention((index, format!("{}.{fault}", time.exact())));
         session.at_addition(catalog, session.keeping_requests(edited, time)?)
     }
 
     fn earlier_time(&self, session: &Session) -> Option<Time> {
         let latest = self.edits.faults.last().filter(|_| self.is_late)?;
-        if latest.is_repair() || matches!(latest.act, Act::Message(..)) {
+        if latest.is_repair() || matches!(latest.intervention, AnyIntervention::Message(..)) {
             return None;
         }
         let earlier = &session.trace.records[..latest.injected as usize];

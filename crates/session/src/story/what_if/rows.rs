@@ -135,9 +135,10 @@ fn cause_of(outcome: &Outcome, edits: &Edits, texts: FaultTexts) -> String {
 
 /// Explains a request that only the run without `edits` has.
 fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
-    let usual = edits.baseline.iter().flat_map(|baseline| &baseline.acts);
+    let usual = edits.baseline.iter().flat_map(|baseline| &baseline.interventions);
     let made = usual.filter(|it| it.event.is_some() && matches!(it.source, Source::Script(_)));
-    let mut now = made.filter_map(|it| texts.trace.acts.iter().find(|own| own.source == it.source));
+    let mut now =
+        made.filter_map(|it| texts.trace.interventions.iter().find(|own| own.source == it.source));
     let change = match &edits.faults[..] {
         [only] if edits.departure.is_none() => only.noun(),
         _ => "changes",

@@ -32,7 +32,7 @@ impl Session {
 
     fn has_other_faults_than(&self, earlier: &Session) -> bool {
         (self.has_what_if() || earlier.has_what_if())
-            && self.link.acts != earlier.link.acts
+            && self.link.interventions != earlier.link.interventions
             && self.link.params == earlier.link.params
             && self.link.origin() == earlier.link.origin()
     }

@@ -26,12 +26,13 @@ impl Draft {
             }
             None => Role::Solution,
         };
-        link.acts.iter().map(role).collect()
+        link.interventions.iter().map(role).collect()
     }
 
     /// Sets the role of the intervention at `index` in `link`.
     pub fn set_role(&mut self, link: &Link, index: usize, role: Role) {
-        let (Some(intervention), Some(&old)) = (link.acts.get(index), self.roles(link).get(index))
+        let (Some(intervention), Some(&old)) =
+            (link.interventions.get(index), self.roles(link).get(index))
         else {
             return;
         };
@@ -48,7 +49,7 @@ impl Draft {
 
     /// Gives every intervention of `link` the same role.
     pub fn set_all_roles(&mut self, link: &Link, role: Role) {
-        self.given = if role == Role::Given { link.acts.clone() } else { Vec::new() };
+        self.given = if role == Role::Given { link.interventions.clone() } else { Vec::new() };
     }
 
     /// Returns the starting value of a setting, if students may change it.
@@ -83,7 +84,7 @@ impl Draft {
         if !self.is_exercise {
             return session.link.experiment();
         }
-        let start = Link { acts: Vec::new(), ..self.solution(session) };
+        let start = Link { interventions: Vec::new(), ..self.solution(session) };
         let set = |link: Link, (name, value): &(String, String)| {
             link.with_param(name, Some(value.trim()))
         };
@@ -97,11 +98,11 @@ impl Draft {
             return link;
         }
         for (intervention, role) in
-            std::mem::take(&mut link.acts).into_iter().zip(self.roles(&session.link))
+            std::mem::take(&mut link.interventions).into_iter().zip(self.roles(&session.link))
         {
             match role {
                 Role::Given => link.given.push(intervention),
-                Role::Solution => link.acts.push(intervention),
+                Role::Solution => link.interventions.push(intervention),
             }
         }
         // Write each setting that students may change into the link, even if it has its default

@@ -165,7 +165,9 @@ impl Draft {
         let attempt = judge(&solution, &runs.solution);
         match attempt.missing {
             None => Solvability::Solved(attempt.spent.count),
-            Some(_) if solution.acts.is_empty() && attempt.spent.count == 0 => Solvability::Untried,
+            Some(_) if solution.interventions.is_empty() && attempt.spent.count == 0 => {
+                Solvability::Untried
+            }
             Some(why) => Solvability::Unsolved(why),
         }
     }

@@ -20,7 +20,7 @@ impl Draft {
         if let Some(rows) = &self.budget {
             return rows.clone();
         }
-        let interventions = self.solution(session).acts;
+        let interventions = self.solution(session).interventions;
         let untimed = || interventions.iter().filter_map(|it| Some(split_time(it)?.1));
         let verbs: Vec<&str> = untimed().filter_map(|it| it.split('.').next()).collect();
         let is_held = |message| untimed().any(|it| it.strip_prefix("hold.") == Some(message));

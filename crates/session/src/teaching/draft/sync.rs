@@ -170,7 +170,7 @@ impl Draft {
     /// interventions by their text, so the text must follow the edit. Applies only if `next`
     /// changes exactly one.
     fn update_edited_given(&mut self, next: &Link) {
-        let (old, new) = (&self.run.acts, &next.acts);
+        let (old, new) = (&self.run.interventions, &next.interventions);
         let edits: Vec<_> = old.iter().zip(new).filter(|(old, new)| old != new).collect();
         if let [(before, after)] = edits[..]
             && old.len() == new.len()
@@ -201,7 +201,7 @@ impl Draft {
             None => exercise.may.iter().map(BudgetRow::from).collect(),
         };
         budget.retain(|row| row.verb != "set");
-        let acts = given.iter().chain(&session.link.acts).cloned().collect();
+        let interventions = given.iter().chain(&session.link.interventions).cloned().collect();
         Draft {
             is_exercise: true,
             task: exercise.task.clone(),
@@ -209,7 +209,7 @@ impl Draft {
             budget: Some(budget),
             settings: exercise.may.iter().flat_map(Allowed::settings).filter_map(setting).collect(),
             given,
-            run: Link { exercise: None, given: Vec::new(), acts, ..run_of(session) },
+            run: Link { exercise: None, given: Vec::new(), interventions, ..run_of(session) },
             ..Draft::new(session)
         }
     }

@@ -5,7 +5,7 @@
 use crate::Session;
 use course::exercise::Vocabulary;
 use lesson::link::Link;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault::Delay;
 
 impl Session {
@@ -40,22 +40,26 @@ impl Session {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
 
-    /// Whether the exercise's budget has room for `act`. Outside an exercise, it always has.
-    pub fn accepts(&self, act: &Act) -> bool {
+    /// Whether the exercise's budget has room for `intervention`. Outside an exercise, it always
+    /// has.
+    pub fn accepts(&self, intervention: &AnyIntervention) -> bool {
         let Some(exercise) = &self.exercise else { return true };
         // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
-        let is_adjusted = |_, earlier: &Act| match (earlier, act) {
-            (Act::Clock(one, ..), Act::Clock(other, ..)) => one == other,
-            (Act::Message(one, Delay(_)), Act::Message(other, Delay(_))) => one == other,
+        let is_adjusted = |_, earlier: &AnyIntervention| match (earlier, intervention) {
+            (AnyIntervention::Clock(one, ..), AnyIntervention::Clock(other, ..)) => one == other,
+            (
+                AnyIntervention::Message(one, Delay(_)),
+                AnyIntervention::Message(other, Delay(_)),
+            ) => one == other,
             _ => false,
         };
-        if self.position_of(&is_adjusted) < self.link.acts.len() {
+        if self.position_of(&is_adjusted) < self.link.interventions.len() {
             return true;
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
         let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
-        let text = act.text_at(self.act_time(), &self.trace.cast);
+        let text = intervention.text_at(self.intervention_time(), &self.trace.cast);
         refusals(&self.with_appended_intervention(text)) <= refusals(&self.link)
     }
 

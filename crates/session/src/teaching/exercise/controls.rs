@@ -3,7 +3,7 @@
 
 use crate::{CrashPoint, Session};
 use lesson::CommandSpec;
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{Ending, Message};
 use sim::fault::MessageFault;
 use sim::time::TRUE_RATE_PPM;
@@ -84,7 +84,7 @@ pub struct Pick {
     pub target: Option<Target>,
     /// The intervention and its time. With `None`, the learner has more to choose: the arguments in
     /// the target's menu, or the other nodes of a split or a cut.
-    pub act: Option<(Time, Act)>,
+    pub intervention: Option<(Time, AnyIntervention)>,
 }
 
 /// The sender and the receiver to which a list of messages is limited.
@@ -124,16 +124,17 @@ pub fn picks(session: &Session, control: Control, filter: Filter) -> Vec<Pick> {
 }
 
 /// Returns the split that separates `nodes` from all others, if the exercise allows it.
-pub fn split(session: &Session, nodes: &[NodeId]) -> Option<Act> {
+pub fn split(session: &Session, nodes: &[NodeId]) -> Option<AnyIntervention> {
     let has_two_sides = (1..session.trace.cast.len()).contains(&nodes.len());
-    Some(Act::split(nodes.iter().copied())).filter(|act| has_two_sides && session.accepts(act))
+    Some(AnyIntervention::split(nodes.iter().copied()))
+        .filter(|intervention| has_two_sides && session.accepts(intervention))
 }
 
 /// Returns the cut of all messages from `senders` to `receivers`, if the exercise allows it.
-pub fn cut(session: &Session, senders: &[NodeId], receivers: &[NodeId]) -> Option<Act> {
+pub fn cut(session: &Session, senders: &[NodeId], receivers: &[NodeId]) -> Option<AnyIntervention> {
     let has_connection = senders.iter().any(|from| receivers.iter().any(|to| from != to));
-    let act = Act::cut(senders.to_vec(), receivers.to_vec());
-    (has_connection && session.accepts(&act)).then_some(act)
+    let intervention = AnyIntervention::cut(senders.to_vec(), receivers.to_vec());
+    (has_connection && session.accepts(&intervention)).then_some(intervention)
 }
 
 /// Returns the stops of a slider from `least` to `most`. A wide range, such as that of a duration
@@ -162,26 +163,26 @@ pub fn delay_stops() -> Vec<i64> {
 
 fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) -> Option<Pick> {
     let actor = &session.trace.cast[node.index()];
-    let (verb, act) = match (control, status) {
+    let (verb, intervention) = match (control, status) {
         (Control::Command(spec), Status::Up | Status::Paused) if actor.kind == spec.to => {
-            ("", Act::command(node, spec.verb, []))
+            ("", AnyIntervention::command(node, spec.verb, []))
         }
-        (Control::Crash, Status::Up | Status::Paused) => ("", Act::crash(node)),
-        (Control::Pause, Status::Up) => ("", Act::pause(node)),
-        (Control::Split, _) => ("", Act::split([node])),
-        (Control::Cut, _) => ("", Act::cut([node], [NodeId(u16::from(node.0 == 0))])),
-        (Control::Clock, _) => ("", Act::Clock(node.into(), 0, TRUE_RATE_PPM)),
-        (Control::Disk, _) => ("", Act::Disk(node.into(), None)),
-        (Control::Repair, Status::Down) => ("Restart ", Act::restart(node)),
-        (Control::Repair, Status::Paused) => ("Resume ", Act::resume(node)),
+        (Control::Crash, Status::Up | Status::Paused) => ("", AnyIntervention::crash(node)),
+        (Control::Pause, Status::Up) => ("", AnyIntervention::pause(node)),
+        (Control::Split, _) => ("", AnyIntervention::split([node])),
+        (Control::Cut, _) => ("", AnyIntervention::cut([node], [NodeId(u16::from(node.0 == 0))])),
+        (Control::Clock, _) => ("", AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)),
+        (Control::Disk, _) => ("", AnyIntervention::Disk(node.into(), None)),
+        (Control::Repair, Status::Down) => ("Restart ", AnyIntervention::restart(node)),
+        (Control::Repair, Status::Paused) => ("Resume ", AnyIntervention::resume(node)),
         _ => return None,
     };
     let is_complete = control.can_wait() || matches!(control, Control::Crash | Control::Pause);
-    session.accepts(&act).then(|| Pick {
+    session.accepts(&intervention).then(|| Pick {
         heading: "",
         label: format!("{verb}{}", actor.name),
         target: Some(Target::Node(node)),
-        act: is_complete.then(|| (session.act_time(), act)),
+        intervention: is_complete.then(|| (session.intervention_time(), intervention)),
     })
 }
 
@@ -193,22 +194,27 @@ fn crashes_in_steps(session: &Session, crashes: &[Pick]) -> Vec<Pick> {
         let may_crash = crashes.iter().any(|it| it.target == record.node.map(Target::Node));
         may_crash && record.kind.is_a_step() && !record.sent.is_empty()
     };
-    let parse = |point: CrashPoint| Act::parse(&[], &trace.cast, &point.act).ok();
+    let parse =
+        |point: CrashPoint| AnyIntervention::parse(&[], &trace.cast, &point.intervention).ok();
     let mut all = Vec::new();
     for event in (session.cursor..=trace.last()).filter(sends).take(STEPS_MAX) {
-        let mut acts: Vec<_> = session.crash_points(event).into_iter().filter_map(parse).collect();
-        acts.retain(|(_, act)| matches!(act, Act::CrashAfter(..)));
+        let mut interventions: Vec<_> =
+            session.crash_points(event).into_iter().filter_map(parse).collect();
+        interventions
+            .retain(|(_, intervention)| matches!(intervention, AnyIntervention::CrashAfter(..)));
         let sent = trace.record(event).sent.iter().map(|id| &trace.letters[*id as usize]);
         let sent: Vec<&Message> = sent.filter(|it| it.copy_of.is_none()).collect();
         // Only the first message can lack its crash point.
-        for (message, act) in sent[sent.len() - acts.len()..].iter().zip(acts) {
+        for (message, intervention) in
+            sent[sent.len() - interventions.len()..].iter().zip(interventions)
+        {
             let [from, to] = [message.name.from, message.name.to].map(|it| trace.name(it));
             let title = trace.message_title(message);
             all.push(Pick {
                 heading: "In the middle of a step",
                 label: format!("{from} at {}, before it sends {title} to {to}", message.sent),
                 target: Some(Target::Node(message.name.from)),
-                act: Some(act),
+                intervention: Some(intervention),
             });
         }
     }
@@ -220,10 +226,10 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
     let trace = &session.trace;
     // A budget depends only on the sender, except that a delay can always be adjusted.
     let mut senders: Vec<Option<bool>> = vec![None; trace.cast.len()];
-    let own = session.own_acts();
+    let own = session.own_interventions();
     let mut is_allowed = |message: &Message| {
-        let accepts = || session.accepts(&Act::Message(message.name, fault));
-        if own.iter().any(|(_, act)| matches!(act, Act::Message(it, _) if *it == message.name)) {
+        let accepts = || session.accepts(&AnyIntervention::Message(message.name, fault));
+        if own.iter().any(|(_, intervention)| matches!(intervention, AnyIntervention::Message(it, _) if *it == message.name)) {
             return accepts();
         }
         *senders[message.name.from.index()].get_or_insert_with(accepts)
@@ -240,10 +246,16 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
         Ending::Open(_) => false,
     });
     let pick = |heading, &(id, message): &(u32, &Message)| {
-        let time = session.fault_time(id, message).unwrap_or_else(|| session.act_time());
+        let time = session.fault_time(id, message).unwrap_or_else(|| session.intervention_time());
         let needs_length = matches!(fault, MessageFault::Delay(_));
-        let act = (!needs_length).then_some((time, Act::Message(message.name, fault)));
-        Pick { heading, label: describe(session, message), target: Some(Target::Letter(id)), act }
+        let intervention =
+            (!needs_length).then_some((time, AnyIntervention::Message(message.name, fault)));
+        Pick {
+            heading,
+            label: describe(session, message),
+            target: Some(Target::Letter(id)),
+            intervention,
+        }
     };
     let earlier = &earlier[earlier.len().saturating_sub(MESSAGES_MAX)..];
     let coming = coming.iter().take(MESSAGES_MAX).map(|it| pick("", it));
@@ -269,20 +281,24 @@ fn describe(session: &Session, message: &Message) -> String {
 
 fn network_repairs(session: &Session) -> Vec<Pick> {
     let trace = &session.trace;
-    let now = session.act_time();
+    let now = session.intervention_time();
     let mut all = Vec::new();
-    let mut offer = |label, target, act| {
-        if session.accepts(&act) {
-            all.push(Pick { heading: "", label, target, act: Some((now, act)) });
+    let mut offer = |label, target, intervention| {
+        if session.accepts(&intervention) {
+            all.push(Pick { heading: "", label, target, intervention: Some((now, intervention)) });
         }
     };
     if !trace.stage().cuts(session.cursor).is_empty() {
-        offer("Heal the network".to_string(), None, Act::Heal);
+        offer("Heal the network".to_string(), None, AnyIntervention::Heal);
     }
     for (id, message) in trace.in_flight(session.cursor) {
         if message.held.is_some_and(|since| since <= now) {
-            let act = Act::Message(message.name, MessageFault::Deliver);
-            offer(format!("Deliver {}", describe(session, message)), Some(Target::Letter(id)), act);
+            let intervention = AnyIntervention::Message(message.name, MessageFault::Deliver);
+            offer(
+                format!("Deliver {}", describe(session, message)),
+                Some(Target::Letter(id)),
+                intervention,
+            );
         }
     }
     all

@@ -80,10 +80,11 @@ impl Session {
     /// Returns the link that a student hands in. It holds only the exercise and the student's
     /// changes.
     pub fn hand_in(&self) -> Link {
-        let Link { pattern, exercise, params, given, acts, skips, goal, may, task, .. } =
-            self.address();
+        let Link {
+            pattern, exercise, params, given, interventions, skips, goal, may, task, ..
+        } = self.address();
         let rest = Link::default();
-        Link { pattern, exercise, params, given, acts, skips, goal, may, task, ..rest }
+        Link { pattern, exercise, params, given, interventions, skips, goal, may, task, ..rest }
     }
 
     /// Returns the link to the exercise's starting state.
@@ -93,9 +94,9 @@ impl Session {
     }
 
     pub(crate) fn link_to_start(&self, exercise: &Exercise) -> Link {
-        let (params, acts, skips) = (Vec::new(), Vec::new(), Vec::new());
+        let (params, interventions, skips) = (Vec::new(), Vec::new(), Vec::new());
         let (at, goal) = (None, goal_without_record(&self.link));
-        exercise.run(&Link { params, acts, skips, at, goal, ..self.link.clone() })
+        exercise.run(&Link { params, interventions, skips, at, goal, ..self.link.clone() })
     }
 
     /// Undoes all of the learner's changes in the exercise, and moves to the event at which the
@@ -109,10 +110,19 @@ impl Session {
 
     /// Returns the same run without its exercise, for free play.
     pub(crate) fn without_exercise(&self) -> Link {
-        let Link { given, acts, .. } = self.link.clone();
-        let acts = given.into_iter().chain(acts).collect();
+        let Link { given, interventions, .. } = self.link.clone();
+        let interventions = given.into_iter().chain(interventions).collect();
         let (exercise, goal, may, task) = (None, None, None, None);
         let at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
-        Link { acts, given: Vec::new(), at, exercise, goal, may, task, ..self.link.clone() }
+        Link {
+            interventions,
+            given: Vec::new(),
+            at,
+            exercise,
+            goal,
+            may,
+            task,
+            ..self.link.clone()
+        }
     }
 }

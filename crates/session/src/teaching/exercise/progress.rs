@@ -61,7 +61,7 @@ impl Session {
     pub(crate) fn authorship_of(&self, next: &Session) -> Authorship {
         let is_untouched = || next.attempt().is_none_or(|attempt| attempt.spent.count == 0);
         match self.authorship {
-            _ if next.link.acts.is_empty() && is_untouched() => Authorship::Own,
+            _ if next.link.interventions.is_empty() && is_untouched() => Authorship::Own,
             Authorship::Opened => self.solution_cost().map_or(Authorship::Own, Authorship::Adapted),
             known => known,
         }

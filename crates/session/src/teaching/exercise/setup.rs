@@ -5,7 +5,7 @@ use crate::Session;
 use crate::reducer::on_demand;
 use course::exercise::assignment::{reference_solution, student_of};
 use course::exercise::{Allowed, Exercise};
-use lesson::link::intervention::Act;
+use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{RecordKind, Source};
 use sim::Time;
 use sim::fault::MessageFault::Delay;
@@ -58,7 +58,8 @@ impl Session {
     fn before_action(&self, exercise: &Exercise) -> Option<u32> {
         let event = self.before_task_times().filter(|_| self.allows_faults(exercise))?;
         let solution = reference_solution(exercise)?;
-        let is_late = self.is_past(&solution.acts, event) || self.is_past(&self.link.acts, event);
+        let is_late = self.is_past(&solution.interventions, event)
+            || self.is_past(&self.link.interventions, event);
         (!is_late).then_some(event)
     }
 
@@ -67,16 +68,20 @@ impl Session {
         Some(self.trace.event_at(Time(first.0.checked_sub(1)?)))
     }
 
-    /// Whether `event` comes too late for one of the interventions `acts`.
-    fn is_past(&self, acts: &[String], event: u32) -> bool {
+    /// Whether `event` comes too late for one of the interventions `interventions`.
+    fn is_past(&self, interventions: &[String], event: u32) -> bool {
         let trace = &self.trace;
-        let time = |text: &String| match Act::parse(&self.declared.commands, &trace.cast, text) {
-            Ok((_, Act::Message(name, _))) => {
+        let time = |text: &String| match AnyIntervention::parse(
+            &self.declared.commands,
+            &trace.cast,
+            text,
+        ) {
+            Ok((_, AnyIntervention::Message(name, _))) => {
                 trace.letters.iter().find(|it| it.name == name).map(|it| it.sent)
             }
             other => other.ok().map(|(time, _)| time),
         };
-        acts.iter().filter_map(time).any(|time| time < trace.record(event).time)
+        interventions.iter().filter_map(time).any(|time| time < trace.record(event).time)
     }
 
     /// Returns the event at which an untouched exercise opens. That is the end of its setup, unless
@@ -90,7 +95,7 @@ impl Session {
         let end =
             if self.allows_faults(exercise) { before_commands } else { setup.last().copied() };
 
-        let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.acts);
+        let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.interventions);
         let only_sets = exercise.may.iter().all(|allowed| allowed.verb == "set");
         let is_over = |event: u32| only_sets && event == self.trace.last();
         let is_early = |event: &u32| !is_over(*event) && !self.is_past(&solution, *event);
@@ -110,9 +115,10 @@ impl Session {
     /// learner is meant to act during that delay.
     fn setup_events(&self, exercise: &Exercise) -> Vec<u32> {
         let trace = &self.trace;
-        let is_given = |index: u32| matches!(trace.acts[index as usize].source, Source::Given(_));
-        let delayed = |text: &String| match Act::parse(&[], &trace.cast, text) {
-            Ok((_, Act::Message(name, Delay(_)))) => Some(name),
+        let is_given =
+            |index: u32| matches!(trace.interventions[index as usize].source, Source::Given(_));
+        let delayed = |text: &String| match AnyIntervention::parse(&[], &trace.cast, text) {
+            Ok((_, AnyIntervention::Message(name, Delay(_)))) => Some(name),
             _ => None,
         };
         let delayed: Vec<_> = exercise.start.given.iter().filter_map(delayed).collect();
@@ -127,7 +133,7 @@ impl Session {
                 // Injecting a message fault shows nothing by itself, so it does not extend the
                 // setup. Its effect comes in a later event.
                 RecordKind::Fate => false,
-                _ => record.act.is_some_and(is_given),
+                _ => record.intervention.is_some_and(is_given),
             };
             if belongs {
                 setup.push(event);

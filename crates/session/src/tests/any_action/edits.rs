@@ -11,10 +11,18 @@ use std::mem::{Discriminant, discriminant};
 const KINDS: usize = 7;
 
 fn is_edit(action: &Action) -> bool {
-    use Action::{AddAct, Arrive, EditAct, Insert, RemoveAct, SetClock, Switch};
+    use Action::{
+        AddIntervention, Arrive, EditIntervention, Insert, RemoveIntervention, SetClock, Switch,
+    };
     matches!(
         action,
-        AddAct(_) | SetClock(..) | Insert(_) | Arrive(..) | EditAct(..) | RemoveAct(_) | Switch(..)
+        AddIntervention(_)
+            | SetClock(..)
+            | Insert(_)
+            | Arrive(..)
+            | EditIntervention(..)
+            | RemoveIntervention(_)
+            | Switch(..)
     )
 }
 
@@ -41,7 +49,7 @@ impl Walk {
 
     /// Returns the actions of the card's buttons, a change of a setting, and a further fault.
     fn second_steps(&mut self) -> Vec<Action> {
-        let mut all = vec![self.input().setting(), Action::AddAct(self.input().act())];
+        let mut all = vec![self.input().setting(), Action::AddIntervention(self.input().act())];
         let Walk { session, catalog, .. } = &*self;
         let Some(card) = session.what_if() else { return all };
         let links = [card.repaired(catalog, session), card.moved_earlier(catalog, session)];
@@ -61,7 +69,10 @@ fn crashed_chapters() -> Vec<Session> {
     }
     let crashed = |link: Link| {
         let start = Session::open(&catalog, link).expect("a session");
-        start.update(&catalog, Action::AddAct(format!("crash.{}", start.trace.cast[0].code)))
+        start.update(
+            &catalog,
+            Action::AddIntervention(format!("crash.{}", start.trace.cast[0].code)),
+        )
     };
     effort::thin(15, links).into_iter().map(crashed).collect()
 }

@@ -5,7 +5,7 @@ use crate::teaching::notes::Note;
 use crate::{Action, Guess, Kind, Session};
 use lesson::draw::Room;
 use lesson::link::Link;
-use lesson::live::{Act, Click, Dice};
+use lesson::live::{AnyIntervention, Click, Dice};
 use lesson::run::cut::Cut;
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Time};
@@ -53,14 +53,14 @@ impl Input<'_> {
             Guess(self.part(), self.guess()),
             SetParam(setting, self.maybe(|_| value.clone())),
             Switch(self.line(), self.dice.one_in(2)),
-            AddAct(self.act()),
+            AddIntervention(self.act()),
             SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
-            Insert(self.timed_act()),
+            Insert(self.timed_intervention()),
             Arrive(self.message(), self.time()),
-            EditAct(self.below(self.source.link.acts.len()), self.timed_act()),
-            RemoveAct(self.below(self.source.link.acts.len())),
-            Skip(self.below(self.source.trace.acts.len())),
-            Unskip(self.below(self.source.trace.acts.len())),
+            EditIntervention(self.below(self.source.link.interventions.len()), self.timed_intervention()),
+            RemoveIntervention(self.below(self.source.link.interventions.len())),
+            Skip(self.below(self.source.trace.interventions.len())),
+            Unskip(self.below(self.source.trace.interventions.len())),
             SkipScript,
             Notes(vec![Note { at: self.event(), text: "Why?".to_string(), stops: true }]),
             Reset, Settle,
@@ -83,9 +83,9 @@ impl Input<'_> {
         let items = trace.live_clicks(*cursor, &scene).into_iter().map(|(_, click)| click);
         let buttons = trace.live_buttons(*cursor).into_iter().filter_map(|button| button.action);
         let all: Vec<Click> =
-            items.chain(buttons.map(|it| Click::Act(String::new(), it))).collect();
+            items.chain(buttons.map(|it| Click::Intervention(String::new(), it))).collect();
         Some(match self.dice.pick(&all)? {
-            Click::Act(_, act) => self.session.add(act),
+            Click::Intervention(_, intervention) => self.session.add(intervention),
             Click::Set(_, name, value) => Action::SetParam(name, Some(value.to_string())),
             Click::Menu(node) => Action::Select(Some(Target::Node(*node))),
             Click::Rewind(_, event) => Action::Seek(trace.record(*event).time),
@@ -201,36 +201,36 @@ impl Input<'_> {
         let span = self.any(&[Span(0), Span(9_000), Span(u64::MAX)]);
         let fault =
             self.any(&each_variant![MessageFault: Drop, Duplicate, Hold, Deliver, Delay(span)]);
-        // `Act` is not exhaustive, so the compiler cannot check this list.
+        // `AnyIntervention` is not exhaustive, so the compiler cannot check this list.
         let all = [
-            Act::Command(self.node().into(), verb, Vec::new()),
-            Act::Crash(self.node().into()),
-            Act::CrashAfter(self.node().into(), self.below(2)),
-            Act::Restart(self.node().into()),
-            Act::Pause(self.node().into()),
-            Act::Resume(self.node().into()),
-            Act::Split(vec![vec![self.node().into()]]),
-            Act::Cut(vec![self.node().into()], vec![self.node().into()]),
-            Act::Heal,
-            Act::Clock(self.node().into(), self.offset().into(), self.rate()),
-            Act::Disk(self.node().into(), Some(span)),
-            Act::Message(message.name, fault),
-            Act::Repair,
-            Act::Traffic(self.any(&[None, Some(1), Some(u8::MAX)])),
-            Act::ChaosOn,
-            Act::ChaosOff,
+            AnyIntervention::Command(self.node().into(), verb, Vec::new()),
+            AnyIntervention::Crash(self.node().into()),
+            AnyIntervention::CrashAfter(self.node().into(), self.below(2)),
+            AnyIntervention::Restart(self.node().into()),
+            AnyIntervention::Pause(self.node().into()),
+            AnyIntervention::Resume(self.node().into()),
+            AnyIntervention::Split(vec![vec![self.node().into()]]),
+            AnyIntervention::Cut(vec![self.node().into()], vec![self.node().into()]),
+            AnyIntervention::Heal,
+            AnyIntervention::Clock(self.node().into(), self.offset().into(), self.rate()),
+            AnyIntervention::Disk(self.node().into(), Some(span)),
+            AnyIntervention::Message(message.name, fault),
+            AnyIntervention::Repair,
+            AnyIntervention::Traffic(self.any(&[None, Some(1), Some(u8::MAX)])),
+            AnyIntervention::ChaosOn,
+            AnyIntervention::ChaosOff,
         ];
         self.any(&all).text(&trace.cast)
     }
 
-    fn timed_act(&mut self) -> String {
+    fn timed_intervention(&mut self) -> String {
         format!("{}.{}", self.time().exact(), self.act())
     }
 
     /// Returns a link that the source offers, or its own, to which Back leads.
     fn link(&mut self) -> Link {
         let source = self.source;
-        let branch = source.branch(source.act_time(), &self.act());
+        let branch = source.branch(source.intervention_time(), &self.act());
         let embedded = Link { embed: Some("story".to_string()), ..source.address() };
         let mut all = vec![source.address(), source.share(), source.story_link(), branch, embedded];
         all.extend(source.free_play_link());

@@ -137,7 +137,7 @@ fn free_play_stays_assigned_when_the_student_acts_or_changes_a_setting() {
     for lesson in catalog().iter() {
         let kinds = [Kind::Chapter(Link::of(lesson.about().name)), Kind::Run(lesson.free_play())];
         let mut reader = Reader::new(&kinds, 1);
-        reader.act(Action::AddAct(format!("crash.{}", reader.session.trace.cast[0].code)));
+        reader.act(Action::AddIntervention(format!("crash.{}", reader.session.trace.cast[0].code)));
         assert!(reader.is_done(), "{}", reader.session.link);
         // The browser's Back may return here from another item.
         assert_eq!(reader.session.worksheet_item(&reader.sheet, STUDENT, Some(0)), Some(1));

@@ -149,7 +149,7 @@ fn links_in(text: &str) -> Vec<FoundLink> {
             || challenge::hand_in(&link).is_some()
             || link.exercise.is_some()
             || link.goal.is_some()
-            || !link.acts.is_empty()
+            || !link.interventions.is_empty()
     };
     let (text, mut links, mut start) = (wrapped::rejoin(text), Vec::new(), 0);
     for line in text.split_inclusive(['\n', '\r']) {

@@ -27,29 +27,30 @@ impl Order {
         let mut all: Vec<Order> = Vec::new();
         let mut visits = visits(run.end);
         let writes = writes(run.end);
-        for listed @ telling::Order { act, .. } in &run.orders() {
+        for listed @ telling::Order { intervention, .. } in &run.orders() {
             let Some(mut order) = Order::new(run, listed) else { continue };
             while all.iter().any(|other| other.key == order.key) {
                 order.key.push('+');
             }
-            let index = visits.iter().position(|visit| Some(visit.began) == act.event);
+            let index = visits.iter().position(|visit| Some(visit.began) == intervention.event);
             order.visit = index.map(|index| visits.remove(index));
-            order.write = writes.iter().find(|write| Some(write.began) == act.event).copied();
+            order.write =
+                writes.iter().find(|write| Some(write.began) == intervention.event).copied();
             all.push(order);
         }
         all
     }
 
     fn new(run: &Run, listed: &telling::Order<Caching>) -> Option<Order> {
-        let telling::Order { act, node: server, command, .. } = *listed;
-        let due = act.time.filter(|_| [SERVER_A, SERVER_B].contains(&server))?;
+        let telling::Order { intervention, node: server, command, .. } = *listed;
+        let due = intervention.time.filter(|_| [SERVER_A, SERVER_B].contains(&server))?;
         let size = match *command {
             Command::Write(_) => 0,
             Command::Read => 1,
             Command::Rush(count) | Command::Browse(count) => count as usize,
         };
-        let event = act.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
-        let key = format!("{} at {}", act.text, due.0);
+        let event = intervention.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
+        let key = format!("{} at {}", intervention.text, due.0);
         Some(Order { key, server, due, event, size, visit: None, write: None })
     }
 }

@@ -16,8 +16,8 @@ use crate::settings::PHI_TENTHS;
 use crate::{Action, Detector, FailureDetector};
 use lesson::draw::{Point, Room};
 use lesson::live::{
-    Act, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task, duration,
-    fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task,
+    duration, fault_and_repair,
 };
 use lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
 use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -63,7 +63,7 @@ impl Play<FailureDetector> for FreePlay {
 
     fn buttons(detector: &FailureDetector, shot: &Shot<'_, FailureDetector>) -> Vec<Button> {
         let healthy = healthy(detector, shot.world);
-        let button = |id, label, style, fault: fn(NodeId) -> Act| {
+        let button = |id, label, style, fault: fn(NodeId) -> AnyIntervention| {
             // With a low threshold, every running service is soon suspected.
             let is_running = |node: &NodeId| {
                 let service = shot.world.node(*node).service().filter(|_| shot.world.is_up(*node));
@@ -87,9 +87,11 @@ impl Play<FailureDetector> for FreePlay {
                 button("jitter", "Add network jitter", Style::Split, |it| command(it, "jitter")),
             ],
             Detector::Swim => vec![
-                button("crash", "Crash a member", Style::Crash, Act::crash),
-                button("pause", "Pause a member", Style::Pause, Act::pause),
-                button("split", "Cut off a member", Style::Split, |it| Act::split([it])),
+                button("crash", "Crash a member", Style::Crash, AnyIntervention::crash),
+                button("pause", "Pause a member", Style::Pause, AnyIntervention::pause),
+                button("split", "Cut off a member", Style::Split, |it| {
+                    AnyIntervention::split([it])
+                }),
                 cut_button(detector, shot.world),
             ],
         }
@@ -97,7 +99,9 @@ impl Play<FailureDetector> for FreePlay {
 
     fn click(detector: &FailureDetector, shot: &Shot<FailureDetector>, key: &str) -> Option<Click> {
         match key {
-            "cuts" => return Some(Click::Act("Heal the network".into(), Act::Heal)),
+            "cuts" => {
+                return Some(Click::Intervention("Heal the network".into(), AnyIntervention::Heal));
+            }
             "on-call" => return Some(Click::Menu(MONITOR)),
             _ if detector.detector == Detector::Swim => return None,
             _ => {}
@@ -113,14 +117,19 @@ impl Play<FailureDetector> for FreePlay {
             _ => return None,
         };
         let service = shot.world.slots().get(id.index())?.node.service()?;
-        let act =
-            |tooltip: &str, verb| Click::Act(format!("{tooltip} {}", name(id)), command(id, verb));
+        let intervention = |tooltip: &str, verb| {
+            Click::Intervention(format!("{tooltip} {}", name(id)), command(id, verb))
+        };
         match kind {
             "client" | "wait" => show_gaps(id),
-            "service" if service.process == Process::Stopped => Some(act("Restart", "restore")),
+            "service" if service.process == Process::Stopped => {
+                Some(intervention("Restart", "restore"))
+            }
             "track" | "wave" | "slow" | "jittery" => Some(match service.weather {
-                LinkQuality::Calm => act("Slow down the connection of", "slow"),
-                LinkQuality::Slow | LinkQuality::Jittery => act("Repair the connection of", "calm"),
+                LinkQuality::Calm => intervention("Slow down the connection of", "slow"),
+                LinkQuality::Slow | LinkQuality::Jittery => {
+                    intervention("Repair the connection of", "calm")
+                }
             }),
             _ => None,
         }
@@ -153,7 +162,7 @@ impl Play<FailureDetector> for FreePlay {
         }
     }
 
-    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<Act> {
+    fn repairs(_: &FailureDetector, world: &Cluster) -> Vec<AnyIntervention> {
         let mut repairs = Vec::new();
         for (id, node) in world.nodes() {
             // A machine that restarts also starts its process.
@@ -219,11 +228,20 @@ impl Play<FailureDetector> for FreePlay {
         })
     }
 
-    fn chaos(detector: &FailureDetector, world: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        detector: &FailureDetector,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let Some(id) = dice.pick(&healthy(detector, world)).copied() else { return Vec::new() };
         let kind = dice.between(0, 2) as usize;
         if detector.detector == Detector::Swim {
-            let fault = [Act::crash(id), Act::pause(id), Act::split([id])][kind].clone();
+            let fault = [
+                AnyIntervention::crash(id),
+                AnyIntervention::pause(id),
+                AnyIntervention::split([id]),
+            ][kind]
+                .clone();
             return fault_and_repair(&Self::SETUP, fault, dice);
         }
         let later = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
@@ -249,7 +267,7 @@ impl Play<FailureDetector> for FreePlay {
             Detector::Swim => self.members.observe(now, journal),
         };
         let [_, is_chaos_on] = journal.switches_at(now.step.time);
-        self.has_acted = !is_chaos_on && (self.has_acted || now.step.act.is_some());
+        self.has_acted = !is_chaos_on && (self.has_acted || now.step.intervention.is_some());
         done.into_iter().for_each(|task| journal.task(task, self.has_acted));
     }
 }
@@ -260,18 +278,18 @@ fn cut_button(detector: &FailureDetector, world: &Cluster) -> Button {
     let button = Button::new("cut", "Cut one connection", Style::Split);
     let [from, to] = connections::ROLES.map(Target::role);
     match connections::next_ping(detector, world) {
-        Some(_) => button.does(Act::cut([from], [to]), "between two members"),
+        Some(_) => button.does(AnyIntervention::cut([from], [to]), "between two members"),
         None => button.unavailable("none is left"),
     }
 }
 
-fn command(to: NodeId, verb: &'static str) -> Act {
-    Act::command(to, verb, [])
+fn command(to: NodeId, verb: &'static str) -> AnyIntervention {
+    AnyIntervention::command(to, verb, [])
 }
 
 /// Returns the command that pauses a service for `ms` milliseconds.
-fn collect(service: NodeId, ms: i64) -> Act {
-    Act::command(service, "gc", [Arg::Number(ms)])
+fn collect(service: NodeId, ms: i64) -> AnyIntervention {
+    AnyIntervention::command(service, "gc", [Arg::Number(ms)])
 }
 
 /// Returns the effect of a click on a part of the monitor: a service's row or a threshold.

@@ -182,7 +182,9 @@ fn late_heartbeat(played: &Played<'_>) -> u32 {
 /// Returns the event at which the process of Service 1 crashes, or else that of the last fault.
 fn last_fault(trace: &Trace) -> u32 {
     let crash = (0..=trace.last()).find(|at| has_fact(trace, *at, "crashes"));
-    crash.or(trace.acts.iter().filter_map(|act| act.event).max()).unwrap_or(0)
+    crash
+        .or(trace.interventions.iter().filter_map(|intervention| intervention.event).max())
+        .unwrap_or(0)
 }
 
 const SOONER: &str = "The monitor **detects a crash sooner**";

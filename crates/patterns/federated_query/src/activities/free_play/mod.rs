@@ -12,7 +12,7 @@ use crate::engine::message::Command;
 use crate::scene::tree::operator_of_step;
 use crate::{Federation, text};
 use lesson::live::{
-    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Switch};
 use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -74,7 +74,9 @@ impl Play<Federation> for FreePlay {
         let lag = if lesson.replicas > 1 { stall(lesson, world) } else { slow(lesson, world) };
         let crash = Button::new("crash", "Crash a feed", Style::Crash);
         let crash = match running_nodes(lesson, world).next() {
-            Some(node) => crash.does(Act::crash(Target::role("feed")), label(lesson, node)),
+            Some(node) => {
+                crash.does(AnyIntervention::crash(Target::role("feed")), label(lesson, node))
+            }
             None => crash.unavailable(format!("{} is down", lesson.source_name(feed))),
         };
         vec![ask, fall, lag, crash]
@@ -83,12 +85,12 @@ impl Play<Federation> for FreePlay {
     fn click(lesson: &Federation, shot: &Shot<'_, Federation>, key: &str) -> Option<Click> {
         let feed = target_feed(lesson);
         match key {
-            "total" if lesson.is_sellable() => Some(Click::Act(
+            "total" if lesson.is_sellable() => Some(Click::Intervention(
                 format!("Sell the largest holding on {}", lesson.source_name(feed)),
-                Act::command(MANAGER, "sell", [Arg::Node(lesson.replica(feed, 0))]),
+                AnyIntervention::command(MANAGER, "sell", [Arg::Node(lesson.replica(feed, 0))]),
             )),
             "manager" | "bubble" | "screen" | "total" => {
-                Some(Click::Act(text::ASK.to_string(), query()))
+                Some(Click::Intervention(text::ASK.to_string(), query()))
             }
             // A click on a stopped engine starts it again.
             _ if !shot.world.is_up(ENGINE) => None,
@@ -112,7 +114,7 @@ impl Play<Federation> for FreePlay {
         running_nodes(lesson, world).next().filter(|_| role == "feed")
     }
 
-    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<Act> {
+    fn repairs(lesson: &Federation, world: &Cluster) -> Vec<AnyIntervention> {
         let slow = world.nodes().filter(|(node, _)| is_slow(world, *node));
         slow.map(|(node, _)| set_speed(lesson, node, 100)).collect()
     }
@@ -145,7 +147,12 @@ impl Play<Federation> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, lesson: &Federation, world: &Cluster, _: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        lesson: &Federation,
+        world: &Cluster,
+        _: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let is_idle = manager(world).is_some_and(|it| it.open.is_empty()) && world.is_up(MANAGER);
         if !is_idle || self.requests.has_reported_limit && has_reached_limit(lesson, world) {
             return Vec::new();
@@ -158,14 +165,14 @@ impl Play<Federation> for FreePlay {
         vec![query()]
     }
 
-    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
         let feed = target_feed(lesson);
         let source = dice.pick(&lesson.split.queried).copied().unwrap_or(feed);
         // The engine asks the replicas first, so a fault of the primary would rarely show.
         let last = u64::from(lesson.replicas - 1);
         let node = lesson.replica(source, dice.between(last.min(1), last) as u16);
         match dice.between(1, 3) {
-            1 => fault_and_repair(&Self::SETUP, Act::crash(node), dice),
+            1 => fault_and_repair(&Self::SETUP, AnyIntervention::crash(node), dice),
             2 => {
                 let lasts = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
                 let [slow, restore] = [SLOW, 100].map(|it| set_speed(lesson, node, it));
@@ -199,7 +206,7 @@ fn stall(lesson: &Federation, world: &Cluster) -> Button {
         (Button::new("stall", "Stall a replica", Style::Split), target_feed(lesson));
     let primary = lesson.replica(feed, 0);
     match running_nodes(lesson, world).find(|it| *it != primary && world.reaches(primary, *it)) {
-        Some(node) => button.does(Act::cut([primary], [node]), label(lesson, node)),
+        Some(node) => button.does(AnyIntervention::cut([primary], [node]), label(lesson, node)),
         None => button.unavailable("none left to stall"),
     }
 }
@@ -260,17 +267,17 @@ fn is_slow(world: &Cluster, node: NodeId) -> bool {
     world.node(node).source().is_some_and(|it| (1..100).contains(&it.speed))
 }
 
-fn query() -> Act {
-    Act::command(MANAGER, "ask", [])
+fn query() -> AnyIntervention {
+    AnyIntervention::command(MANAGER, "ask", [])
 }
 
-fn move_prices(primary: NodeId, percent: i64) -> Act {
-    Act::command(primary, "tick", [Arg::Number(percent)])
+fn move_prices(primary: NodeId, percent: i64) -> AnyIntervention {
+    AnyIntervention::command(primary, "tick", [Arg::Number(percent)])
 }
 
-fn set_speed(lesson: &Federation, node: NodeId, percent: i64) -> Act {
+fn set_speed(lesson: &Federation, node: NodeId, percent: i64) -> AnyIntervention {
     let verb = if lesson.feed_of(node).is_some() { "slow" } else { "speed" };
-    Act::command(node, verb, [Arg::Number(percent)])
+    AnyIntervention::command(node, verb, [Arg::Number(percent)])
 }
 
 /// Returns the name of a source's node for a button.

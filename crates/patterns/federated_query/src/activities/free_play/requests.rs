@@ -58,7 +58,7 @@ impl Requests {
     /// Observes a step, and returns the result that the manager received in it.
     pub(super) fn observe(&mut self, moment: &Now<'_>, journal: &mut Journal) -> Option<Arrival> {
         let [_, is_chaos_on] = journal.switches_at(moment.step.time);
-        self.has_acted = !is_chaos_on && (self.has_acted || moment.step.act.is_some());
+        self.has_acted = !is_chaos_on && (self.has_acted || moment.step.intervention.is_some());
         let mut arrival = None;
         for (_, note) in moment.notes() {
             match note {

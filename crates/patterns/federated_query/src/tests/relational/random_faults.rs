@@ -47,7 +47,7 @@ fn with_faults(fault_free: &Link, cast: &[String], rng: &mut Rng) -> Link {
             6 => format!("cut.E-{who}"),
             _ => "ask.M".to_string(),
         };
-        link.acts.push(format!("{ms}ms.{intervention}"));
+        link.interventions.push(format!("{ms}ms.{intervention}"));
     }
     link
 }
@@ -73,11 +73,11 @@ fn mixed_formats_give_the_rows_of_equal_formats() {
             link = link.with_param(name, Some(value));
         }
         link.skips.push("all".to_string());
-        link.acts.extend(["1ms.ask.M", "500ms.ask.M"].map(String::from));
+        link.interventions.extend(["1ms.ask.M", "500ms.ask.M"].map(String::from));
         if rng.below(2) == 0 {
             link = link.with_param("replicas", Some("1"));
             let cast = crate::tests::lesson().run_within(&link, 1).cast;
-            link.acts.push(format!("0.crash.{}", rng.choose(&cast[2..]).code));
+            link.interventions.push(format!("0.crash.{}", rng.choose(&cast[2..]).code));
         }
         let [same, mixed] = ["same", "mixed"].map(|formats| {
             let link = link.clone().with_param("formats", Some(formats)).to_string();

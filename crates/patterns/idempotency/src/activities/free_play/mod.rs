@@ -9,7 +9,7 @@ use crate::Idempotency;
 use crate::engine::message::{PRICE, Pay, RUSH};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone};
 use lesson::live::{
-    Act, Button, Click, Dice, Journal, Outcome, Play, Setup, Style, fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Journal, Outcome, Play, Setup, Style, fault_and_repair,
 };
 use lesson::run::trace::Ending;
 use lesson::{Moment, Shot};
@@ -47,12 +47,12 @@ impl Play<Idempotency> for FreePlay {
     fn buttons(_: &Idempotency, shot: &Shot<'_, Idempotency>) -> Vec<Button> {
         let pay = Button::new("pay", "Pay $40", Style::Request).does(pay(), "on Ana’s phone");
         let rush = Button::new("rush", "Start a rush", Style::Request)
-            .does(Act::command(ANA, "rush", []), format!("{RUSH} purchases at once"));
+            .does(AnyIntervention::command(ANA, "rush", []), format!("{RUSH} purchases at once"));
         let (reply, which_reply) = reply_to_lose(shot);
         let lose = Button::new("lose", "Lose the reply", Style::Split)
             .does(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply);
         let crash = Button::new("crash", "Crash the service", Style::Crash)
-            .does(Act::crash(SERVICE), "payment service");
+            .does(AnyIntervention::crash(SERVICE), "payment service");
         vec![
             unless_down(pay, shot.status(ANA), "phone"),
             unless_down(rush, shot.status(ANA), "phone"),
@@ -63,7 +63,7 @@ impl Play<Idempotency> for FreePlay {
 
     fn click(settings: &Idempotency, shot: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
         match key {
-            "ana" | "speech" | "phone" => Some(Click::Act(format!("Pay ${PRICE}"), pay())),
+            "ana" | "speech" | "phone" => Some(Click::Intervention(format!("Pay ${PRICE}"), pay())),
             "key" => {
                 let value = if settings.keys { "off" } else { "on" };
                 Some(Click::Set(format!("Turn idempotency keys {value}"), "keys", value))
@@ -78,7 +78,7 @@ impl Play<Idempotency> for FreePlay {
         }
         let (request, which) = current_message(shot, ANA, SERVICE);
         let double = disturb(ANA, SERVICE, request, MessageFault::Duplicate);
-        vec![Click::Act(format!("Double the request ({which})"), double)]
+        vec![Click::Intervention(format!("Double the request ({which})"), double)]
     }
 
     fn title(
@@ -112,7 +112,12 @@ impl Play<Idempotency> for FreePlay {
         Some(title.to_string())
     }
 
-    fn traffic(&mut self, _: &Idempotency, world: &World<Idempotency>, _: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        _: &Idempotency,
+        world: &World<Idempotency>,
+        _: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         if self.observer.is_ana_waiting() || !world.is_up(ANA) {
             self.turns_to_skip = TURNS_BETWEEN_PURCHASES - 1;
         } else if self.turns_to_skip > 0 {
@@ -125,14 +130,18 @@ impl Play<Idempotency> for FreePlay {
 
     /// The world does not tell how many replies have been sent, so Chaos cannot name the next one.
     /// It loses replies by cutting their direction of the connection instead.
-    fn chaos(_: &Idempotency, world: &World<Idempotency>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        _: &Idempotency,
+        world: &World<Idempotency>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let sent: u32 = phone(world, ANA).purchases.iter().map(|it| it.request.attempt).sum();
         let fault = match dice.between(0, 4) {
             0 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Drop))],
             1 => return vec![(Span(0), disturb(ANA, SERVICE, sent + 1, MessageFault::Duplicate))],
-            2 => Act::cut([SERVICE], [ANA]),
-            3 => Act::crash(SERVICE),
-            _ => Act::crash(WAREHOUSE),
+            2 => AnyIntervention::cut([SERVICE], [ANA]),
+            3 => AnyIntervention::crash(SERVICE),
+            _ => AnyIntervention::crash(WAREHOUSE),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
@@ -142,12 +151,12 @@ impl Play<Idempotency> for FreePlay {
     }
 }
 
-fn pay() -> Act {
-    Act::command(ANA, "pay", [])
+fn pay() -> AnyIntervention {
+    AnyIntervention::command(ANA, "pay", [])
 }
 
-fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> Act {
-    Act::Message(MessageName { from, to, ordinal }, fault)
+fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> AnyIntervention {
+    AnyIntervention::Message(MessageName { from, to, ordinal }, fault)
 }
 
 /// Returns the current reply or, if earlier presses already wait for replies, the one after those.

@@ -139,8 +139,8 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
 
 /// Whether a crash of the service has no effect, because it is already down.
 fn has_missed_crash(run: &Run) -> bool {
-    let void = run.trace.acts.iter().filter(|act| act.void.is_some());
-    void.filter_map(|act| act.event).any(|event| {
+    let void = run.trace.interventions.iter().filter(|intervention| intervention.void.is_some());
+    void.filter_map(|intervention| intervention.event).any(|event| {
         run.trace.record(event).node == Some(SERVICE)
             && run.stoppage(SERVICE, event) == Some(Obstacle::Down(SERVICE))
     })

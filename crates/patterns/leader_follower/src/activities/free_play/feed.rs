@@ -14,7 +14,7 @@ use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, rep
 use crate::story::adaptive::Now;
 use lesson::Tone;
 use lesson::kit::words::{listed, pluralize};
-use lesson::live::{Act, EntryId, Figure, Journal, Request, ScoreName, duration};
+use lesson::live::{AnyIntervention, EntryId, Figure, Journal, Request, ScoreName, duration};
 use sim::sorted::sort_by_key;
 use sim::{Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status, Time};
 
@@ -29,7 +29,7 @@ pub(crate) const SCORES: &[ScoreName] = &[SAVED, OUTDATED, LOST, SAVE_WAIT, TIME
 #[derive(Clone, Default)]
 pub(crate) struct Feed {
     /// The reloads that Traffic makes once its save is confirmed, with their delays.
-    pub(crate) reloads_after_save: Vec<(Span, Act)>,
+    pub(crate) reloads_after_save: Vec<(Span, AnyIntervention)>,
     /// The unanswered requests, with their entries in the feed. Traffic's requests have none.
     open: SortedMap<OpId, Option<EntryId>>,
     /// The learner's saved changes that some node still lacks.

@@ -13,7 +13,7 @@ use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, rep
 use crate::settings::{Reads, Replication};
 use feed::Feed;
 use lesson::live::{
-    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot};
 use sim::{Fault, Intervention, NodeId, Span, Time};
@@ -47,7 +47,7 @@ impl Play<LeaderFollower> for FreePlay {
 
     fn buttons(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>) -> Vec<Button> {
         let world = shot.world;
-        let request = |button: Button, id: NodeId, action: Act, detail: String| {
+        let request = |button: Button, id: NodeId, action: AnyIntervention, detail: String| {
             if world.is_up(id) {
                 button.does(action, detail)
             } else {
@@ -84,12 +84,15 @@ impl Play<LeaderFollower> for FreePlay {
             } else if is_cut_off {
                 split.unavailable("already cut off")
             } else {
-                split.does(Act::split([LEADER, ANA.into()]), format!("{} with Ana", name(leader)))
+                split.does(
+                    AnyIntervention::split([LEADER, ANA.into()]),
+                    format!("{} with Ana", name(leader)),
+                )
             },
             if offers_crash {
                 let crash = Button::new("crash", "Crash a follower", Style::Crash);
                 match config.peers(leader).filter(|id| world.is_up(*id)).last() {
-                    Some(follower) => crash.does(Act::crash(follower), name(follower)),
+                    Some(follower) => crash.does(AnyIntervention::crash(follower), name(follower)),
                     None => crash.unavailable("no follower runs"),
                 }
             } else if world.is_up(config.manager()) {
@@ -105,14 +108,17 @@ impl Play<LeaderFollower> for FreePlay {
 
     fn click(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, key: &str) -> Option<Click> {
         if key == "manager" {
-            return Some(Click::Act("Start a failover".to_string(), fail_over(config)));
+            return Some(Click::Intervention("Start a failover".to_string(), fail_over(config)));
         }
         let id = USERS.into_iter().find(|id| key.ends_with(&name(*id)))?;
         Some(if key.starts_with("phone-") {
             let asked = node_to_ask(config, shot.world, id);
-            Click::Act(format!("Reload at {}", name(asked)), reload(id, asked))
+            Click::Intervention(format!("Reload at {}", name(asked)), reload(id, asked))
         } else {
-            Click::Act(format!("Save {}", next_address(shot.world, id)), save(shot.world, id))
+            Click::Intervention(
+                format!("Save {}", next_address(shot.world, id)),
+                save(shot.world, id),
+            )
         })
     }
 
@@ -122,7 +128,7 @@ impl Play<LeaderFollower> for FreePlay {
 
     /// An app that was cut off during a failover learns of the new leader only after a timeout. The
     /// repair includes another failover, so that the next save works at once.
-    fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<Act> {
+    fn repairs(config: &LeaderFollower, world: &Cluster) -> Vec<AnyIntervention> {
         let Node::Manager(manager) = world.node(config.manager()) else { return Vec::new() };
         let (leader, state) = newest_leader(world);
         let reached = config.replicas().filter(|id| can_communicate(world, config.manager(), *id));
@@ -160,7 +166,12 @@ impl Play<LeaderFollower> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, config: &LeaderFollower, world: &Cluster, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        config: &LeaderFollower,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let running: Vec<NodeId> = config.replicas().filter(|id| world.is_up(*id)).collect();
         let plan = |id| {
             let asked = *dice.pick(&running)?;
@@ -171,13 +182,17 @@ impl Play<LeaderFollower> for FreePlay {
     }
 
     /// Cuts off the leader without Ana, so that her app hears of the next leader.
-    fn chaos(config: &LeaderFollower, world: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        config: &LeaderFollower,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let leader = newest_leader(world).0;
         let followers: Vec<NodeId> = config.peers(leader).filter(|id| world.is_up(*id)).collect();
         if let Some(follower) = dice.pick(&followers).filter(|_| dice.one_in(2)) {
-            return fault_and_repair(&Self::SETUP, Act::crash(*follower), dice);
+            return fault_and_repair(&Self::SETUP, AnyIntervention::crash(*follower), dice);
         }
-        let mut episode = fault_and_repair(&Self::SETUP, Act::split([LEADER]), dice);
+        let mut episode = fault_and_repair(&Self::SETUP, AnyIntervention::split([LEADER]), dice);
         episode.push((Self::SETUP.screen_ms(5_000), fail_over(config)));
         episode
     }
@@ -214,14 +229,18 @@ fn node_to_ask(config: &LeaderFollower, world: &Cluster, id: NodeId) -> NodeId {
     slowest.filter(|_| config.reads != Reads::Leader).map_or(user(world, id).leader, |it| it.0)
 }
 
-fn save(world: &Cluster, id: NodeId) -> Act {
-    Act::command(id, "save", [Arg::Word(next_address(world, id).street().to_ascii_lowercase())])
+fn save(world: &Cluster, id: NodeId) -> AnyIntervention {
+    AnyIntervention::command(
+        id,
+        "save",
+        [Arg::Word(next_address(world, id).street().to_ascii_lowercase())],
+    )
 }
 
-fn reload(id: NodeId, asked: NodeId) -> Act {
-    Act::command(id, "reload", [Arg::Node(asked)])
+fn reload(id: NodeId, asked: NodeId) -> AnyIntervention {
+    AnyIntervention::command(id, "reload", [Arg::Node(asked)])
 }
 
-fn fail_over(config: &LeaderFollower) -> Act {
-    Act::command(config.manager(), "failover", [])
+fn fail_over(config: &LeaderFollower) -> AnyIntervention {
+    AnyIntervention::command(config.manager(), "failover", [])
 }

@@ -10,8 +10,8 @@ use crate::engine::message::{Command, Note, SHARES, Tenure};
 use crate::engine::roles::FIRST_PRICE;
 use crate::text::{node, price, role};
 use lesson::live::{
-    Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
-    fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target,
+    Task, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -98,19 +98,21 @@ impl Play<Lease> for FreePlay {
         let [update, pause, fault] = match holder(lease, world) {
             Some(id) => {
                 let next = next_price(lease, world);
-                let (act, writer) = match next_writer(lease, shot) {
-                    Some(writer) => (Act::command(writer, "update", [Arg::Number(next)]), writer),
+                let (intervention, writer) = match next_writer(lease, shot) {
+                    Some(writer) => {
+                        (AnyIntervention::command(writer, "update", [Arg::Number(next)]), writer)
+                    }
                     None => (set_price(next), id),
                 };
                 let target = format!("{} at {}", price(next), node(writer));
                 let pause = if world.is_up(id) {
-                    pause.does(Act::pause(HOLDER), node(id))
+                    pause.does(AnyIntervention::pause(HOLDER), node(id))
                 } else {
                     pause.unavailable("already paused")
                 };
-                let update = update.does(act, target);
+                let update = update.does(intervention, target);
                 let fault = match cut {
-                    None => fault.does(Act::crash(HOLDER), node(id)),
+                    None => fault.does(AnyIntervention::crash(HOLDER), node(id)),
                     Some(_) if lease.coordinator_ids().all(|it| !world.reaches(id, it)) => {
                         fault.unavailable("already cut off")
                     }
@@ -125,7 +127,7 @@ impl Play<Lease> for FreePlay {
         if lease.is_leased() && shot.trace.live().is_none() {
             let crash = Button::new("crash", "Crash the holder", Style::Crash);
             all.push(match holder(lease, world) {
-                Some(id) => crash.does(Act::crash(HOLDER), node(id)),
+                Some(id) => crash.does(AnyIntervention::crash(HOLDER), node(id)),
                 None => crash.unavailable(missing),
             });
         }
@@ -138,7 +140,10 @@ impl Play<Lease> for FreePlay {
             let own = NodeId((number - 1) * (lease.nodes - 1));
             let running = lease.clients().filter(|id| shot.world.is_up(*id));
             let nearest = running.min_by_key(|id| id.0.abs_diff(own.0)).unwrap_or(own);
-            Click::Act(format!("Buy shares at {}", node(nearest)), trade(lease, number, nearest))
+            Click::Intervention(
+                format!("Buy shares at {}", node(nearest)),
+                trade(lease, number, nearest),
+            )
         };
         match key {
             "trader-1" | "bubble-1" => Some(buy(1)),
@@ -149,7 +154,7 @@ impl Play<Lease> for FreePlay {
                 let (code, _) = key.strip_prefix("/node-")?.split_once("/key-")?;
                 let id = shot.trace.node(code).filter(|id| shot.world.is_up(*id))?;
                 let tooltip = format!("Let {} release the lease", node(id));
-                Some(Click::Act(tooltip, Act::command(id, "release", [])))
+                Some(Click::Intervention(tooltip, AnyIntervention::command(id, "release", [])))
             }
         }
     }
@@ -194,7 +199,12 @@ impl Play<Lease> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        lease: &Lease,
+        world: &World<Lease>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let (turn, mut requests) = (self.turns, Vec::new());
         self.turns += 1;
         if turn.is_multiple_of(3) {
@@ -208,13 +218,17 @@ impl Play<Lease> for FreePlay {
         requests
     }
 
-    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
         let mut faults = Vec::new();
         if let Some(id) = holder(lease, world).filter(|id| world.is_up(*id)) {
-            faults.extend([Act::pause(id), Act::crash(id), Act::split([id])]);
+            faults.extend([
+                AnyIntervention::pause(id),
+                AnyIntervention::crash(id),
+                AnyIntervention::split([id]),
+            ]);
         }
         let coordinators: Vec<_> = lease.coordinator_ids().filter(|id| world.is_up(*id)).collect();
-        faults.extend(dice.pick(&coordinators).map(|id| Act::crash(*id)));
+        faults.extend(dice.pick(&coordinators).map(|id| AnyIntervention::crash(*id)));
         let fault = dice.pick(&faults).cloned();
         fault.map_or_else(Vec::new, |fault| fault_and_repair(&Self::SETUP, fault, dice))
     }
@@ -264,8 +278,8 @@ impl Play<Lease> for FreePlay {
 }
 
 /// Returns the cut that stops the holder's renewals. The holder still serves traders and writes.
-pub(crate) fn cut_off_holder(lease: &Lease) -> Option<Act> {
-    lease.is_leased().then(|| Act::cut([HOLDER], lease.coordinator_ids()))
+pub(crate) fn cut_off_holder(lease: &Lease) -> Option<AnyIntervention> {
+    lease.is_leased().then(|| AnyIntervention::cut([HOLDER], lease.coordinator_ids()))
 }
 
 /// Returns the node that the buttons act on: the holder with the newest token, even if it is
@@ -294,12 +308,12 @@ fn next_writer(lease: &Lease, shot: &Shot<'_, Lease>) -> Option<NodeId> {
     lease.clients().find(|id| id > last && shot.world.is_up(*id))
 }
 
-fn set_price(price: i64) -> Act {
-    Act::command(HOLDER, "update", [Arg::Number(price)])
+fn set_price(price: i64) -> AnyIntervention {
+    AnyIntervention::command(HOLDER, "update", [Arg::Number(price)])
 }
 
-fn trade(lease: &Lease, trader: u16, at: NodeId) -> Act {
-    Act::command(lease.trader_id(trader), "read", [Arg::Node(at)])
+fn trade(lease: &Lease, trader: u16, at: NodeId) -> AnyIntervention {
+    AnyIntervention::command(lease.trader_id(trader), "read", [Arg::Node(at)])
 }
 
 /// Returns a price that is $1 above the current price and every pending write.

@@ -12,8 +12,8 @@ use crate::engine::message::{Command, Message, Note, OpKind};
 use crate::engine::record::{Copy, INITIAL_VALUE, Version, clinic, letter};
 use crate::text::{ENTRIES, chart_is_full};
 use lesson::live::{
-    Act, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName, Setup, Style,
-    Target, Task, fault_and_repair, split_off,
+    AnyIntervention, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName,
+    Setup, Style, Target, Task, fault_and_repair, split_off,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{
@@ -29,7 +29,7 @@ const ADD_LABELS: [&str; 4] =
     ["Record an allergy", "Add to the history", "Add a lab result", "Prescribe a drug"];
 /// The role of the writer's clinic for a `write` that keeps the entries that she has seen.
 const DOCTOR: &str = "doctor";
-const READ: Act = Act::Command(Target::role("reader"), "read", Vec::new());
+const READ: AnyIntervention = AnyIntervention::Command(Target::role("reader"), "read", Vec::new());
 
 const TASK_TWO_DOWN: Task = Task {
     id: "two-down",
@@ -94,13 +94,14 @@ impl Play<Quorum> for FreePlay {
 
     fn buttons(quorum: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Button> {
         let world = shot.world;
-        let request = |button: Button, kind, action: Act| match workplace(quorum, world, kind) {
-            Some(node) if action != READ && (kind == OpKind::Read || asks_first(quorum)) => {
-                button.does(action, format!("reads first, at {}", letter(node.0)))
-            }
-            Some(node) => button.does(action, format!("at {}", clinic(node))),
-            None => button.unavailable("no clinic runs"),
-        };
+        let request =
+            |button: Button, kind, action: AnyIntervention| match workplace(quorum, world, kind) {
+                Some(node) if action != READ && (kind == OpKind::Read || asks_first(quorum)) => {
+                    button.does(action, format!("reads first, at {}", letter(node.0)))
+                }
+                Some(node) => button.does(action, format!("at {}", clinic(node))),
+                None => button.unavailable("no clinic runs"),
+            };
         let write = Button::new("write", ADD_LABELS[0], Style::Request);
         let (kind, other) = next_add(world, Target::role("reader"), 1..KINDS.len());
         let add = Button::new("add", ADD_LABELS[kind], Style::Request);
@@ -112,7 +113,9 @@ impl Play<Quorum> for FreePlay {
             request(add, OpKind::Read, other),
             request(read, OpKind::Read, READ),
             match next_to_crash(quorum, world) {
-                Some(node) => crash.does(Act::crash(Target::role("next")), clinic(node)),
+                Some(node) => {
+                    crash.does(AnyIntervention::crash(Target::role("next")), clinic(node))
+                }
                 None => crash.unavailable("no clinic runs"),
             },
             match minority(quorum).collect::<Vec<_>>() {
@@ -130,9 +133,9 @@ impl Play<Quorum> for FreePlay {
             begun.max().is_some_and(|(_, kind)| kind == OpKind::Read)
         };
         if key.starts_with("reader") || (key == "seat" && shows_read()) {
-            Some(Click::Act("Read the chart".to_string(), READ))
+            Some(Click::Intervention("Read the chart".to_string(), READ))
         } else if key.starts_with("writer") || key == "seat" {
-            Some(Click::Act(ADD_LABELS[0].to_string(), next_allergy(shot.world)))
+            Some(Click::Intervention(ADD_LABELS[0].to_string(), next_allergy(shot.world)))
         } else {
             None
         }
@@ -149,8 +152,12 @@ impl Play<Quorum> for FreePlay {
         running.or(Some(NodeId(0)))
     }
 
-    fn client_command(quorum: &Quorum, world: &World<Quorum>, act: &Act) -> Option<Command> {
-        let Act::Command(to, "write", args) = act else { return None };
+    fn client_command(
+        quorum: &Quorum,
+        world: &World<Quorum>,
+        intervention: &AnyIntervention,
+    ) -> Option<Command> {
+        let AnyIntervention::Command(to, "write", args) = intervention else { return None };
         let [Arg::Word(text)] = &args[..] else { return None };
         if *to != Target::role(DOCTOR) {
             return None;
@@ -175,7 +182,7 @@ impl Play<Quorum> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<Act> {
+    fn traffic(&mut self, _: &Quorum, world: &World<Quorum>, _: &mut Dice) -> Vec<AnyIntervention> {
         if world.history().has_add() {
             vec![next_add(world, Target::role("writer"), 0..KINDS.len()).1]
         } else {
@@ -183,7 +190,11 @@ impl Play<Quorum> for FreePlay {
         }
     }
 
-    fn chaos(quorum: &Quorum, world: &World<Quorum>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        quorum: &Quorum,
+        world: &World<Quorum>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let mut running: Vec<NodeId> = quorum.replicas().filter(|id| world.is_up(*id)).collect();
         let is_split = running.len() > 1 && world.cuts().is_empty() && dice.one_in(3);
         let most = minority(quorum).len() as u64;
@@ -194,9 +205,9 @@ impl Play<Quorum> for FreePlay {
             chosen.push(running.swap_remove(index));
         }
         if is_split {
-            return fault_and_repair(&Self::SETUP, Act::split(chosen), dice);
+            return fault_and_repair(&Self::SETUP, AnyIntervention::split(chosen), dice);
         }
-        let crash = |node| fault_and_repair(&Self::SETUP, Act::crash(node), dice);
+        let crash = |node| fault_and_repair(&Self::SETUP, AnyIntervention::crash(node), dice);
         chosen.into_iter().flat_map(crash).collect()
     }
 
@@ -382,11 +393,15 @@ fn crashed(moment: &Moment<'_, Quorum>) -> usize {
 }
 
 /// Lets the split of **Split the network** follow N, so that it still separates the doctors.
-pub(crate) fn adapt_act(old: &Act, same: Option<Act>, [before, now]: [Quorum; 2]) -> Option<Act> {
-    if before.n == now.n || *old != Act::split(minority(&before)) {
+pub(crate) fn adapt_intervention(
+    old: &AnyIntervention,
+    same: Option<AnyIntervention>,
+    [before, now]: [Quorum; 2],
+) -> Option<AnyIntervention> {
+    if before.n == now.n || *old != AnyIntervention::split(minority(&before)) {
         return same;
     }
-    (now.n > 1).then(|| Act::split(minority(&now)))
+    (now.n > 1).then(|| AnyIntervention::split(minority(&now)))
 }
 
 fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {
@@ -447,15 +462,15 @@ fn next_entry(world: &World<Quorum>, kinds: Range<usize>) -> usize {
 }
 
 /// Returns the index of a kind among `kinds`, and an add of the next such entry.
-fn next_add(world: &World<Quorum>, to: Target, kinds: Range<usize>) -> (usize, Act) {
+fn next_add(world: &World<Quorum>, to: Target, kinds: Range<usize>) -> (usize, AnyIntervention) {
     let at = next_entry(world, kinds);
     let words = [KINDS[at % KINDS.len()], ENTRIES[at]].map(|word| Arg::Word(word.to_string()));
-    (at % KINDS.len(), Act::command(to, "add", words))
+    (at % KINDS.len(), AnyIntervention::command(to, "add", words))
 }
 
-fn next_allergy(world: &World<Quorum>) -> Act {
+fn next_allergy(world: &World<Quorum>) -> AnyIntervention {
     let allergy = ENTRIES[next_entry(world, 0..1)];
-    Act::command(Target::role(DOCTOR), "write", [Arg::Word(allergy.to_string())])
+    AnyIntervention::command(Target::role(DOCTOR), "write", [Arg::Word(allergy.to_string())])
 }
 
 fn asks_first(quorum: &Quorum) -> bool {
@@ -473,8 +488,8 @@ fn last_seen(world: &World<Quorum>) -> &str {
     seen.max().map_or(INITIAL_VALUE, |(_, value)| value)
 }
 
-fn next_write(world: &World<Quorum>) -> Act {
+fn next_write(world: &World<Quorum>) -> AnyIntervention {
     let writes = world.history().entries().filter(|(_, it)| it.ask == OpKind::Write).count();
     let allergy = ALLERGIES[writes % ALLERGIES.len()];
-    Act::command(Target::role("writer"), "write", [Arg::Word(allergy.to_string())])
+    AnyIntervention::command(Target::role("writer"), "write", [Arg::Word(allergy.to_string())])
 }

@@ -35,10 +35,14 @@ pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<
 
 /// Tells the chapter's own crash in a run whose write never begins.
 pub(super) fn scripted_crash(run: &Run, story: &mut Telling) {
-    let script = run.trace.acts.iter().filter(|act| !matches!(act.source, Source::Link(_)));
+    let script = run
+        .trace
+        .interventions
+        .iter()
+        .filter(|intervention| !matches!(intervention.source, Source::Link(_)));
     for stretch in &run.trace.stretches {
         if let StretchKind::Down(id) = stretch.kind
-            && script.clone().any(|act| act.event == Some(stretch.from))
+            && script.clone().any(|intervention| intervention.event == Some(stretch.from))
         {
             let part = story.part("to-every-clinic", stretch.from, "The chapter’s own crash");
             part.focus(focus_on(&[], "clinic", Clinics::only(id)));

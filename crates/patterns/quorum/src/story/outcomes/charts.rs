@@ -90,8 +90,10 @@ fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
 /// Whether the chapter's script ends the first outage of `clinic`.
 fn is_restarted_by_script(run: &Run, clinic: NodeId) -> bool {
     let outage = run.trace.stretches.iter().find(|it| it.kind == StretchKind::Down(clinic));
-    let restart = outage.and_then(|it| run.trace.record(it.to?).act);
-    restart.is_some_and(|act| matches!(run.trace.acts[act as usize].source, Source::Script(_)))
+    let restart = outage.and_then(|it| run.trace.record(it.to?).intervention);
+    restart.is_some_and(|intervention| {
+        matches!(run.trace.interventions[intervention as usize].source, Source::Script(_))
+    })
 }
 
 fn how_spread(run: &Run) -> String {

@@ -9,7 +9,7 @@ use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
 use crate::engine::protocol::coordinator;
 use crate::scene::cart_on_phone;
 use lesson::live::{
-    Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot};
 use observer::Observer;
@@ -38,7 +38,7 @@ impl Play<Sharding> for FreePlay {
 
     fn buttons(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Button> {
         let (world, key) = (shot.world, cart_on_phone(store, shot));
-        let request = |button: Button, action: Act, target: String| {
+        let request = |button: Button, action: AnyIntervention, target: String| {
             if shot.status(APP) == Status::Down {
                 return button.unavailable("app server is down");
             }
@@ -55,18 +55,21 @@ impl Play<Sharding> for FreePlay {
             if shot.status(owner) == Status::Down {
                 crash.unavailable(format!("{} is down", name(owner)))
             } else {
-                crash.does(Act::crash(owner_role(key)), name(owner))
+                crash.does(AnyIntervention::crash(owner_role(key)), name(owner))
             },
         ]
     }
 
     fn click(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<Click> {
-        let view = |cart: Key| Click::Act(format!("View cart {cart}"), view_cart(cart));
+        let view = |cart: Key| Click::Intervention(format!("View cart {cart}"), view_cart(cart));
         let mut words = key.split('-');
         match (words.next()?, words.next()) {
             ("ana", None) => {
                 let cart = cart_on_phone(store, shot);
-                Some(Click::Act(format!("Add an item to cart {cart}"), add_item(shot.world, cart)))
+                Some(Click::Intervention(
+                    format!("Add an item to cart {cart}"),
+                    add_item(shot.world, cart),
+                ))
             }
             ("shopper", None) => Some(view(cart_on_phone(store, shot))),
             ("cart" | "tag" | "row", Some(cart)) => cart.parse().ok().map(view),
@@ -74,7 +77,7 @@ impl Play<Sharding> for FreePlay {
             ("node", Some(code)) => {
                 let node =
                     unused_nodes(store, shot.world).find(|it| code.starts_with(letter(*it)))?;
-                Some(Click::Act(format!("Add {}", name(node)), change("join", node)))
+                Some(Click::Intervention(format!("Add {}", name(node)), change("join", node)))
             }
             _ => None,
         }
@@ -90,7 +93,7 @@ impl Play<Sharding> for FreePlay {
         } else {
             return Vec::new();
         };
-        vec![Click::Act(format!("{label} {}", name(node)), change(verb, node))]
+        vec![Click::Intervention(format!("{label} {}", name(node)), change(verb, node))]
     }
 
     /// `owner63` is the node that owns cart 63 in the newest map.
@@ -112,24 +115,33 @@ impl Play<Sharding> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        store: &Sharding,
+        world: &World<Sharding>,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let Some(&key) = dice.pick(&store.hashing.carts) else { return Vec::new() };
         vec![if dice.one_in(4) { add_item(world, key) } else { view_cart(key) }]
     }
 
-    fn chaos(store: &Sharding, world: &World<Sharding>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        store: &Sharding,
+        world: &World<Sharding>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let members = planned_nodes(world);
         let running: Vec<NodeId> = members.iter().filter(|node| world.is_up(*node)).collect();
         let Some(&victim) = dice.pick(&running) else { return Vec::new() };
         let can_change = world.is_up(COORDINATOR) && coordinator(world).pending.is_empty();
         if !can_change || dice.one_in(2) {
-            return fault_and_repair(&Self::SETUP, Act::crash(victim), dice);
+            return fault_and_repair(&Self::SETUP, AnyIntervention::crash(victim), dice);
         }
-        let act = match unused_nodes(store, world).next() {
+        let intervention = match unused_nodes(store, world).next() {
             Some(node) => change("join", node),
             None => change("leave", victim),
         };
-        vec![(Span(0), act)]
+        vec![(Span(0), intervention)]
     }
 
     fn observe(&mut self, moment: &Moment<'_, Sharding>, journal: &mut Journal) {
@@ -139,22 +151,25 @@ impl Play<Sharding> for FreePlay {
 
 /// Returns the counterpart of `old` under other settings. The spare node stays the spare one, and
 /// each cart keeps its part.
-pub(crate) fn adapt_act(old: &Act, [before, now]: [Sharding; 2]) -> Option<Act> {
+pub(crate) fn adapt_intervention(
+    old: &AnyIntervention,
+    [before, now]: [Sharding; 2],
+) -> Option<AnyIntervention> {
     let cart = |key: Key| before.hashing.counterpart(key, &now.hashing);
     let (old_spare, spare) = (before.grown_map().joined()?, now.grown_map().joined()?);
-    let mut act = old.map_targets(&|target| match target {
+    let mut intervention = old.map_targets(&|target| match target {
         Target::Node(node) if *node == old_spare => Some(spare.into()),
         Target::Node(node) => (*node < spare).then(|| target.clone()),
         Target::Role(role) => {
             Some(owned_cart(role).map_or_else(|| target.clone(), |key| owner_role(cart(key))))
         }
     })?;
-    if let Act::Command(_, _, args) = &mut act
+    if let AnyIntervention::Command(_, _, args) = &mut intervention
         && let Some(Arg::Number(key)) = args.first_mut()
     {
         *key = cart(*key as Key).into();
     }
-    Some(act)
+    Some(intervention)
 }
 
 fn owner_role(key: Key) -> Target {
@@ -171,17 +186,21 @@ fn next_item(world: &World<Sharding>, key: Key) -> &'static str {
     ITEMS.into_iter().find(is_new).unwrap_or(ITEMS[0])
 }
 
-fn add_item(world: &World<Sharding>, key: Key) -> Act {
-    Act::command(APP, "add", [Arg::Number(key.into()), Arg::Word(next_item(world, key).into())])
+fn add_item(world: &World<Sharding>, key: Key) -> AnyIntervention {
+    AnyIntervention::command(
+        APP,
+        "add",
+        [Arg::Number(key.into()), Arg::Word(next_item(world, key).into())],
+    )
 }
 
-fn view_cart(key: Key) -> Act {
-    Act::command(APP, "view", [Arg::Number(key.into())])
+fn view_cart(key: Key) -> AnyIntervention {
+    AnyIntervention::command(APP, "view", [Arg::Number(key.into())])
 }
 
 /// Returns the command `join` or `leave` for `node`.
-fn change(verb: &'static str, node: NodeId) -> Act {
-    Act::command(COORDINATOR, verb, [Arg::Node(node)])
+fn change(verb: &'static str, node: NodeId) -> AnyIntervention {
+    AnyIntervention::command(COORDINATOR, verb, [Arg::Node(node)])
 }
 
 /// Returns the nodes of the map once the postponed changes are made.

@@ -19,10 +19,11 @@ impl<'r> Order<'r> {
     /// Returns the orders for `node`, earliest first.
     pub(crate) fn all(run: &Run<'r>, node: NodeId) -> Vec<Order<'r>> {
         let mut all: Vec<Order> = Vec::new();
-        for telling::Order { key, act, command, node: own, .. } in run.orders() {
-            let Some(due) = act.time.filter(|_| own == node) else { continue };
-            let event = act.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
-            let is_taken = act.event.is_some() && act.void.is_none();
+        for telling::Order { key, intervention, command, node: own, .. } in run.orders() {
+            let Some(due) = intervention.time.filter(|_| own == node) else { continue };
+            let event =
+                intervention.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
+            let is_taken = intervention.event.is_some() && intervention.void.is_none();
             all.push(Order { key, command, due, event, is_taken });
         }
         all

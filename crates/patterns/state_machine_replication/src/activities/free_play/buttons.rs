@@ -4,7 +4,7 @@ use super::{LEADER, NEIGHBOR, has_room_for_two, neighbor, reading, running_senso
 use crate::engine::commands::SEPARATOR;
 use crate::engine::run_end::connected;
 use crate::{Raft, Replication, text};
-use lesson::live::{Act, Button, Style, Target, split_off};
+use lesson::live::{AnyIntervention, Button, Style, Target, split_off};
 use lesson::{Arg, Shot};
 use sim::{NodeId, World};
 
@@ -51,13 +51,13 @@ fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
     if raft.replication == Replication::None {
         let button = Button::new("crash", "Crash a node", Style::Crash);
         return match raft.servers().find(|id| world.is_up(*id)) {
-            Some(id) => button.does(Act::crash(id), text::node(id)),
+            Some(id) => button.does(AnyIntervention::crash(id), text::node(id)),
             None => button.unavailable("no node is running"),
         };
     }
     let button = Button::new("crash", "Crash the leader", Style::Crash);
     match raft.newest_leader(world) {
-        Some(id) => button.does(Act::crash(LEADER), text::node(id)),
+        Some(id) => button.does(AnyIntervention::crash(LEADER), text::node(id)),
         None => button.unavailable("no leader now"),
     }
 }
@@ -77,27 +77,32 @@ fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
     }
     nodes.extend(spare_sensor(raft));
     let others = [second.map(|_| NEIGHBOR), spare_sensor(raft).map(Target::Node)];
-    let by_role = Act::split([LEADER].into_iter().chain(others.into_iter().flatten()));
+    let by_role = AnyIntervention::split([LEADER].into_iter().chain(others.into_iter().flatten()));
     Button { action: Some(by_role), ..split_off(button, shot.trace, &nodes) }
 }
 
-/// Returns the counterpart of `act` for the settings `raft`. Without replication, Node A stands in
-/// for the leader. In a small cluster, a split cuts off the leader without its neighbor.
-pub(crate) fn adapt(raft: &Raft, act: Act) -> Option<Act> {
+/// Returns the counterpart of `intervention` for the settings `raft`. Without replication, Node A
+/// stands in for the leader. In a small cluster, a split cuts off the leader without its neighbor.
+pub(crate) fn adapt(raft: &Raft, intervention: AnyIntervention) -> Option<AnyIntervention> {
     let is_replicated = raft.replication == Replication::Raft;
-    let mut act = act.map_targets(&|target| match target {
-        _ if *target == NEIGHBOR && raft.nodes < 5 && matches!(act, Act::Split(_)) => None,
+    let mut intervention = intervention.map_targets(&|target| match target {
+        _ if *target == NEIGHBOR
+            && raft.nodes < 5
+            && matches!(intervention, AnyIntervention::Split(_)) =>
+        {
+            None
+        }
         _ if is_replicated => Some(target.clone()),
         _ if *target == LEADER => Some(NodeId(0).into()),
         _ if *target == NEIGHBOR => Some(NodeId(raft.nodes - 1).into()),
         _ => Some(target.clone()),
     })?;
-    if let Act::Command(_, "reading", args) = &mut act
+    if let AnyIntervention::Command(_, "reading", args) = &mut intervention
         && let Some(Arg::Word(word)) = args.first_mut()
         && let Some((quantity, code)) = word.split_once(SEPARATOR)
         && raft.addressee(code).is_none()
     {
         *word = quantity.to_string();
     }
-    Some(act)
+    Some(intervention)
 }

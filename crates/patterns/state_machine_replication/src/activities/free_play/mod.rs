@@ -17,8 +17,8 @@ use crate::engine::voters::Change;
 use crate::text::{self, names};
 use crate::{Raft, Replication};
 use lesson::live::{
-    Act, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target, Task,
-    fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target,
+    Task, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use requests::Requests;
@@ -121,27 +121,32 @@ impl Play<Raft> for FreePlay {
 
     fn click(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<Click> {
         let world = shot.world;
-        let act = |tooltip: &str, action: Act| Some(Click::Act(tooltip.to_string(), action));
+        let intervention = |tooltip: &str, action: AnyIntervention| {
+            Some(Click::Intervention(tooltip.to_string(), action))
+        };
         if let Some(number) = key.strip_prefix("sensor-") {
-            return act(text::SEND_READING, reading(raft, world, number.parse().ok()?, None));
+            return intervention(
+                text::SEND_READING,
+                reading(raft, world, number.parse().ok()?, None),
+            );
         }
         match key {
-            "crack" => act("Heal the network", Act::Heal),
+            "crack" => intervention("Heal the network", AnyIntervention::Heal),
             // The operator reads the machine's state, resets it and subscribes to its events.
             "/machine/state/" => Some(Click::Menu(raft.operators())),
             "machine" if is_shut_down(raft, world) => {
-                act(text::RESET, Act::command(raft.operators(), "reset", []))
+                intervention(text::RESET, AnyIntervention::command(raft.operators(), "reset", []))
             }
             "machine" => {
                 let sensor = raft.sensor(running_sensor(raft, world)?);
-                act("Overheat the machine", Act::command(sensor, "alert", []))
+                intervention("Overheat the machine", AnyIntervention::command(sensor, "alert", []))
             }
             _ => {
                 let code = key.strip_prefix("node-")?;
                 let id = shot.trace.node(code).filter(|id| !raft.latest_voters(world).has(*id))?;
                 raft.newest_leader(world)?;
-                let add = Act::command(LEADER, "add", [Arg::Node(id)]);
-                act(&format!("Make {} a voter", text::node(id)), add)
+                let add = AnyIntervention::command(LEADER, "add", [Arg::Node(id)]);
+                intervention(&format!("Make {} a voter", text::node(id)), add)
             }
         }
     }
@@ -155,9 +160,9 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<Act> {
+    fn repairs(raft: &Raft, world: &World<Raft>) -> Vec<AnyIntervention> {
         let noticed = damaged(raft, world).filter(|id| can_get_disk(world, *id));
-        noticed.map(|id| Act::command(id, "repair", [])).collect()
+        noticed.map(|id| AnyIntervention::command(id, "repair", [])).collect()
     }
 
     fn lasting_faults(raft: &Raft, world: &World<Raft>) -> Vec<String> {
@@ -193,7 +198,7 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn traffic(&mut self, raft: &Raft, world: &World<Raft>, _: &mut Dice) -> Vec<Act> {
+    fn traffic(&mut self, raft: &Raft, world: &World<Raft>, _: &mut Dice) -> Vec<AnyIntervention> {
         let number = (self.turns % u32::from(raft.sensors)) as u16 + 1;
         self.turns += 1;
         let id = raft.sensor(number);
@@ -201,7 +206,7 @@ impl Play<Raft> for FreePlay {
         Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number, None)))
     }
 
-    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
         let running: Vec<NodeId> = raft.servers().filter(|id| world.is_up(*id)).collect();
         let leader = raft.newest_leader(world).filter(|id| world.is_up(*id) && dice.one_in(2));
         let Some(target) = leader.or_else(|| dice.pick(&running).copied()) else {
@@ -209,13 +214,15 @@ impl Play<Raft> for FreePlay {
         };
         let fault = match dice.between(0, 3) {
             // Without replication a sensor never retries, so a lost request would block it forever.
-            _ if raft.replication == Replication::None => Act::pause(target),
-            0 => Act::pause(target),
+            _ if raft.replication == Replication::None => AnyIntervention::pause(target),
+            0 => AnyIntervention::pause(target),
             1 if world.cuts().is_empty() => match neighbor(raft, world, target) {
-                Some(other) if has_room_for_two(raft, world) => Act::split([target, other]),
-                _ => Act::split([target]),
+                Some(other) if has_room_for_two(raft, world) => {
+                    AnyIntervention::split([target, other])
+                }
+                _ => AnyIntervention::split([target]),
             },
-            _ => Act::crash(target),
+            _ => AnyIntervention::crash(target),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
@@ -312,12 +319,16 @@ fn running_sensor(raft: &Raft, world: &World<Raft>) -> Option<u16> {
 
 /// Returns the next reading of a sensor. Consecutive readings differ, so that they can be told
 /// apart in the logs, and none is high enough to slow the machine.
-fn reading(raft: &Raft, world: &World<Raft>, sensor: u16, to: Option<NodeId>) -> Act {
+fn reading(raft: &Raft, world: &World<Raft>, sensor: u16, to: Option<NodeId>) -> AnyIntervention {
     let clients = world.nodes().filter_map(|(_, node)| node.client());
     let sent: usize = clients.map(|it| it.sequence as usize + it.queue.len()).sum();
     let degrees = Arg::Number(70 + (1 + 3 * sent as i64) % 10);
     let to = to.map(|id| format!("{SEPARATOR}{}", text::letter(id))).unwrap_or_default();
-    Act::command(raft.sensor(sensor), "reading", [Arg::Word(format!("temperature{to}")), degrees])
+    AnyIntervention::command(
+        raft.sensor(sensor),
+        "reading",
+        [Arg::Word(format!("temperature{to}")), degrees],
+    )
 }
 
 /// Whether the machine is shut down. With replication, the node that is furthest ahead decides.

@@ -15,7 +15,8 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, account, money, node};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::{
-    Act, Button, Click, Dice, Figure, Journal, Play, Setup, Style, Target, fault_and_repair,
+    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, Setup, Style, Target,
+    fault_and_repair,
 };
 use lesson::{Moment, Shot, Tone};
 use payments::{PAYER, others, pay_others, route, transfer};
@@ -72,7 +73,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
                 format!("from {} to A", account(richest)),
             ),
             Button::new("crash-coordinator", "Crash the coordinator", Style::Crash)
-                .does(Act::crash(COORDINATOR), "it runs the transfers"),
+                .does(AnyIntervention::crash(COORDINATOR), "it runs the transfers"),
         ];
         if shot.status(COORDINATOR) == Status::Down {
             let reasons = all.into_iter().zip(["no coordinator", "no coordinator", "already down"]);
@@ -80,7 +81,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         }
         let bank = Button::new("crash-bank", "Crash a bank", Style::Crash);
         let bank = match bank_to_crash(lesson, shot.world) {
-            Some(id) => bank.does(Act::crash(Target::role("bank")), node(id)),
+            Some(id) => bank.does(AnyIntervention::crash(Target::role("bank")), node(id)),
             None => bank.unavailable("all banks are down"),
         };
         all.push(bank);
@@ -90,9 +91,9 @@ impl Play<TwoPhaseCommit> for FreePlay {
     fn click(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, key: &str) -> Option<Click> {
         match key {
             "customer" | "speech" => Some(send_from(lesson, shot.world, PAYER)),
-            "total" => Some(Click::Act(
+            "total" => Some(Click::Intervention(
                 crate::text::AUDIT.to_string(),
-                Act::command(COORDINATOR, "audit", []),
+                AnyIntervention::command(COORDINATOR, "audit", []),
             )),
             _ => {
                 let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
@@ -141,7 +142,12 @@ impl Play<TwoPhaseCommit> for FreePlay {
         })
     }
 
-    fn traffic(&mut self, lesson: &TwoPhaseCommit, world: &Cluster, dice: &mut Dice) -> Vec<Act> {
+    fn traffic(
+        &mut self,
+        lesson: &TwoPhaseCommit,
+        world: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<AnyIntervention> {
         let from = next_payer(lesson, world, lesson.amount, dice);
         Vec::from_iter(from.map(|from| pay_others(lesson, from)))
     }
@@ -151,7 +157,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         lesson: &TwoPhaseCommit,
         world: &Cluster,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         let Some(from) = next_payer(lesson, world, FIRST_TRAFFIC_AMOUNT, dice) else {
             return Vec::new();
         };
@@ -159,14 +165,18 @@ impl Play<TwoPhaseCommit> for FreePlay {
         dice.pick(&others).map(|to| transfer(from, *to, FIRST_TRAFFIC_AMOUNT)).into_iter().collect()
     }
 
-    fn chaos(lesson: &TwoPhaseCommit, _: &Cluster, dice: &mut Dice) -> Vec<(Span, Act)> {
+    fn chaos(
+        lesson: &TwoPhaseCommit,
+        _: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let bank = NodeId(dice.between(1, lesson.participants.into()) as u16);
         // Three-phase commit assumes that the network never splits.
         let kinds = if lesson.variant == Variant::ThreePhase { 2 } else { 3 };
         let fault = match dice.between(1, kinds) {
-            1 => Act::crash(COORDINATOR),
-            2 => Act::crash(bank),
-            _ => Act::split([bank]),
+            1 => AnyIntervention::crash(COORDINATOR),
+            2 => AnyIntervention::crash(bank),
+            _ => AnyIntervention::split([bank]),
         };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
@@ -259,11 +269,11 @@ fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
 
 /// Returns the payment from account A to all others, or from another account to the poorest one.
 fn send_from(lesson: &TwoPhaseCommit, world: &Cluster, from: NodeId) -> Click {
-    let (act, to) = if from == PAYER {
+    let (intervention, to) = if from == PAYER {
         (pay_others(lesson, from), others(lesson, from))
     } else {
         let to = other_bank(lesson, world, from, |balance| balance);
         (transfer(from, to, lesson.amount), account(to).to_string())
     };
-    Click::Act(format!("Send {}", route(lesson.amount, from, to)), act)
+    Click::Intervention(format!("Send {}", route(lesson.amount, from, to)), intervention)
 }

@@ -5,21 +5,29 @@ use crate::TwoPhaseCommit;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{account, money};
 use lesson::Arg;
-use lesson::live::Act;
+use lesson::live::AnyIntervention;
 use sim::NodeId;
 
 /// The bank of account A, from which the customer pays.
 pub(crate) const PAYER: NodeId = NodeId(1);
 
-pub(super) fn transfer(from: NodeId, to: NodeId, amount: i64) -> Act {
-    Act::command(COORDINATOR, "transfer", [Arg::Node(from), Arg::Node(to), Arg::Number(amount)])
+pub(super) fn transfer(from: NodeId, to: NodeId, amount: i64) -> AnyIntervention {
+    AnyIntervention::command(
+        COORDINATOR,
+        "transfer",
+        [Arg::Node(from), Arg::Node(to), Arg::Number(amount)],
+    )
 }
 
 /// Returns the payment of the chosen amount from one account to all others.
-pub(super) fn pay_others(lesson: &TwoPhaseCommit, from: NodeId) -> Act {
+pub(super) fn pay_others(lesson: &TwoPhaseCommit, from: NodeId) -> AnyIntervention {
     match only_other(lesson, from) {
         Some(to) => transfer(from, to, lesson.amount),
-        None => Act::command(COORDINATOR, "share", [Arg::Node(from), Arg::Number(lesson.amount)]),
+        None => AnyIntervention::command(
+            COORDINATOR,
+            "share",
+            [Arg::Node(from), Arg::Number(lesson.amount)],
+        ),
     }
 }
 
@@ -38,29 +46,33 @@ pub(super) fn route(amount: i64, from: NodeId, to: impl std::fmt::Display) -> St
     format!("{} from {} to {to}", money(amount), account(from))
 }
 
-/// Returns the counterpart of `act` when the settings change from `old` to `new`. A payment keeps
-/// its amount and follows the number of banks, and a backup stays a backup.
-pub(crate) fn adapt(act: &Act, old: &TwoPhaseCommit, new: &TwoPhaseCommit) -> Option<Act> {
-    if let Act::Command(_, verb, args) = act
+/// Returns the counterpart of `intervention` when the settings change from `old` to `new`. A
+/// payment keeps its amount and follows the number of banks, and a backup stays a backup.
+pub(crate) fn adapt(
+    intervention: &AnyIntervention,
+    old: &TwoPhaseCommit,
+    new: &TwoPhaseCommit,
+) -> Option<AnyIntervention> {
+    if let AnyIntervention::Command(_, verb, args) = intervention
         && let Some(&Arg::Number(amount)) = args.last()
         && old.participants != new.participants
     {
         let [old, new] = &[old, new].map(|it| TwoPhaseCommit { amount, ..it.clone() });
         let bank = |id: NodeId| NodeId(id.0.min(new.participants));
         match (*verb, &args[..]) {
-            _ if *act == pay_others(old, PAYER) => return Some(pay_others(new, PAYER)),
+            _ if *intervention == pay_others(old, PAYER) => return Some(pay_others(new, PAYER)),
             ("transfer", [Arg::Node(from), Arg::Node(to), _]) => {
                 let is_merged = from != to && bank(*from) == bank(*to);
                 return (!is_merged).then(|| transfer(bank(*from), bank(*to), new.amount));
             }
             (verb, [Arg::Node(one), _]) => {
                 let args = [Arg::Node(bank(*one)), Arg::Number(new.amount)];
-                return Some(Act::command(COORDINATOR, verb, args));
+                return Some(AnyIntervention::command(COORDINATOR, verb, args));
             }
             _ => {}
         }
     }
-    act.map_targets(&|target| match target.node() {
+    intervention.map_targets(&|target| match target.node() {
         Some(NodeId(id)) if id > old.participants => {
             let rank = id - old.participants;
             (rank < new.coordinators).then(|| NodeId(new.participants + rank).into())

@@ -85,11 +85,12 @@ impl<'v> Transfer<'v> {
         START.0 + delay.0 * half_delays / 2 + force.0 * writes
     }
 
-    /// Returns the query of this transfer, followed by `acts` with their times.
-    fn with(self, acts: &[(u64, &str)]) -> String {
-        let timed = |(time, act): &(u64, &str)| format!("~{}.{act}", Time(*time).exact());
-        let acts: String = acts.iter().map(timed).collect();
-        format!("skip=all&do={}.{}{acts}", START.exact(), self.command())
+    /// Returns the query of this transfer, followed by `interventions` with their times.
+    fn with(self, interventions: &[(u64, &str)]) -> String {
+        let timed =
+            |(time, intervention): &(u64, &str)| format!("~{}.{intervention}", Time(*time).exact());
+        let interventions: String = interventions.iter().map(timed).collect();
+        format!("skip=all&do={}.{}{interventions}", START.exact(), self.command())
     }
 
     fn command(self) -> String {
@@ -104,7 +105,7 @@ impl<'v> Transfer<'v> {
     fn effect(
         self,
         (id, title): (&'static str, &str),
-        acts: &[(u64, &str)],
+        interventions: &[(u64, &str)],
         figure: Figure,
         tell: Tell,
     ) -> Effect {
@@ -113,8 +114,8 @@ impl<'v> Transfer<'v> {
             name = format!("{name} of {}", dollars(self.amount));
         }
         let (retry, remark) =
-            if acts.is_empty() { Default::default() } else { slowed(self.values) };
-        let query = format!("latency=constant&{}{retry}", self.with(acts));
+            if interventions.is_empty() { Default::default() } else { slowed(self.values) };
+        let query = format!("latency=constant&{}{retry}", self.with(interventions));
         Effect::new(id, title.replace("{}", &name) + &remark, query, figure, tell)
     }
 }
@@ -181,13 +182,14 @@ fn protocol(change: &Change<'_>) -> Effects {
 }
 
 fn lost_money(transfer: Transfer<'_>, now: &str) -> Effect {
-    let acts = [(transfer.after(3, 1), "crash.C"), (transfer.after(11, 5), "restart.C")];
+    let interventions = [(transfer.after(3, 1), "crash.C"), (transfer.after(11, 5), "restart.C")];
     let names = ("lost", "The coordinator crashes during {}, and restarts.");
     let figure = Figure::metric("money", Unit::Dollars).more_is_better();
     let amount = dollars(transfer.amount);
     let better = format!("A crash during a transfer **no longer loses {amount}**.");
     let worse = format!("A crash between the debit and the credit **loses {amount}**.");
-    let effect = transfer.effect(names, &acts, figure, outcomes::money).answering(&["disappears"]);
+    let effect =
+        transfer.effect(names, &interventions, figure, outcomes::money).answering(&["disappears"]);
     toward(effect, (now == "none", false), [&better, &worse])
 }
 
@@ -204,8 +206,8 @@ const STAY_LOCKED: &str = "**Accounts can stay locked** for as long as the coord
 fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
     let names = ("audit", "An audit adds up the accounts during {}.");
     let figure = Figure::of(outcomes::missed_by_audit, Unit::Dollars);
-    let acts = [(transfer.after(1, 1), "audit.C")];
-    let audit = transfer.effect(names, &acts, figure, outcomes::audit).stopping_early();
+    let interventions = [(transfer.after(1, 1), "audit.C")];
+    let audit = transfer.effect(names, &interventions, figure, outcomes::audit).stopping_early();
     let locks = crash(transfer, "locks", outcomes::locked_at_crash);
     let total = initial_total(transfer.values);
     let [all, part] = [total, total - transfer.amount].map(dollars);
@@ -231,8 +233,10 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
         let blocked = crash(transfer, "blocked", outcomes::locked_at_end).answering(IN_DOUBT);
         let unlocks = "If the coordinator crashes, the nodes **unlock the accounts without it**.";
         let names = ("split", "The network cuts off Node\u{a0}2 during {}.");
-        let (acts, figure) = ([(transfer.after(5, 2), "split.N2")], Figure::broken("agreement"));
-        let split = transfer.effect(names, &acts, figure, outcomes::split).answering(IN_DOUBT);
+        let (interventions, figure) =
+            ([(transfer.after(5, 2), "split.N2")], Figure::broken("agreement"));
+        let split =
+            transfer.effect(names, &interventions, figure, outcomes::split).answering(IN_DOUBT);
         let texts = [
             "A node that is cut off waits, so a network split **loses no money**.",
             "In a network split, one node can commit while another aborts, and **money is lost**.",
@@ -255,9 +259,10 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
     }
     if change.involves("protocol", "cooperative") {
         let names = ("peer", "The coordinator crashes after its first COMMIT for {}.");
-        let acts = [(transfer.after(3, 1), "crash.C.1")];
+        let interventions = [(transfer.after(3, 1), "crash.C.1")];
         let figure = Figure::of(outcomes::locked_at_end, ACCOUNTS);
-        let peer = transfer.effect(names, &acts, figure, outcomes::locks).answering(IN_DOUBT);
+        let peer =
+            transfer.effect(names, &interventions, figure, outcomes::locks).answering(IN_DOUBT);
         let texts = [
             "While the coordinator is down, a node can **learn the decision from another node**.",
             "A node that misses the decision **stays locked** until the coordinator is back.",

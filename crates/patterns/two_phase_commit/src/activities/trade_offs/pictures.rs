@@ -47,7 +47,9 @@ pub(super) fn protocol(values: &Values) -> Picture {
 
 fn protocol_columns(values: &Values) -> Vec<Column> {
     let (transfer, outage) = (Transfer::payable(values), outage(values).0);
-    let fault = |time: u64, act, repair| transfer.with(&[(time, act), (time + outage, repair)]);
+    let fault = |time: u64, intervention, repair| {
+        transfer.with(&[(time, intervention), (time + outage, repair)])
+    };
     let crash = fault(transfer.after(4, 1), "crash.C", "restart.C");
     let split = fault(transfer.after(6, 2), "split.N2", "heal");
     let audit = transfer.with(&[(transfer.after(1, 1), "audit.C")]);

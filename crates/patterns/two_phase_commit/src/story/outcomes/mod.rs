@@ -33,7 +33,7 @@ struct Transaction<'r> {
 
 /// A request to the coordinator, whether or not that takes it.
 struct Order<'r> {
-    act: &'r PlannedIntervention,
+    intervention: &'r PlannedIntervention,
     command: &'r Command,
     taken: Option<Transaction<'r>>,
 }
@@ -43,12 +43,12 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let mut orders = Vec::new();
     for order in telling::Order::<TwoPhaseCommit>::listed(run.trace) {
         if order.node == COORDINATOR {
-            let taken = Transaction::find(run, &banks, order.act);
-            orders.push(Order { act: order.act, command: order.command, taken });
+            let taken = Transaction::find(run, &banks, order.intervention);
+            orders.push(Order { intervention: order.intervention, command: order.command, taken });
         }
     }
     let (scripted, added): (Vec<&Order>, Vec<&Order>) =
-        orders.iter().partition(|order| matches!(order.act.source, Source::Script(_)));
+        orders.iter().partition(|order| matches!(order.intervention.source, Source::Script(_)));
     let mut all = Vec::from_iter(transfers::scripted(run, &scripted));
     let mut transfers = scripted.len();
     let mut audits = 0;
@@ -67,12 +67,16 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 }
 
 impl<'r> Transaction<'r> {
-    fn find(run: &'r Run<'r>, banks: &'r Banks<'r>, act: &PlannedIntervention) -> Option<Self> {
-        let begun = act.event?;
+    fn find(
+        run: &'r Run<'r>,
+        banks: &'r Banks<'r>,
+        intervention: &PlannedIntervention,
+    ) -> Option<Self> {
+        let begun = intervention.event?;
         let (.., note) = run.notes(begun).first().filter(|(event, ..)| *event == begun)?;
         let mut all = run.end.world.history().transactions();
         let (tx, history) = all.find(|(tx, _)| Some(*tx) == note.tx())?;
-        Some(Transaction { run, banks, tx, history, begun, ordered: act.time? })
+        Some(Transaction { run, banks, tx, history, begun, ordered: intervention.time? })
     }
 
     fn notes(&self) -> impl DoubleEndedIterator<Item = &'r (u32, NodeId, Note)> {
@@ -103,19 +107,19 @@ impl<'r> Transaction<'r> {
 impl Order<'_> {
     /// Returns the event and the cause of a request that the coordinator does not take.
     fn refusal(&self, run: &Run) -> (u32, String) {
-        let cause = match self.act.event {
+        let cause = match self.intervention.event {
             None => "The coordinator is paused and never takes the request.",
             Some(event) if !run.trace.record(event).notes.is_empty() => {
                 "It names the same account twice."
             }
-            Some(event) if Some(run.trace.record(event).time) > self.act.time => {
+            Some(event) if Some(run.trace.record(event).time) > self.intervention.time => {
                 "The coordinator is paused, and crashes before it takes the request."
             }
             Some(_) => {
                 "Every request goes to the coordinator, which is down when this one arrives."
             }
         };
-        let event = self.act.event.unwrap_or(run.trace.last());
+        let event = self.intervention.event.unwrap_or(run.trace.last());
         (event, sentences(cause, &obstacles::missed_restart(run, event).unwrap_or_default()))
     }
 }

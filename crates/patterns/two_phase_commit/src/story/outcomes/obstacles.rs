@@ -283,7 +283,11 @@ pub(super) fn cut(run: &Run, id: NodeId) -> Option<Obstacle> {
 /// Explains a coordinator that is down at `event`, because its restart came before its crash.
 pub(super) fn missed_restart(run: &Run, event: u32) -> Option<String> {
     let crash = Outage::find(run, 0).filter(|it| (it.crash..it.end()).contains(&event))?.crash;
-    let mut void = run.trace.acts.iter().filter_map(|act| act.void.and(act.event));
+    let mut void = run
+        .trace
+        .interventions
+        .iter()
+        .filter_map(|intervention| intervention.void.and(intervention.event));
     void.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
     let obstacle = holdups(run, Time(0), crash - 1).first().map(|it| it.obstacle);
     let why = because(run, obstacle, event);

@@ -11,7 +11,9 @@ use crate::engine::slot::server;
 use crate::settings::USERS;
 use crate::text::COMMENTS;
 use crate::{Merge, VectorClocks};
-use lesson::live::{Act, Button, Click, Dice, Journal, Play, Setup, Style, Target, split_off};
+use lesson::live::{
+    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, split_off,
+};
 use lesson::{Arg, Moment, Shot, Tone, Values};
 use observer::Observer;
 use sim::sorted::SortedMap;
@@ -92,21 +94,25 @@ fn far_side(servers: u16) -> Vec<NodeId> {
 
 /// Hands the click or comment of a removed user to a remaining one, and that of a removed server to
 /// the last one, which a split still cuts off.
-pub(crate) fn adapt_act(old: &Act, same: Option<Act>, values: [&Values; 2]) -> Option<Act> {
+pub(crate) fn adapt_intervention(
+    old: &AnyIntervention,
+    same: Option<AnyIntervention>,
+    values: [&Values; 2],
+) -> Option<AnyIntervention> {
     let [had, servers] = values.map(|it| it.count("servers") as u16);
-    if servers < had && *old == Act::split(far_side(had)) {
-        return Some(Act::split(far_side(servers)));
+    if servers < had && *old == AnyIntervention::split(far_side(had)) {
+        return Some(AnyIntervention::split(far_side(servers)));
     }
-    let Act::Command(Target::Node(id), verb, args) = old else { return same };
+    let AnyIntervention::Command(Target::Node(id), verb, args) = old else { return same };
     let [Arg::Word(user), rest @ ..] = &args[..] else { return same };
     let [before, now] = values.map(|it| &USERS[1..it.count("users") as usize]);
     let user = before.iter().position(|it| it == user).map_or(&**user, |at| now[at % now.len()]);
     let id = NodeId(id.0.min(servers - 1));
-    Some(Act::command(id, verb, [&[Arg::Word(user.into())], rest].concat()))
+    Some(AnyIntervention::command(id, verb, [&[Arg::Word(user.into())], rest].concat()))
 }
 
-fn by_user(id: NodeId, verb: &'static str, user: &str) -> Act {
-    Act::command(id, verb, [Arg::Word(user.into())])
+fn by_user(id: NodeId, verb: &'static str, user: &str) -> AnyIntervention {
+    AnyIntervention::command(id, verb, [Arg::Word(user.into())])
 }
 
 impl Play<VectorClocks> for FreePlay {
@@ -159,14 +165,16 @@ impl Play<VectorClocks> for FreePlay {
         let owner = numbers.clone().next().map(|number| NodeId(number.saturating_sub(1)));
         let toggle = |user: &str, (id, verb): (NodeId, &'static str)| {
             let tooltip = format!("Let User {user} {verb} the post on {}", server(id));
-            Click::Act(tooltip, by_user(id, verb, user))
+            Click::Intervention(tooltip, by_user(id, verb, user))
         };
         Some(match kind {
             "user" => toggle(rest, Likers::at(lesson, shot).toggle(lesson, rest)),
             "phone" | "tap" => {
                 toggle(Likers::at(lesson, shot).next(lesson, owner?), (owner?, "like"))
             }
-            "comments" => Click::Act("Post a reply".to_string(), comment_on(lesson, shot, owner?)),
+            "comments" => {
+                Click::Intervention("Post a reply".to_string(), comment_on(lesson, shot, owner?))
+            }
             "track" => {
                 let (a, b) = (NodeId(numbers.next()?), NodeId(numbers.next()?));
                 let feed = |id| &shot.world.node(id).feed;
@@ -174,7 +182,7 @@ impl Play<VectorClocks> for FreePlay {
                 let from =
                     if shot.world.is_up(b) && has_news || !shot.world.is_up(a) { b } else { a };
                 let tooltip = format!("Let {} send its copy now", server(from));
-                Click::Act(tooltip, Act::command(from, "sync", []))
+                Click::Intervention(tooltip, AnyIntervention::command(from, "sync", []))
             }
             _ => return None,
         })
@@ -196,7 +204,7 @@ impl Play<VectorClocks> for FreePlay {
         lesson: &VectorClocks,
         world: &World<VectorClocks>,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         let up: Vec<NodeId> = lesson.ids().filter(|id| world.is_up(*id)).collect();
         let Some((user, any)) = dice.pick(readers(lesson)).zip(dice.pick(&up)) else {
             return Vec::new();
@@ -214,7 +222,7 @@ impl Play<VectorClocks> for FreePlay {
         lesson: &VectorClocks,
         world: &World<VectorClocks>,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         let clicks = USERS[1..].iter().filter_map(|user| {
             let (id, verb) = self.first_likers.toggle(lesson, user);
             world.is_up(id).then(|| by_user(id, verb, user))
@@ -258,7 +266,11 @@ fn next_to_comment(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>) -> Opti
 }
 
 /// Returns the command with which a user of server `id` continues the conversation.
-fn comment_on(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, id: NodeId) -> Act {
+fn comment_on(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, id: NodeId) -> AnyIntervention {
     let text = COMMENTS[shot.world.node(id).feed.thread.len() % COMMENTS.len()];
-    Act::command(id, "comment", [resident(lesson, id), text].map(|it| Arg::Word(it.into())))
+    AnyIntervention::command(
+        id,
+        "comment",
+        [resident(lesson, id), text].map(|it| Arg::Word(it.into())),
+    )
 }

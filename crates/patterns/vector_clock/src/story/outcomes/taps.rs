@@ -34,8 +34,11 @@ pub(super) fn find(run: &Run) -> Vec<Tap> {
     run.orders().iter().filter_map(|order| read(run, order)).collect()
 }
 
-fn read(run: &Run, &Order { act, node: id, command, .. }: &Order<VectorClocks>) -> Option<Tap> {
-    let time = act.time?;
+fn read(
+    run: &Run,
+    &Order { intervention, node: id, command, .. }: &Order<VectorClocks>,
+) -> Option<Tap> {
+    let time = intervention.time?;
     let is_liker = |user: &&str| matches!(command, Command::Like(liker) if liker == user);
     let user = USERS.iter().copied().find(is_liker)?;
     let counted = run.notes(0).iter().find(|(event, node, note)| {
@@ -43,7 +46,8 @@ fn read(run: &Run, &Order { act, node: id, command, .. }: &Order<VectorClocks>) 
         is_theirs && *node == id && run.trace.record(*event).time >= time
     });
     let last = run.trace.last();
-    let (event, fate) = match (counted.filter(|_| act.void.is_none()), act.event) {
+    let (event, fate) = match (counted.filter(|_| intervention.void.is_none()), intervention.event)
+    {
         (Some((event, ..)), _) => (*event, Fate::Counted),
         (None, Some(event)) => (event, Fate::Lost),
         _ if run.stoppage(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),

@@ -7,7 +7,7 @@ use crate::engine::message::Note;
 use crate::engine::version::warehouse;
 use crate::{Resolve, Scheme, VersionVectors};
 use lesson::Shot;
-use lesson::live::{Act, Button, Style};
+use lesson::live::{AnyIntervention, Button, Style};
 use sim::{NodeId, World};
 
 pub(super) fn all(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
@@ -53,7 +53,7 @@ fn merge(lesson: &VersionVectors, world: &World<VersionVectors>) -> Button {
         })
     });
     match undecided {
-        Some((id, _)) => button.does(Act::command(id, "merge", []), warehouse(id)),
+        Some((id, _)) => button.does(AnyIntervention::command(id, "merge", []), warehouse(id)),
         None => button.unavailable(why),
     }
 }
@@ -63,7 +63,7 @@ fn split(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Button {
     let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
     let button = Button::new("split", "Cut off a warehouse", Style::Split);
     match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
-        Some(id) => button.does(Act::split([id]), warehouse(id)),
+        Some(id) => button.does(AnyIntervention::split([id]), warehouse(id)),
         None => button.unavailable("all are cut off"),
     }
 }

@@ -7,7 +7,7 @@ use crate::engine::clerk::{Clerk, Reading};
 use crate::engine::version::{letter, number};
 use crate::engine::warehouse::Node;
 use lesson::Arg;
-use lesson::live::{Act, Button, Style};
+use lesson::live::{AnyIntervention, Button, Style};
 use sim::{NodeId, World};
 
 type Cluster = World<VersionVectors>;
@@ -35,17 +35,21 @@ fn desk(lesson: &VersionVectors, world: &Cluster, id: NodeId) -> Option<NodeId> 
     lesson.ids().find(|at| world.is_up(*at) && world.reaches(id, *at) && world.reaches(*at, id))
 }
 
-fn look(id: NodeId, at: NodeId) -> Act {
-    Act::command(id, "look", [Arg::Node(at)])
+fn look(id: NodeId, at: NodeId) -> AnyIntervention {
+    AnyIntervention::command(id, "look", [Arg::Node(at)])
 }
 
-fn book(id: NodeId, at: NodeId, delta: i64) -> Act {
+fn book(id: NodeId, at: NodeId, delta: i64) -> AnyIntervention {
     let verb = if delta < 0 { "out" } else { "in" };
-    Act::command(id, verb, [Arg::Node(at), Arg::Number(delta.abs())])
+    AnyIntervention::command(id, verb, [Arg::Node(at), Arg::Number(delta.abs())])
 }
 
 /// Returns Traffic's next request for the clerk `id`.
-pub(super) fn routine(lesson: &VersionVectors, world: &Cluster, id: NodeId) -> Option<Act> {
+pub(super) fn routine(
+    lesson: &VersionVectors,
+    world: &Cluster,
+    id: NodeId,
+) -> Option<AnyIntervention> {
     let at = desk(lesson, world, id)?;
     Some(match unused_read(world, id).and_then(|read| read.value.as_ref()) {
         Some(value) => book(id, at, if value.stock < LOW_STOCK { 10 } else { -10 }),

@@ -11,7 +11,9 @@ use crate::checks::guarantees::shown_at;
 use crate::engine::message::{Note, ShownStock};
 use crate::engine::version::{dotted, letter, warehouse};
 use crate::{Scheme, VersionVectors};
-use lesson::live::{Act, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair};
+use lesson::live::{
+    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair,
+};
 use lesson::{Arg, Moment, Shot, Values};
 use observer::Observer;
 use sim::{Intervention, NodeId, Span, Time, World};
@@ -63,20 +65,23 @@ impl Play<VersionVectors> for FreePlay {
             ["person" | "says", at] => {
                 (format!("Receive 10 items at {at}"), movement(shot.trace.node(at)?, "receive", 10))
             }
-            ["partition"] => ("Heal the network".to_string(), Act::Heal),
+            ["partition"] => ("Heal the network".to_string(), AnyIntervention::Heal),
             ["track", a, b] => {
                 use_wire(lesson, shot, NodeId(a.parse().ok()?), NodeId(b.parse().ok()?))
             }
             ["inset"] => {
                 let id = with_siblings(lesson, shot)?;
-                (format!("Merge the siblings at {}", letter(id)), Act::command(id, "merge", []))
+                (
+                    format!("Merge the siblings at {}", letter(id)),
+                    AnyIntervention::command(id, "merge", []),
+                )
             }
             ["/inset/version", event] => {
                 pick(with_siblings(lesson, shot)?, shot, event.strip_suffix('/')?.parse().ok()?)?
             }
             _ => return None,
         };
-        Some(Click::Act(tooltip, action))
+        Some(Click::Intervention(tooltip, action))
     }
 
     fn title(
@@ -93,7 +98,7 @@ impl Play<VersionVectors> for FreePlay {
         lesson: &VersionVectors,
         world: &World<VersionVectors>,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         let own = lesson.ids().filter(|id| can_write(lesson, world, *id));
         let own = own.map(|id| routine_movement(lesson, world, id));
         let clerks = clerks::ids(lesson).filter_map(|id| clerks::routine(lesson, world, id));
@@ -105,7 +110,7 @@ impl Play<VersionVectors> for FreePlay {
         lesson: &VersionVectors,
         world: &World<VersionVectors>,
         dice: &mut Dice,
-    ) -> Vec<Act> {
+    ) -> Vec<AnyIntervention> {
         let up: Vec<NodeId> = lesson.ids().filter(|id| world.is_up(*id)).collect();
         dice.pick(&up).map(|id| routine_movement(lesson, world, *id)).into_iter().collect()
     }
@@ -114,10 +119,11 @@ impl Play<VersionVectors> for FreePlay {
         lesson: &VersionVectors,
         _: &World<VersionVectors>,
         dice: &mut Dice,
-    ) -> Vec<(Span, Act)> {
+    ) -> Vec<(Span, AnyIntervention)> {
         let is_crash = dice.one_in(2);
         let id = NodeId(dice.between(0, u64::from(lesson.warehouses) - 1) as u16);
-        let fault = if is_crash { Act::crash(id) } else { Act::split([id]) };
+        let fault =
+            if is_crash { AnyIntervention::crash(id) } else { AnyIntervention::split([id]) };
         fault_and_repair(&Self::SETUP, fault, dice)
     }
 
@@ -126,12 +132,16 @@ impl Play<VersionVectors> for FreePlay {
     }
 }
 
-fn movement(at: NodeId, verb: &'static str, items: i64) -> Act {
-    Act::command(at, verb, [Arg::Number(items)])
+fn movement(at: NodeId, verb: &'static str, items: i64) -> AnyIntervention {
+    AnyIntervention::command(at, verb, [Arg::Number(items)])
 }
 
 /// Returns Traffic's delivery or shipment at warehouse `id`.
-fn routine_movement(lesson: &VersionVectors, world: &World<VersionVectors>, id: NodeId) -> Act {
+fn routine_movement(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+    id: NodeId,
+) -> AnyIntervention {
     let is_low = shown_at(lesson, world, id).all().iter().any(|it| *it < LOW_STOCK);
     movement(id, if is_low { "receive" } else { "ship" }, 10)
 }
@@ -147,8 +157,11 @@ fn can_write(lesson: &VersionVectors, world: &World<VersionVectors>, id: NodeId)
 }
 
 /// Hands the delivery or shipment of a removed warehouse or clerk to a remaining warehouse.
-pub(crate) fn adapt_act(old: &Act, values: &Values) -> Option<Act> {
-    let Act::Command(Target::Node(id), verb, args) = old else { return None };
+pub(crate) fn adapt_intervention(
+    old: &AnyIntervention,
+    values: &Values,
+) -> Option<AnyIntervention> {
+    let AnyIntervention::Command(Target::Node(id), verb, args) = old else { return None };
     let (at, verb, items) = match (*verb, &args[..]) {
         ("receive" | "ship", [Arg::Number(items)]) => (id, *verb, items),
         ("in", [Arg::Node(at), Arg::Number(items)]) => (at, "receive", items),
@@ -175,15 +188,15 @@ fn use_wire(
     shot: &Shot<'_, VersionVectors>,
     a: NodeId,
     b: NodeId,
-) -> (String, Act) {
+) -> (String, AnyIntervention) {
     let world = shot.world;
     let Some(other) = world.node(b).as_warehouse() else {
         let tooltip = format!("Let {} read the record at {}", lesson.writer(b), letter(a));
-        return (tooltip, Act::command(b, "look", [Arg::Node(a)]));
+        return (tooltip, AnyIntervention::command(b, "look", [Arg::Node(a)]));
     };
     let has_news = other.record.dots().iter().any(|dot| !world.history().has_seen(a, *dot));
     let from = if has_news && world.is_up(b) || !world.is_up(a) { b } else { a };
-    (format!("Let {} sync now", warehouse(from)), Act::command(from, "sync", []))
+    (format!("Let {} sync now", warehouse(from)), AnyIntervention::command(from, "sync", []))
 }
 
 /// Returns the warehouse that the inset is about, if its record has siblings. That is the one that
@@ -196,12 +209,19 @@ fn with_siblings(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Op
 }
 
 /// Returns the tooltip and the command that keep the sibling at `id` that `event` wrote.
-fn pick(id: NodeId, shot: &Shot<'_, VersionVectors>, event: u32) -> Option<(String, Act)> {
+fn pick(
+    id: NodeId,
+    shot: &Shot<'_, VersionVectors>,
+    event: u32,
+) -> Option<(String, AnyIntervention)> {
     let siblings = shot.world.node(id).as_warehouse()?.record.dots();
     let dot = shot.notes().iter().find_map(|(at, _, note)| match note {
         Note::Booked(write) if *at == event && siblings.contains(&write.dot) => Some(write.dot),
         _ => None,
     })?;
     let (at, name) = (letter(id), dotted(dot));
-    Some((format!("Keep only version {name} at {at}"), Act::command(id, "pick", [Arg::Word(name)])))
+    Some((
+        format!("Keep only version {name} at {at}"),
+        AnyIntervention::command(id, "pick", [Arg::Word(name)]),
+    ))
 }

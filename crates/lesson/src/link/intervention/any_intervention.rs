@@ -1,5 +1,5 @@
-//! [`Act`], an intervention without the pattern's types. Buttons, Traffic, Chaos, the search and
-//! the shrinker pass these values. This file also writes them in the syntax of links.
+//! [`AnyIntervention`], an intervention without the pattern's types. Buttons, Traffic, Chaos, the
+//! search and the shrinker pass these values. This file also writes them in the syntax of links.
 
 use super::{Arg, ArgKind, CommandSpec};
 use crate::link::actor::Actor;
@@ -7,7 +7,7 @@ use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Percent, Span, Time};
 use std::borrow::Cow;
 
-/// The node that an [`Act`] aims at.
+/// The node that an [`AnyIntervention`] aims at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Target {
     /// A fixed node.
@@ -41,7 +41,7 @@ impl From<NodeId> for Target {
 /// the last four.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub enum Act {
+pub enum AnyIntervention {
     /// A command of the pattern, with its verb and arguments.
     Command(Target, &'static str, Vec<Arg>),
     Crash(Target),
@@ -72,77 +72,83 @@ fn targets(all: impl IntoIterator<Item = impl Into<Target>>) -> Vec<Target> {
     all.into_iter().map(Into::into).collect()
 }
 
-impl Act {
-    pub fn command(to: impl Into<Target>, verb: &'static str, args: impl Into<Vec<Arg>>) -> Act {
-        Act::Command(to.into(), verb, args.into())
+impl AnyIntervention {
+    pub fn command(
+        to: impl Into<Target>,
+        verb: &'static str,
+        args: impl Into<Vec<Arg>>,
+    ) -> AnyIntervention {
+        AnyIntervention::Command(to.into(), verb, args.into())
     }
 
-    pub fn crash(node: impl Into<Target>) -> Act {
-        Act::Crash(node.into())
+    pub fn crash(node: impl Into<Target>) -> AnyIntervention {
+        AnyIntervention::Crash(node.into())
     }
 
-    pub fn restart(node: impl Into<Target>) -> Act {
-        Act::Restart(node.into())
+    pub fn restart(node: impl Into<Target>) -> AnyIntervention {
+        AnyIntervention::Restart(node.into())
     }
 
-    pub fn pause(node: impl Into<Target>) -> Act {
-        Act::Pause(node.into())
+    pub fn pause(node: impl Into<Target>) -> AnyIntervention {
+        AnyIntervention::Pause(node.into())
     }
 
-    pub fn resume(node: impl Into<Target>) -> Act {
-        Act::Resume(node.into())
+    pub fn resume(node: impl Into<Target>) -> AnyIntervention {
+        AnyIntervention::Resume(node.into())
     }
 
     /// Returns the partition that separates `nodes` from all others.
-    pub fn split(nodes: impl IntoIterator<Item = impl Into<Target>>) -> Act {
-        Act::Split(vec![targets(nodes)])
+    pub fn split(nodes: impl IntoIterator<Item = impl Into<Target>>) -> AnyIntervention {
+        AnyIntervention::Split(vec![targets(nodes)])
     }
 
     /// Returns the one-way cut from the nodes `from` to the nodes `to`.
     pub fn cut(
         from: impl IntoIterator<Item = impl Into<Target>>,
         to: impl IntoIterator<Item = impl Into<Target>>,
-    ) -> Act {
-        Act::Cut(targets(from), targets(to))
+    ) -> AnyIntervention {
+        AnyIntervention::Cut(targets(from), targets(to))
     }
 
     /// Returns the verb, by which an exercise allows the intervention.
     pub fn verb(&self) -> &'static str {
         match self {
-            Act::Command(_, verb, _) => verb,
-            Act::Crash(_) | Act::CrashAfter(..) => "crash",
-            Act::Restart(_) => "restart",
-            Act::Pause(_) => "pause",
-            Act::Resume(_) => "resume",
-            Act::Split(_) => "split",
-            Act::Cut(..) => "cut",
-            Act::Heal => "heal",
-            Act::Clock(..) => "clock",
-            Act::Disk(..) => "disk",
-            Act::Message(_, MessageFault::Drop) => "drop",
-            Act::Message(_, MessageFault::Duplicate) => "dup",
-            Act::Message(_, MessageFault::Hold) => "hold",
-            Act::Message(_, MessageFault::Deliver) => "deliver",
-            Act::Message(_, MessageFault::Delay(_)) => "delay",
-            Act::Repair => "repair",
-            Act::Traffic(_) => "traffic",
-            Act::ChaosOn | Act::ChaosOff => "chaos",
+            AnyIntervention::Command(_, verb, _) => verb,
+            AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => "crash",
+            AnyIntervention::Restart(_) => "restart",
+            AnyIntervention::Pause(_) => "pause",
+            AnyIntervention::Resume(_) => "resume",
+            AnyIntervention::Split(_) => "split",
+            AnyIntervention::Cut(..) => "cut",
+            AnyIntervention::Heal => "heal",
+            AnyIntervention::Clock(..) => "clock",
+            AnyIntervention::Disk(..) => "disk",
+            AnyIntervention::Message(_, MessageFault::Drop) => "drop",
+            AnyIntervention::Message(_, MessageFault::Duplicate) => "dup",
+            AnyIntervention::Message(_, MessageFault::Hold) => "hold",
+            AnyIntervention::Message(_, MessageFault::Deliver) => "deliver",
+            AnyIntervention::Message(_, MessageFault::Delay(_)) => "delay",
+            AnyIntervention::Repair => "repair",
+            AnyIntervention::Traffic(_) => "traffic",
+            AnyIntervention::ChaosOn | AnyIntervention::ChaosOff => "chaos",
         }
     }
 
     /// Returns the intervention that ends this fault.
-    pub fn undo(&self) -> Act {
+    pub fn undo(&self) -> AnyIntervention {
         match self {
-            Act::Crash(node) | Act::CrashAfter(node, _) => Act::Restart(node.clone()),
-            Act::Pause(node) => Act::Resume(node.clone()),
-            Act::Split(_) | Act::Cut(..) => Act::Heal,
-            _ => Act::Repair,
+            AnyIntervention::Crash(node) | AnyIntervention::CrashAfter(node, _) => {
+                AnyIntervention::Restart(node.clone())
+            }
+            AnyIntervention::Pause(node) => AnyIntervention::Resume(node.clone()),
+            AnyIntervention::Split(_) | AnyIntervention::Cut(..) => AnyIntervention::Heal,
+            _ => AnyIntervention::Repair,
         }
     }
 
     /// Replaces each node and role by the result of `map`. A partition loses the targets for which
     /// that is `None`. Returns `None` if the intervention cannot do without them.
-    pub fn map_targets(&self, map: &dyn Fn(&Target) -> Option<Target>) -> Option<Act> {
+    pub fn map_targets(&self, map: &dyn Fn(&Target) -> Option<Target>) -> Option<AnyIntervention> {
         let node = |node: NodeId| map(&node.into())?.node();
         let group = |all: &Vec<Target>| {
             Some(all.iter().filter_map(map).collect::<Vec<_>>()).filter(|all| !all.is_empty())
@@ -152,28 +158,34 @@ impl Act {
             other => Some(other.clone()),
         };
         Some(match self {
-            Act::Command(to, verb, args) => {
-                Act::Command(map(to)?, verb, args.iter().map(arg).collect::<Option<_>>()?)
-            }
-            Act::Crash(it) => Act::Crash(map(it)?),
-            Act::CrashAfter(it, sends) => Act::CrashAfter(map(it)?, *sends),
-            Act::Restart(it) => Act::Restart(map(it)?),
-            Act::Pause(it) => Act::Pause(map(it)?),
-            Act::Resume(it) => Act::Resume(map(it)?),
-            Act::Split(groups) => {
+            AnyIntervention::Command(to, verb, args) => AnyIntervention::Command(
+                map(to)?,
+                verb,
+                args.iter().map(arg).collect::<Option<_>>()?,
+            ),
+            AnyIntervention::Crash(it) => AnyIntervention::Crash(map(it)?),
+            AnyIntervention::CrashAfter(it, sends) => AnyIntervention::CrashAfter(map(it)?, *sends),
+            AnyIntervention::Restart(it) => AnyIntervention::Restart(map(it)?),
+            AnyIntervention::Pause(it) => AnyIntervention::Pause(map(it)?),
+            AnyIntervention::Resume(it) => AnyIntervention::Resume(map(it)?),
+            AnyIntervention::Split(groups) => {
                 let groups: Vec<_> = groups.iter().filter_map(group).collect();
-                (!groups.is_empty()).then_some(Act::Split(groups))?
+                (!groups.is_empty()).then_some(AnyIntervention::Split(groups))?
             }
-            Act::Cut(from, to) => Act::Cut(group(from)?, group(to)?),
-            Act::Clock(it, offset_us, rate_ppm) => Act::Clock(map(it)?, *offset_us, *rate_ppm),
-            Act::Disk(it, latency) => Act::Disk(map(it)?, *latency),
-            Act::Message(name, fault) => {
+            AnyIntervention::Cut(from, to) => AnyIntervention::Cut(group(from)?, group(to)?),
+            AnyIntervention::Clock(it, offset_us, rate_ppm) => {
+                AnyIntervention::Clock(map(it)?, *offset_us, *rate_ppm)
+            }
+            AnyIntervention::Disk(it, latency) => AnyIntervention::Disk(map(it)?, *latency),
+            AnyIntervention::Message(name, fault) => {
                 let (from, to) = (node(name.from)?, node(name.to)?);
-                Act::Message(MessageName { from, to, ..*name }, *fault)
+                AnyIntervention::Message(MessageName { from, to, ..*name }, *fault)
             }
-            Act::Heal | Act::Repair | Act::Traffic(_) | Act::ChaosOn | Act::ChaosOff => {
-                self.clone()
-            }
+            AnyIntervention::Heal
+            | AnyIntervention::Repair
+            | AnyIntervention::Traffic(_)
+            | AnyIntervention::ChaosOn
+            | AnyIntervention::ChaosOff => self.clone(),
         })
     }
 
@@ -186,7 +198,7 @@ impl Act {
             (Arg::Node(node), ArgKind::Node(kind)) => is_kind(*node, kind),
             _ => false,
         };
-        let Act::Command(to, verb, args) = self else {
+        let AnyIntervention::Command(to, verb, args) = self else {
             let exists = |it: &Target| it.node().is_none_or(|node| node.index() < cast.len());
             return self.map_targets(&|it| exists(it).then(|| it.clone())).as_ref() == Some(self);
         };
@@ -216,27 +228,34 @@ impl Act {
             Arg::Node(node) => format!(".{}", code(*node)),
         };
         let operands = match self {
-            Act::Command(to, _, args) => name(to) + &args.iter().map(arg).collect::<String>(),
-            Act::Crash(it) | Act::Restart(it) | Act::Pause(it) | Act::Resume(it) => name(it),
-            Act::CrashAfter(it, sends) => format!("{}.{sends}", name(it)),
-            Act::Split(groups) => groups.iter().map(group).collect::<Vec<_>>().join("."),
-            Act::Cut(from, to) => format!("{}-{}", group(from), group(to)),
-            Act::Clock(it, offset_us, rate_ppm) => {
+            AnyIntervention::Command(to, _, args) => {
+                name(to) + &args.iter().map(arg).collect::<String>()
+            }
+            AnyIntervention::Crash(it)
+            | AnyIntervention::Restart(it)
+            | AnyIntervention::Pause(it)
+            | AnyIntervention::Resume(it) => name(it),
+            AnyIntervention::CrashAfter(it, sends) => format!("{}.{sends}", name(it)),
+            AnyIntervention::Split(groups) => {
+                groups.iter().map(group).collect::<Vec<_>>().join(".")
+            }
+            AnyIntervention::Cut(from, to) => format!("{}-{}", group(from), group(to)),
+            AnyIntervention::Clock(it, offset_us, rate_ppm) => {
                 format!("{}.{}", name(it), clock_text(*offset_us, *rate_ppm))
             }
-            Act::Disk(it, None) => format!("{}.normal", name(it)),
-            Act::Disk(it, Some(latency)) => format!("{}.{}", name(it), latency.exact()),
-            Act::Message(MessageName { from, to, ordinal }, fault) => {
+            AnyIntervention::Disk(it, None) => format!("{}.normal", name(it)),
+            AnyIntervention::Disk(it, Some(latency)) => format!("{}.{}", name(it), latency.exact()),
+            AnyIntervention::Message(MessageName { from, to, ordinal }, fault) => {
                 let message = format!("{}-{}.{ordinal}", code(*from), code(*to));
                 match fault {
                     MessageFault::Delay(delay) => format!("{message}.{}", delay.exact()),
                     _ => message,
                 }
             }
-            Act::Traffic(None) | Act::ChaosOff => "off".to_string(),
-            Act::Traffic(Some(1)) | Act::ChaosOn => "on".to_string(),
-            Act::Traffic(Some(version)) => format!("on.{version}"),
-            Act::Heal | Act::Repair => return self.verb().to_string(),
+            AnyIntervention::Traffic(None) | AnyIntervention::ChaosOff => "off".to_string(),
+            AnyIntervention::Traffic(Some(1)) | AnyIntervention::ChaosOn => "on".to_string(),
+            AnyIntervention::Traffic(Some(version)) => format!("on.{version}"),
+            AnyIntervention::Heal | AnyIntervention::Repair => return self.verb().to_string(),
         };
         format!("{}.{operands}", self.verb())
     }
@@ -277,16 +296,17 @@ mod tests {
             traffic.on traffic.on.2 traffic.off chaos.on chaos.off";
         let cast = cast(&["A", "B", "C"]);
         for text in all.split(' ').map(|text| format!("12ms.{text}")) {
-            let (time, act) = Act::parse_live(&[WRITE], &cast, &text).expect(&text);
-            assert_eq!(act.text_at(time, &cast), text);
-            assert!(act.is_valid(&[WRITE], &cast), "{text}");
+            let (time, intervention) =
+                AnyIntervention::parse_live(&[WRITE], &cast, &text).expect(&text);
+            assert_eq!(intervention.text_at(time, &cast), text);
+            assert!(intervention.is_valid(&[WRITE], &cast), "{text}");
         }
     }
 
     #[test]
     fn only_a_live_run_has_roles_and_switches() {
         for text in ["0.crash.@leader", "0.traffic.on", "0.chaos.on"] {
-            assert!(Act::parse(&[], &cast(&["A"]), text).is_err(), "{text}");
+            assert!(AnyIntervention::parse(&[], &cast(&["A"]), text).is_err(), "{text}");
         }
     }
 
@@ -295,11 +315,11 @@ mod tests {
         let write = |size| [Arg::Number(size), Arg::Word("x".into())];
         let (a, b) = (NodeId(0), NodeId(1));
         let all = [
-            Act::split([a, b]),
-            Act::command(b, "write", write(1)),
-            Act::command(a, "write", write(10)),
-            Act::command(a, "read", []),
+            AnyIntervention::split([a, b]),
+            AnyIntervention::command(b, "write", write(1)),
+            AnyIntervention::command(a, "write", write(10)),
+            AnyIntervention::command(a, "read", []),
         ];
-        assert!(!all.iter().any(|act| act.is_valid(&[WRITE], &cast(&["A"]))));
+        assert!(!all.iter().any(|intervention| intervention.is_valid(&[WRITE], &cast(&["A"]))));
     }
 }

@@ -307,7 +307,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                 assert_eq!(reopened.part().map(|it| it.id), Some(part.id), "{}", stop.link);
                 assert_eq!(reopened.complaints().count(), 0, "{}", stop.link);
                 if number > 1 {
-                    let back = stop.update(&catalog, Action::Beat(-1));
+                    let back = stop.update(&catalog, Action::Part(-1));
                     assert_eq!(back.page().number, number - 1, "{}", stop.link);
                 }
             }
@@ -340,7 +340,7 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                     let guessed =
                         stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
                     assert!(guessed.page().judged.is_empty());
-                    let next = guessed.update(&catalog, Action::Beat(1));
+                    let next = guessed.update(&catalog, Action::Part(1));
                     let judged = next.page().judged;
                     assert_eq!(judged[0].question.verdict(), Some(option == quiz.answer));
                     assert_eq!(judged[0].reason.as_deref(), Some(quiz.reason));

@@ -164,7 +164,7 @@ fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
     use_effect_with(drawer.dispatcher(), |drawer| {
         let drawer = drawer.clone();
         let listener = intercept(Callback::from(move |action| {
-            if matches!(action, Action::Beat(_)) {
+            if matches!(action, Action::Part(_)) {
                 drawer.dispatch(Change::MoveOn);
             }
             false

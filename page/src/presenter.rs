@@ -142,7 +142,7 @@ impl Props {
                 None if session.is_branch() && session.previous_stop().is_none() => {
                     send.emit(Action::BackToStory);
                 }
-                None => send.emit(Action::Beat(-1)),
+                None => send.emit(Action::Part(-1)),
             },
             _ => return false,
         }

@@ -65,7 +65,7 @@ fn a_hidden_story_leaves_only_the_notes() {
         assert_eq!(now.notes_now().is_empty(), event < 4);
     }
     let end = session.update(&catalog, Action::End);
-    assert_eq!(end.update(&catalog, Action::Beat(-1)).cursor, 15);
+    assert_eq!(end.update(&catalog, Action::Part(-1)).cursor, 15);
     assert!(!end.update(&catalog, Action::Onward).is_closed());
     assert!(session.update(&catalog, Action::Notes(Vec::new())).hides_story());
 }

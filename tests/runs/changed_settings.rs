@@ -95,7 +95,7 @@ fn a_change_at_a_question_does_not_answer_it() {
     for lesson in catalog().iter() {
         let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
         for start in [Link::of(pattern), Link::parse(&format!("{pattern}?seed=2"))].map(open) {
-            let asked = start.trace.beats.iter().filter(|part| part.predict.is_some());
+            let asked = start.trace.parts.iter().filter(|part| part.predict.is_some());
             let Some(event) = asked.filter_map(|part| part.at).min() else { continue };
             let session = start.update(&catalog(), Action::Go(event));
             let (params, values) = (&session.declared.params, &session.declared.values);
@@ -118,7 +118,7 @@ fn a_change_at_a_question_does_not_answer_it() {
 fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
     let waiting = |link: &str, name: &'static str, text: &str| -> Vec<bool> {
         let start = open(Link::parse(link));
-        let asked = start.trace.beats.iter().filter(|part| part.predict.is_some());
+        let asked = start.trace.parts.iter().filter(|part| part.predict.is_some());
         let event = asked.filter_map(|part| part.at).min().unwrap();
         let next = set(&start.update(&catalog(), Action::Go(event)), name, text);
         let claims = next.changed_pair(trade_offs(&next.link.pattern)).unwrap().claims();
@@ -143,14 +143,14 @@ fn a_fault_has_its_kind_whatever_its_caption_says() {
 
 #[test]
 fn a_change_keeps_the_part_although_its_time_moves() {
-    let part = |session: &Session| session.beat_now().map(|part| part.name);
+    let part = |session: &Session| session.part_now().map(|part| part.name);
     let start = open(Link::parse("quorum?seed=2"));
     for name in ["confirmed", "read", "answer"] {
-        let event = start.trace.beats.iter().find(|part| part.name == name).unwrap().at.unwrap();
+        let event = start.trace.parts.iter().find(|part| part.name == name).unwrap().at.unwrap();
         let session = start.update(&catalog(), Action::Go(event));
         for (setting, text) in [("r", "1"), ("r", "5"), ("w", "4"), ("w", "2")] {
             let next = set(&session, setting, text);
-            let mut here = next.trace.beats.iter().filter(|part| part.at == Some(next.cursor));
+            let mut here = next.trace.parts.iter().filter(|part| part.at == Some(next.cursor));
             assert!(here.any(|part| part.name == name), "{}: {:?}", next.link, part(&next));
         }
     }

@@ -61,7 +61,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
             let chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
             let texts = (trace.records.iter().map(|record| record.text.as_str()))
                 .chain(notes.map(|note| note.text.as_str()))
-                .chain(trace.beats.iter().map(|part| part.text.as_str()))
+                .chain(trace.parts.iter().map(|part| part.text.as_str()))
                 .chain(reasons)
                 .chain(trace.bars.iter().map(|bar| bar.what.words.as_str()))
                 .chain(chips.map(|(label, _)| label.as_str()))

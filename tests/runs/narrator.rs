@@ -5,7 +5,7 @@ use export::json::{Document, transcript};
 use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
+use lesson::run::trace::{Ending, Message, PropertyStatus, StoryPart, StretchKind};
 use session::{Action, Session};
 use sim::NodeId;
 use sim::simulation::Loss;
@@ -199,7 +199,7 @@ fn each_further_fault_gets_a_part_of_its_own() {
 #[test]
 fn a_fault_that_a_part_tells_or_that_has_no_effect_adds_no_part() {
     let session = open("quorum?do=15ms.restart.B~16ms.heal");
-    let added = session.trace.beats.iter().filter(|part| narrator::is_about_faults(part));
+    let added = session.trace.parts.iter().filter(|part| narrator::is_about_faults(part));
     let added: Vec<&str> = added.map(|part| part.name).filter(|id| *id != "fault-delay").collect();
     assert_eq!(added, [""; 0]);
 }
@@ -223,8 +223,8 @@ fn the_command_prints_the_parts_and_appends_them_to_the_json() {
 #[test]
 fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
     let mut trace = catalog().run(&Link::parse("quorum?r=1&w=1&seed=2")).unwrap();
-    trace.beats.clear();
-    let parts: Vec<NarratedPart> = narrator::outcomes(&trace);
+    trace.parts.clear();
+    let parts: Vec<StoryPart> = narrator::outcomes(&trace);
     let (ending, notes) = parts.split_last().unwrap();
     let broken = trace.records.iter().position(|record| !record.breaks.is_empty()).unwrap();
     assert!(notes.iter().any(|part| part.at == Some(broken as u32)), "{notes:?}");

@@ -69,7 +69,7 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                     "{link}"
                 );
 
-                let mut back = after(&next, Action::Beat(1));
+                let mut back = after(&next, Action::Part(1));
                 let mut times = vec![
                     start,
                     stop.intervention_time(),
@@ -79,7 +79,7 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 times.dedup();
                 for time in times.iter().rev().skip(1) {
                     assert_eq!(back.previous_stop(), Some(*time), "{link}");
-                    back = after(&back, Action::Beat(-1));
+                    back = after(&back, Action::Part(-1));
                     assert_eq!(back.intervention_time(), *time, "{link}");
                 }
                 assert_eq!(back.previous_stop(), None, "{link}");
@@ -120,7 +120,7 @@ fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
     let skipped = first.cursor + 1..next.cursor;
     assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);
     assert_ne!(told(&next), told(&first));
-    let last = (0..4).fold(next, |session, _| after(&session, Action::Beat(1)));
+    let last = (0..4).fold(next, |session, _| after(&session, Action::Part(1)));
     assert_eq!(last.news().as_deref(), Some("There is no further consequence so far."));
 }
 

@@ -142,7 +142,7 @@ fn a_write_to_a_store_that_never_answers_ends_the_run_and_is_told() {
         let trace = run(&format!("lease?skip=all&do=500ms.{fault}~1s.update.A.95"));
         assert_eq!(trace.end, End::Settled, "{fault}");
         assert!(end_us(&trace) < 10_000_000, "{fault}");
-        let ending = &trace.beats.iter().rfind(|it| it.at.is_some()).unwrap().text;
+        let ending = &trace.parts.iter().rfind(|it| it.at.is_some()).unwrap().text;
         assert_eq!(ending.contains("$95 at Node A never took effect"), !is_stored, "{ending}");
     }
     assert_eq!(run("lease?do=500ms.crash.S").end, End::Settled);

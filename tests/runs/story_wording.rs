@@ -28,7 +28,7 @@ fn story(link: &str) -> String {
     // An experiment's stops replace the adaptive story only in the page.
     let adaptive = session.experiment().map(|_| run(link));
     let trace = adaptive.as_ref().unwrap_or(&session.trace);
-    let parts = trace.beats.iter().filter(|part| part.at.is_some());
+    let parts = trace.parts.iter().filter(|part| part.at.is_some());
     parts.map(|part| format!("{} ", part.text)).collect()
 }
 
@@ -72,7 +72,7 @@ fn the_last_request_is_told_although_it_ends_like_an_earlier_one() {
     let has_answer =
         |event: &u32| session.trace.record(*event).notes.iter().any(|note| note.fact == "answered");
     let second_answer = (0..=session.trace.last()).rfind(has_answer);
-    let part = session.trace.beats.iter().find(|part| part.at == second_answer).unwrap();
+    let part = session.trace.parts.iter().find(|part| part.at == second_answer).unwrap();
     assert!(part.text.contains("penicillin"), "{part:?}");
 }
 
@@ -81,7 +81,7 @@ fn no_question_grades_luck() {
     for (link, id) in [("quorum?r=1", "read"), ("phi?detector=swim", "member-crash")] {
         let answer = |seed: u32| {
             let part =
-                run(&format!("{link}&seed={seed}")).beats.into_iter().find(|it| it.name == id);
+                run(&format!("{link}&seed={seed}")).parts.into_iter().find(|it| it.name == id);
             Some(part?.predict?.answer?.0)
         };
         let answers: Vec<usize> = (1..=10).filter_map(answer).collect();
@@ -98,8 +98,8 @@ fn the_questions_of_an_adaptive_story_are_explained_in_words_of_their_own() {
         let mut asked = 0;
         for link in chapters.chain(experiments.step_by(effort::by_level(4, 2, 1))) {
             let trace = lesson.run(&link);
-            for reason in trace.beats.iter().filter_map(|part| part.explanation()) {
-                let copy = trace.beats.iter().find(|part| part.text.contains(reason));
+            for reason in trace.parts.iter().filter_map(|part| part.explanation()) {
+                let copy = trace.parts.iter().find(|part| part.text.contains(reason));
                 assert!(copy.is_none(), "{link}: {reason}");
                 asked += 1;
             }

@@ -319,13 +319,13 @@ impl<'t> Document<'t> {
         });
         // Entries may only be appended, so the parts of `Lesson::beats` come first.
         let (declared, added): (Vec<_>, Vec<_>) =
-            trace.beats.iter().partition(|beat| trace.is_declared(beat));
-        let beats = declared.into_iter().chain(added);
-        let captions = beats.map(|beat| Caption {
-            id: id(beat.name, beat.title),
-            title: beat.title,
-            text: &beat.text,
-            event: beat.at,
+            trace.parts.iter().partition(|part| trace.is_declared(part));
+        let parts = declared.into_iter().chain(added);
+        let captions = parts.map(|part| Caption {
+            id: id(part.name, part.title),
+            title: part.title,
+            text: &part.text,
+            event: part.at,
         });
         Document {
             link: link.to_string(),

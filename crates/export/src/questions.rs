@@ -2,7 +2,7 @@
 //! the shared narrator adds.
 
 use super::narrator;
-use lesson::run::trace::{NarratedPart, Trace};
+use lesson::run::trace::{StoryPart, Trace};
 use serde::Serialize;
 
 /// A part that the shared narrator adds to the story.
@@ -27,7 +27,7 @@ pub struct QuestionLine<'t> {
 }
 
 pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
-    let line = |part: &'t NarratedPart| {
+    let line = |part: &'t StoryPart| {
         let question = part.predict.as_ref()?;
         let (answer, answered_by) = question.answer?;
         Some(QuestionLine {
@@ -40,11 +40,11 @@ pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
             explanation: part.explanation(),
         })
     };
-    trace.beats.iter().filter_map(line).collect()
+    trace.parts.iter().filter_map(line).collect()
 }
 
 pub(super) fn added_parts(trace: &Trace) -> Vec<AddedPart> {
     let added =
-        |NarratedPart { name, title, text, at, .. }| AddedPart { id: name, title, text, event: at };
+        |StoryPart { name, title, text, at, .. }| AddedPart { id: name, title, text, event: at };
     narrator::parts(trace).into_iter().map(added).collect()
 }

@@ -17,11 +17,11 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
     for complaint in &trace.complaints {
         let _ = writeln!(out, "  ! {complaint}");
     }
-    let mut story = trace.beats.clone();
+    let mut story = trace.parts.clone();
     narrator::insert(&mut story, narrator::parts(trace));
     for (index, record) in (0..).zip(&trace.records) {
-        for beat in story.iter().filter(|beat| beat.at == Some(index)) {
-            let _ = writeln!(out, "\n## {}\n   {}\n", beat.title, beat.text);
+        for part in story.iter().filter(|part| part.at == Some(index)) {
+            let _ = writeln!(out, "\n## {}\n   {}\n", part.title, part.text);
         }
         let _ =
             writeln!(out, "{index:>4}  {:>9}  {}", record.time.exact().to_string(), record.text);
@@ -36,8 +36,8 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         }
     }
     let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end));
-    for beat in trace.beats.iter().filter(|beat| beat.at.is_none()) {
-        let _ = writeln!(out, "  – Not in this run: “{}”. {}", beat.title, beat.text);
+    for part in trace.parts.iter().filter(|part| part.at.is_none()) {
+        let _ = writeln!(out, "  – Not in this run: “{}”. {}", part.title, part.text);
     }
     for verdict in &trace.verdicts {
         let (word, event) = standing_word(&verdict.standing);

@@ -42,7 +42,7 @@ impl Lengths {
 
     /// Checks the parts of a run's story, with their questions and answers.
     pub fn check_story(&mut self, trace: &Trace) {
-        for part in &trace.beats {
+        for part in &trace.parts {
             self.check(part.name, &part.text, 280);
             if let Some(question) = &part.predict {
                 self.check("question", &question.question, 110);

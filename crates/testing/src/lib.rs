@@ -254,7 +254,7 @@ pub fn check_alternative_answers<L: Tested>() {
     let mut problems = Vec::new();
     for other in L::phrases().elsewhere {
         let trace = run::<L>(other.run);
-        let part = trace.beats.iter().find(|part| part.name == other.part);
+        let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.predict.as_ref());
         let answer = question.and_then(|question| question.answer).map(|(answer, _)| answer);
         let at = link::<L>(other.run).at.and_then(|at| at.parse().ok());
@@ -268,7 +268,7 @@ pub fn check_alternative_answers<L: Tested>() {
 /// Returns the text of a story part, and asserts that the part occurred.
 #[track_caller]
 pub fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
-    let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
     &part.unwrap_or_else(|| panic!("the part {id} did not occur")).text
 }
 

@@ -8,7 +8,7 @@ use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::text::prose;
 use lesson::narration::ENDING;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::telling::ToldPart;
 use session::Narrator;
 use session::tour::Page;
@@ -75,7 +75,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
 }
 
 /// The heading and the text of `part`. `test` is the text's test id.
-fn told_part(panel: &Panel, part: &NarratedPart, test: &'static str) -> Html {
+fn told_part(panel: &Panel, part: &StoryPart, test: &'static str) -> Html {
     let (heading, text) = panel.session.heading_and_text(part);
     let is_result = heading != part.title;
     html! {

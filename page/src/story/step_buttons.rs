@@ -30,7 +30,7 @@ pub fn StepButtons(Props { panel, show_question }: &Props) -> Html {
     let is_first = session.is_at_start() && previous.is_none();
     let back = match previous {
         Some(link) => Callback::from(move |_: MouseEvent| navigate(&link)),
-        None => panel.on(Action::Beat(-1)),
+        None => panel.on(Action::Part(-1)),
     };
     let onclick = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
     let next = match show_question {

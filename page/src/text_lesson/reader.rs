@@ -35,8 +35,8 @@ pub(super) fn use_reader(lesson: &'static TextLesson, number: usize) -> Reader {
         let reader = reader.clone();
         let listener = intercept(Callback::from(move |shortcut| {
             match shortcut {
-                Action::Beat(1) => reader.next(),
-                Action::Beat(_) => reader.back(),
+                Action::Part(1) => reader.next(),
+                Action::Part(_) => reader.back(),
                 _ => return false,
             }
             true

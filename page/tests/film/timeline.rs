@@ -289,7 +289,7 @@ fn a_film_has_the_key_moment_and_a_still_has_its_result() {
 fn a_film_asks_nothing() {
     let session = open("quorum");
     let film = film(&session, Extent::Whole);
-    let asking = session.trace.beats.iter().filter(|part| part.predict.is_some());
+    let asking = session.trace.parts.iter().filter(|part| part.predict.is_some());
     let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
     assert!(!asking.is_empty());
     for part in asking {
@@ -320,7 +320,7 @@ fn a_part_leads_to_its_stop() {
         assert!(from <= latest_start && to == end, "{link}: {from} to {to}");
     }
     let raft = open("state-machine-replication?seed=1");
-    let elected = raft.trace.beats.iter().find(|part| part.name == "leads");
+    let elected = raft.trace.parts.iter().find(|part| part.name == "leads");
     let elected = elected.and_then(|part| part.at).expect("an election");
     let film = film(&raft.update(&catalog(), Action::Go(elected)), Extent::Loop);
     let (from, to) = film.events_of(&raft);

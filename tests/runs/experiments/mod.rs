@@ -142,7 +142,7 @@ fn the_last_stop_ends_an_experiment_and_a_change_brings_back_the_adaptive_story(
     }
     assert!(session.has_told_run() && next(&session).is_closed());
     let changed = start.update(&catalog(), Action::AddIntervention("crash.A".to_string()));
-    assert!(changed.trace.beats.iter().all(|part| !part.name.starts_with("stop-")));
+    assert!(changed.trace.parts.iter().all(|part| !part.name.starts_with("stop-")));
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use super::without_each_rule;
 use lesson::link::Link;
-use lesson::run::trace::{NarratedPart, RecordKind};
+use lesson::run::trace::{RecordKind, StoryPart};
 use session::Session;
 use session::evidence::Rule;
 use test_catalog::catalog;
@@ -13,8 +13,8 @@ fn open(link: &str) -> Session {
     Session::open(&catalog(), Link::parse(link)).expect("a known pattern")
 }
 
-fn named<'s>(session: &'s Session, id: &str) -> Vec<&'s NarratedPart> {
-    session.trace.beats.iter().filter(|part| part.name == id).collect()
+fn named<'s>(session: &'s Session, id: &str) -> Vec<&'s StoryPart> {
+    session.trace.parts.iter().filter(|part| part.name == id).collect()
 }
 
 /// Returns the pattern and the name of each section.
@@ -46,7 +46,7 @@ fn a_forgotten_promise_is_told_at_the_restart_and_at_the_accept_that_breaks_it()
         "paxos?off=save-promise&skip=all&note=breaks.agreement&do=40ms.propose.M.purple~\
          40ms.propose.T.gold~50ms.crash.A~52ms.restart.A~55.802ms.crash.C~58ms.restart.C",
     );
-    let fact = |part: &&NarratedPart| session.trace.record(part.at.unwrap()).notes[0].fact;
+    let fact = |part: &&StoryPart| session.trace.record(part.at.unwrap()).notes[0].fact;
     let causes = named(&session, "found-cause");
     assert_eq!(causes.iter().map(fact).collect::<Vec<_>>(), ["forgot", "forgot", "accepted"]);
     assert!(causes[0].text.starts_with("Acceptor A restarts, and has forgotten"), "{causes:?}");
@@ -84,7 +84,7 @@ fn a_rule_that_the_failure_does_not_need_is_not_blamed() {
         "do=3ms.split.A~5ms.write.A.penicillin~21ms.read.E&skip=all&note=breaks.fresh";
     let texts = |off: &str| {
         let session = open(&format!("quorum?r=1&w=1{off}&{interventions}"));
-        session.trace.beats.iter().map(|part| part.text.clone()).collect::<Vec<_>>()
+        session.trace.parts.iter().map(|part| part.text.clone()).collect::<Vec<_>>()
     };
     assert_eq!(texts("&off=count-once"), texts(""));
     assert!(texts("").concat().contains("R + W = 2"));
@@ -96,7 +96,7 @@ fn a_story_about_a_first_misstep_plays_on_to_the_harm() {
         "two-phase-commit?force=30ms&off=log-then-vote&skip=all&note=breaks.logged\
          &do=3ms.collect.C.N1.1000~16.719ms.crash.N1",
     );
-    let last = session.trace.beats.last().unwrap();
+    let last = session.trace.parts.last().unwrap();
     let broken = &session.trace.record(last.at.unwrap()).breaks;
     let names: Vec<_> = broken.iter().map(|it| session.trace.verdicts[*it as usize].name).collect();
     assert_eq!((last.name, names), ("found-harm", vec!["money"]));
@@ -107,7 +107,7 @@ fn a_later_violation_with_another_cause_is_not_told_as_the_harm() {
     let session = open(
         "failure-detector?off=two-thresholds&do=10.579203s.split.S2&skip=all&note=breaks.founded",
     );
-    let failure = session.trace.beats.last().unwrap();
+    let failure = session.trace.parts.last().unwrap();
     let later = &session.trace.records[failure.at.unwrap() as usize + 1..];
     assert_eq!(failure.name, "found-failure");
     assert!(later.iter().any(|record| !record.breaks.is_empty()));

@@ -36,7 +36,7 @@ fn texts(trace: &Trace) -> Vec<Text<'_>> {
         let notes = record.notes.iter();
         all.extend(notes.map(|it| Text { at, node: Some(it.node), id: it.fact, words: &it.text }));
     }
-    all.extend(trace.beats.iter().filter_map(|part| {
+    all.extend(trace.parts.iter().filter_map(|part| {
         let at = part.at?;
         Some(Text { at, node: trace.record(at).node, id: part.name, words: &part.text })
     }));

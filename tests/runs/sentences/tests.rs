@@ -60,7 +60,7 @@ fn a_request_without_its_name_is_caught() {
     let link = Link::parse("idempotency?skip=all&do=0.drop.Ana-S.1~100ms.pay.Ana~300ms.pay.Ana");
     let mut trace = catalog().run(&link).expect("a pattern of the catalog");
     assert!(falsehoods(&trace).is_empty());
-    let part = trace.beats.iter_mut().find(|part| part.name == "confirmed");
+    let part = trace.parts.iter_mut().find(|part| part.name == "confirmed");
     part.expect("a confirmation").text = "Ana's phone stops retrying.".to_string();
     assert!(matches!(&falsehoods(&trace)[..], [one] if one.why.contains("which purchase")));
 }

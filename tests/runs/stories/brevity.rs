@@ -110,14 +110,14 @@ fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
 #[test]
 fn a_wrong_count_is_told_rather_than_the_phone_of_the_crashed_server() {
     let crashed = at("vector-clock?chapter=2&do=12ms.crash.S1");
-    assert!(crashed.trace.beats.iter().any(|part| part.text.contains("Server 2 ends with")));
+    assert!(crashed.trace.parts.iter().any(|part| part.text.contains("Server 2 ends with")));
 }
 
 #[test]
 fn a_result_keeps_its_cause_wherever_there_is_no_card() {
     let crashed = at("2pc?chapter=2&do=37919us.crash.C");
     let row = &crashed.what_if().unwrap().rows[0];
-    let part = crashed.trace.beats.iter().find(|part| part.name == "other-course").unwrap();
+    let part = crashed.trace.parts.iter().find(|part| part.name == "other-course").unwrap();
     assert_eq!(part.text, "The transfer never finishes.");
     assert_eq!(crashed.text_without_card(part), format!("{} {}", part.text, row.cause));
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
@@ -144,7 +144,7 @@ fn a_fault_at_the_time_of_a_part_follows_that_part() {
 #[test]
 fn a_part_about_an_outcome_has_its_result_as_the_heading() {
     let crashed = at("2pc?chapter=2&do=37919us.crash.C");
-    for part in &crashed.trace.beats {
+    for part in &crashed.trace.parts {
         let expected = match part.name {
             "other-course" => ("The transfer never finishes", ""),
             _ => (part.title, part.text.as_str()),
@@ -152,7 +152,7 @@ fn a_part_about_an_outcome_has_its_result_as_the_heading() {
         assert_eq!(crashed.heading_and_text(part), expected);
     }
     let unrepaired = at("quorum?read_repair=off&note=chapter.2");
-    let part = unrepaired.trace.beats.iter().find(|part| part.name == "other-settings").unwrap();
+    let part = unrepaired.trace.parts.iter().find(|part| part.name == "other-settings").unwrap();
     let (result, cause) = unrepaired.heading_and_text(part);
     assert!(result.contains("up to date") && cause.contains("Read repair"), "{result} / {cause}");
 }

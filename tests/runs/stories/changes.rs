@@ -17,7 +17,7 @@ pub(super) fn ids(session: &Session) -> Vec<&'static str> {
 }
 
 pub(super) fn text<'s>(session: &'s Session, id: &str) -> &'s str {
-    let part = session.trace.beats.iter().find(|part| part.name == id);
+    let part = session.trace.parts.iter().find(|part| part.name == id);
     &part.unwrap_or_else(|| panic!("no {id} in {}", session.printed_story())).text
 }
 
@@ -28,15 +28,15 @@ fn outcomes(session: &Session) -> String {
 }
 
 fn fault_title(session: &Session) -> &'static str {
-    session.trace.beats.iter().find(|part| part.name == "fault-added").unwrap().title
+    session.trace.parts.iter().find(|part| part.name == "fault-added").unwrap().title
 }
 
 #[test]
 fn a_harmless_fault_gets_one_part_and_changes_no_other() {
     let slowed = at("caching?do=9s.disk.B.5ms&note=chapter.2");
-    let others = slowed.trace.beats.iter().filter(|part| part.name != "fault-added");
+    let others = slowed.trace.parts.iter().filter(|part| part.name != "fault-added");
     let own = at("caching");
-    assert!(others.map(|it| &it.text).eq(own.trace.beats.iter().map(|it| &it.text)));
+    assert!(others.map(|it| &it.text).eq(own.trace.parts.iter().map(|it| &it.text)));
     let crashed = at("caching?do=9s.crash.B&note=chapter.2");
     assert!(ids(&own).iter().all(|id| text(&own, id) == text(&crashed, id)));
     assert_eq!(fault_title(&crashed), "Server B crashes");
@@ -66,7 +66,7 @@ fn an_outcome_is_told_as_its_pattern_wrote_it() {
     let written = catalog().get("caching").unwrap().story().unwrap().outcomes(&crashed.trace);
     let failure = written.iter().find(|it| it.result.starts_with("Ana gets no page")).unwrap();
     assert!(failure.cause.contains("Server A"));
-    assert!(crashed.trace.beats.iter().any(|part| part.text.ends_with(&failure.result)));
+    assert!(crashed.trace.parts.iter().any(|part| part.text.ends_with(&failure.result)));
     assert!(crashed.what_if().unwrap().rows.iter().any(|row| row.cause == failure.cause));
 }
 
@@ -122,8 +122,8 @@ fn another_workload_is_the_readers_own_run() {
 fn no_chapter_of_a_written_story_has_an_adaptive_part() {
     let session = at("quorum?do=7ms.crash.A&note=chapter.2");
     let adaptive = at("quorum?do=7ms.crash.A");
-    for part in &session.trace.beats {
-        assert!(adaptive.trace.beats.iter().all(|other| other.text != part.text), "{}", part.text);
+    for part in &session.trace.parts {
+        assert!(adaptive.trace.parts.iter().all(|other| other.text != part.text), "{}", part.text);
     }
 }
 
@@ -243,7 +243,7 @@ fn a_changed_setting_hides_no_fault_of_the_chapter() {
             changes.retain(|_| !start.trace.stretches.is_empty());
             for (name, value) in effort::thin(6, changes) {
                 let changed = set(&start, name, &value);
-                let told = changed.trace.beats.iter().filter(|part| part.at.is_some());
+                let told = changed.trace.parts.iter().filter(|part| part.at.is_some());
                 let told: String = told.map(|it| format!("{} {} ", it.title, it.text)).collect();
                 for stretch in &changed.trace.stretches {
                     let words: &[&str] = match stretch.kind {

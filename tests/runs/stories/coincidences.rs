@@ -195,7 +195,7 @@ fn a_question_closes_once_the_script_has_done_what_it_announces() {
 #[test]
 fn a_message_that_is_dropped_twice_is_told_once() {
     let session = at("vector-clock?chapter=3&do=0.drop.S1-S2.1~0.drop.S1-S2.1");
-    let parts = session.trace.beats.iter().filter(|part| part.name.starts_with("fault-added"));
+    let parts = session.trace.parts.iter().filter(|part| part.name.starts_with("fault-added"));
     assert_eq!(parts.count(), 1);
 }
 

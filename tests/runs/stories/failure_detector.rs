@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, NarratedPart, StretchKind};
+use lesson::run::trace::{Ending, Message, StoryPart, StretchKind};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -188,11 +188,11 @@ fn open(query: &str) -> Session {
     Session::open(&catalog(), Link::parse(&format!("failure-detector?{query}"))).unwrap()
 }
 
-fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t NarratedPart> {
-    trace.beats.iter().filter(|part| part.name == id && part.at.is_some()).collect()
+fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t StoryPart> {
+    trace.parts.iter().filter(|part| part.name == id && part.at.is_some()).collect()
 }
 
-fn answer(part: &NarratedPart) -> &'static str {
+fn answer(part: &StoryPart) -> &'static str {
     let question = part.predict.as_ref().expect("a question");
     question.options[question.answer.expect("an answer").0]
 }

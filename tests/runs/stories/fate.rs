@@ -101,7 +101,7 @@ fn a_run_at_its_limit_names_the_unreached_fault_and_has_no_final_state() {
     assert_remarked(&session, unreached);
     let last = session.trace.last();
     assert!(session.what_if().unwrap().rows.iter().all(|row| row.event < last));
-    assert_eq!(session.trace.beats.iter().filter(|part| part.at == Some(last)).count(), 1);
+    assert_eq!(session.trace.parts.iter().filter(|part| part.at == Some(last)).count(), 1);
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn short_results_share_a_part_and_links_to_their_parts_still_open() {
 #[test]
 fn several_faults_make_no_part_too_long() {
     let session = with_faults("federated-query", 2, &["5600000us.split.M", "6434657us.pause.R1"]);
-    assert!(session.trace.beats.iter().all(|part| part.text.split(' ').count() <= 55));
+    assert!(session.trace.parts.iter().all(|part| part.text.split(' ').count() <= 55));
 }
 
 #[test]

@@ -114,7 +114,7 @@ fn run(query: &str) -> Trace {
 
 fn answer(query: &str, part: &str) -> &'static str {
     let trace = run(query);
-    let question = trace.beats.iter().find(|it| it.name == part).unwrap().predict.as_ref().unwrap();
+    let question = trace.parts.iter().find(|it| it.name == part).unwrap().predict.as_ref().unwrap();
     question.options[question.answer.unwrap().0]
 }
 
@@ -132,7 +132,7 @@ fn each_setting_is_told_for_what_it_does_differently() {
         ("formats=mixed&query=crowded", "has sent all its 200 rows"),
         ("formats=changed", "took the cents of Feed B for dollars"),
     ] {
-        assert!(run(query).beats.iter().any(|part| part.text.contains(words)), "{query}");
+        assert!(run(query).parts.iter().any(|part| part.text.contains(words)), "{query}");
     }
 }
 
@@ -156,7 +156,7 @@ fn the_ending_names_failed_queries_and_orders() {
         ("skip=all", "The manager sent no query."),
     ] {
         let trace = run(query);
-        let ending = &trace.beats.iter().find(|part| part.name == "ending").unwrap().text;
+        let ending = &trace.parts.iter().find(|part| part.name == "ending").unwrap().text;
         assert!(ending.contains(words), "{query}: {ending}");
     }
 }
@@ -164,9 +164,9 @@ fn the_ending_names_failed_queries_and_orders() {
 #[test]
 fn a_result_without_rows_is_not_praised_for_its_prices() {
     let trace = run("centralised=on&loss=40%&seed=3");
-    let mut empty = trace.beats.iter().filter(|part| part.text.contains("no rows, $0"));
+    let mut empty = trace.parts.iter().filter(|part| part.text.contains("no rows, $0"));
     assert!(!empty.next().unwrap().text.contains("its prices"));
-    assert!(!trace.beats.iter().any(|part| part.text.contains("the total is the same")));
+    assert!(!trace.parts.iter().any(|part| part.text.contains("the total is the same")));
 }
 
 #[test]

@@ -42,7 +42,7 @@ fn read_on(changed: &Session) -> Vec<&'static str> {
     let mut session = after(changed, Action::End);
     let mut parts = Vec::new();
     while !session.ends_chapter() && parts.len() < 20 {
-        session = after(&session, Action::Beat(1));
+        session = after(&session, Action::Part(1));
         parts.push(session.part().unwrap().id);
         let earlier = session.changed_run_at_end(&catalog()).expect("the reader's run");
         assert!(earlier.link.same_experiment(&changed.link) && earlier.has_what_if());
@@ -86,7 +86,7 @@ fn a_fault_brings_back_no_remedy_that_a_setting_has_made_needless() {
 #[test]
 fn the_result_outlasts_a_setting_and_a_visit_to_the_next_chapter() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
-    let closing = after(&after(&crashed, Action::End), Action::Beat(1));
+    let closing = after(&after(&crashed, Action::End), Action::Part(1));
     assert!(set(&closing, "r", "2").has_earlier_what_if());
     let next = after(&closing, Action::Onward);
     assert!(!next.has_earlier_what_if());

@@ -193,9 +193,9 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
 fn back_from_a_further_run_returns_to_the_readers_run() {
     let changed = set(&open(Link::parse("quorum?at=24")), "read_repair", "off");
     let changed = changed.update(&catalog(), Action::End);
-    let (last, mut further) = (id(&changed), changed.update(&catalog(), Action::Beat(1)));
+    let (last, mut further) = (id(&changed), changed.update(&catalog(), Action::Part(1)));
     assert_eq!((id(&further), further.link.param("r")), ("choose-quorums", Some("1")));
-    further = further.update(&catalog(), Action::Beat(-1));
+    further = further.update(&catalog(), Action::Part(-1));
     assert_eq!((id(&further), further.link.param("read_repair")), (last, Some("off")));
 }
 

@@ -66,7 +66,7 @@ fn run(query: &str) -> Trace {
 }
 
 fn story(query: &str) -> String {
-    run(query).beats.iter().map(|part| format!("{} ", part.text)).collect()
+    run(query).parts.iter().map(|part| format!("{} ", part.text)).collect()
 }
 
 /// A failover that replaces the crashed Node A, followed by `interventions`.

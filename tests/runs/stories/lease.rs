@@ -145,7 +145,7 @@ fn open(link: &str) -> Session {
 }
 
 fn told<'s>(session: &'s Session, id: &str) -> &'s str {
-    let part = session.trace.beats.iter().find(|part| part.name == id && part.at.is_some());
+    let part = session.trace.parts.iter().find(|part| part.name == id && part.at.is_some());
     &part.unwrap_or_else(|| panic!("{id} is not told in {}", session.link)).text
 }
 

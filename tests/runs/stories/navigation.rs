@@ -57,7 +57,7 @@ fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
             }
             assert!(session.ends_chapter(), "{link}");
             for number in (1..count).rev() {
-                session = after(&session, Action::Beat(-1));
+                session = after(&session, Action::Part(-1));
                 assert_eq!((session.page().number, session.page().of), (number, count), "{link}");
             }
         }
@@ -72,7 +72,7 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
         assert_eq!((next.chapter().unwrap().0, next.is_changed()), (2, false));
         let back = after(&next, Action::Open(Box::new(next.before_chapter().unwrap())));
         assert_eq!((id(&back), back.page().of), (id(&end), end.page().of), "{name}={value}");
-        let earlier = after(&back, Action::Beat(-1));
+        let earlier = after(&back, Action::Part(-1));
         assert_eq!(earlier.link.param(name), Some(value));
     }
 }
@@ -162,7 +162,7 @@ fn reading_the_last_part_finishes_a_story() {
         session.record_position(&mut progress);
         for _ in 1..chapter.parts.len() {
             assert!(!progress.has_finished(pattern), "{}", session.link);
-            session = after(&session, Action::Beat(1));
+            session = after(&session, Action::Part(1));
             session.record_position(&mut progress);
         }
         assert!(progress.story(pattern).is_some_and(|story| story.done), "{}", session.link);

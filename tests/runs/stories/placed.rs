@@ -55,7 +55,7 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
     }
     let (trace, own) = (&session.trace, own_run(session));
     let mut all = Vec::new();
-    for part in trace.beats.iter().filter(|part| !walk::is_quiz(session, part)) {
+    for part in trace.parts.iter().filter(|part| !walk::is_quiz(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }
     // Without a branch, a chapter tells only its outcomes. `faults` decides whether it needs one.
@@ -231,7 +231,7 @@ fn a_server_that_adds_totals_is_not_said_to_take_the_newer_copy() {
 fn a_result_without_rows_is_not_said_to_include_new_prices() {
     let tells_prices = |link: &str| {
         let trace = open(Link::parse(link)).trace;
-        trace.beats.iter().any(|part| part.name == "new-prices" && part.at.is_some())
+        trace.parts.iter().any(|part| part.name == "new-prices" && part.at.is_some())
     };
     assert!(tells_prices("federated-query?replicas=1&seed=66"));
     assert!(!tells_prices("federated-query?replicas=1&seed=66&do=1.6s.crash.P1"));

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, NarratedPart, RecordKind};
+use lesson::run::trace::{Ending, Message, RecordKind, StoryPart};
 use session::{Action, Session};
 use sim::{NodeId, Status};
 use test_catalog::catalog;
@@ -146,8 +146,8 @@ fn last_chapter_with(name: &'static str, value: u16) -> Session {
     session.update(&catalog(), Action::SetParam(name, Some(value.to_string())))
 }
 
-fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s NarratedPart> {
-    session.trace.beats.iter().filter(|it| it.name == name && it.at.is_some()).collect()
+fn told<'s>(session: &'s Session, name: &str) -> Vec<&'s StoryPart> {
+    session.trace.parts.iter().filter(|it| it.name == name && it.at.is_some()).collect()
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn the_stories_of_adds_are_true_with_any_quorums() {
         for settings in ["", "&r=1&w=1&seed=2", "&r=5&w=5", "&write_back=on"] {
             let link = Link::parse(&format!("quorum?{}{settings}", experiment.query));
             let trace = lesson.run(&link);
-            assert!(trace.beats.iter().any(|it| it.name == "next-add" && it.predict.is_some()));
+            assert!(trace.parts.iter().any(|it| it.name == "next-add" && it.predict.is_some()));
             assert_eq!(super::walk::faults(&ORACLE, &trace), [""; 0], "{link}");
         }
     }
@@ -185,7 +185,7 @@ fn a_read_of_a_recent_write_is_not_credited_to_the_overlap() {
     let run = |id| lesson.run(&lesson.experiment(id).unwrap().opening("quorum"));
     let tells = |trace: &Trace, read: usize, words: &str| {
         let at = events(trace, "answered").nth(read);
-        trace.beats.iter().any(|part| part.at == at && part.text.contains(words))
+        trace.parts.iter().any(|part| part.at == at && part.text.contains(words))
     };
     assert!(tells(&run("write-back"), 0, "wrote it back"));
     assert!(tells(&run("new-then-old"), 0, "as soon as it has it"));

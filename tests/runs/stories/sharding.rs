@@ -52,7 +52,7 @@ fn open(link: &str) -> Session {
 }
 
 fn text<'s>(session: &'s Session, name: &str) -> &'s str {
-    &session.trace.beats.iter().find(|part| part.name == name).expect("a part").text
+    &session.trace.parts.iter().find(|part| part.name == name).expect("a part").text
 }
 
 #[test]

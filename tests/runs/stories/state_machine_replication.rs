@@ -193,12 +193,12 @@ fn run(query: &str) -> Trace {
 
 /// Returns the text of each telling of the part `id`.
 fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t str> {
-    let parts = trace.beats.iter().filter(|part| part.name == id && part.at.is_some());
+    let parts = trace.parts.iter().filter(|part| part.name == id && part.at.is_some());
     parts.map(|part| part.text.as_str()).collect()
 }
 
 fn answer(trace: &Trace, id: &str) -> Option<&'static str> {
-    let question = trace.beats.iter().find(|part| part.name == id)?.predict.as_ref()?;
+    let question = trace.parts.iter().find(|part| part.name == id)?.predict.as_ref()?;
     Some(question.options[question.answer?.0])
 }
 
@@ -237,7 +237,7 @@ fn a_failed_election_is_put_down_to_chance_or_to_lost_messages() {
         [("nodes=2&election=50ms", "by chance"), ("seed=3&loss=20%", "lost or late")]
     {
         let trace = run(query);
-        let part = trace.beats.iter().find(|part| part.name == "stands").unwrap();
+        let part = trace.parts.iter().find(|part| part.name == "stands").unwrap();
         assert!(part.explanation().unwrap().contains(cause), "{query}");
     }
 }

@@ -69,7 +69,7 @@ fn bookmarks_keep_their_numbers_and_lead_on_to_the_added_parts() {
     }
     let mut session = chapter_3("106");
     for added in [(18, "at-least-once"), (19, "at-most-once")] {
-        session = session.update(&catalog(), Action::Beat(1));
+        session = session.update(&catalog(), Action::Part(1));
         assert_eq!(bookmark(&session), added);
     }
     assert!(session.ends_chapter());

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, NarratedPart, PropertyStatus, StretchKind};
+use lesson::run::trace::{Ending, Message, PropertyStatus, StoryPart, StretchKind};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -156,8 +156,8 @@ fn changed(query: &str, protocol: &str) -> Session {
 }
 
 #[track_caller]
-fn told<'t>(trace: &'t Trace, id: &str) -> &'t NarratedPart {
-    trace.beats.iter().find(|part| part.name == id && part.at.is_some()).expect("a told part")
+fn told<'t>(trace: &'t Trace, id: &str) -> &'t StoryPart {
+    trace.parts.iter().find(|part| part.name == id && part.at.is_some()).expect("a told part")
 }
 
 const CHAPTERS: [&str; 3] = [

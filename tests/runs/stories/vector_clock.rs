@@ -81,11 +81,11 @@ fn run(query: &str) -> Trace {
 }
 
 fn says(query: &str, words: &str) -> bool {
-    run(query).beats.iter().any(|part| part.at.is_some() && part.text.contains(words))
+    run(query).parts.iter().any(|part| part.at.is_some() && part.text.contains(words))
 }
 
 fn ending(query: &str) -> String {
-    run(query).beats.into_iter().find(|part| part.name == "ending").unwrap().text
+    run(query).parts.into_iter().find(|part| part.name == "ending").unwrap().text
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn the_ending_compares_the_counts_with_the_right_one() {
 #[test]
 fn a_question_about_a_lost_copy_is_not_settled_by_a_later_one() {
     let trace = run("disk=lost&do=15ms.crash.S2~100ms.restart.S2");
-    let part = trace.beats.iter().find(|part| part.name == "sends").unwrap();
+    let part = trace.parts.iter().find(|part| part.name == "sends").unwrap();
     assert!(part.predict.as_ref().is_none_or(|it| it.answer.is_none()));
 }
 

@@ -98,7 +98,7 @@ fn run(query: &str) -> Trace {
 }
 
 fn ending(query: &str) -> String {
-    run(query).beats.into_iter().find(|part| part.name == "ending").unwrap().text
+    run(query).parts.into_iter().find(|part| part.name == "ending").unwrap().text
 }
 
 #[test]
@@ -138,14 +138,14 @@ fn the_ending_tells_failed_requests_lost_writes_and_the_stock() {
 fn agreement_is_told_again_if_the_stock_is_then_wrong() {
     let trace = run("resolve=priority&warehouses=2&skip=all&\
                      do=10ms.ship.A.1~20ms.sync.A~50ms.ship.A.2~50ms.ship.B.3");
-    let told = trace.beats.iter().filter(|part| part.name == "agree");
+    let told = trace.parts.iter().filter(|part| part.name == "agree");
     assert_eq!(told.map(|part| part.text.contains("But")).collect::<Vec<_>>(), [false, true]);
 }
 
 #[test]
 fn a_rejection_is_blamed_on_unheard_deliveries_only_if_they_would_suffice() {
     for (query, is_blamed) in [("opening=0", false), ("opening=39", true)] {
-        let part = run(query).beats.into_iter().find(|part| part.name == "rejected").unwrap();
+        let part = run(query).parts.into_iter().find(|part| part.name == "rejected").unwrap();
         assert_eq!(part.text.contains("not heard of"), is_blamed, "{query}");
     }
 }
@@ -153,6 +153,6 @@ fn a_rejection_is_blamed_on_unheard_deliveries_only_if_they_would_suffice() {
 #[test]
 fn a_question_about_a_lost_record_is_not_settled_by_a_later_one() {
     let trace = run("loss=40%&seed=5");
-    let part = trace.beats.iter().find(|part| part.name == "sends").unwrap();
+    let part = trace.parts.iter().find(|part| part.name == "sends").unwrap();
     assert!(part.predict.as_ref().is_none_or(|it| it.answer.is_none()));
 }

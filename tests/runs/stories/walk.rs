@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind};
+use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart};
 use lesson::{AnyLesson, Kind, Param, Value, Values};
 use session::{Action, Guess, Session};
 use test_catalog::catalog;
@@ -61,18 +61,18 @@ pub fn changed_links(lesson: &dyn AnyLesson) -> Vec<Link> {
 /// Returns what is false or missing in the story of `trace`.
 pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     let mut all = ending_faults(oracle, trace);
-    for part in &trace.beats {
+    for part in &trace.parts {
         all.extend(question_faults(oracle, trace, part));
     }
     for event in (oracle.turns)(trace) {
-        if !trace.beats.iter().any(|part| part.at == Some(event) && part.name != "ending") {
+        if !trace.parts.iter().any(|part| part.at == Some(event) && part.name != "ending") {
             all.push(format!("no part tells event {event}: {}", trace.record(event).text));
         }
     }
     all
 }
 
-pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &NarratedPart) -> Option<String> {
+pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &StoryPart) -> Option<String> {
     let (question, event) = (part.predict.as_ref()?, part.at?);
     let marked = question.options[question.answer?.0];
     let asked = Asked { trace, part: part.name, event, question: &question.question };
@@ -91,7 +91,7 @@ fn failures(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 }
 
 fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
-    let mut endings = trace.beats.iter().filter(|part| part.name == "ending");
+    let mut endings = trace.parts.iter().filter(|part| part.name == "ending");
     let Some(ending) = endings.next().filter(|part| part.at == Some(trace.last())) else {
         return vec!["the story has no ending".to_string()];
     };
@@ -111,7 +111,7 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 
 /// Returns each broken guarantee that the story leaves out, for a pattern without an oracle.
 pub fn untold_violations(trace: &Trace) -> Vec<String> {
-    let is_told = |event: u32| trace.beats.iter().any(|part| part.at >= Some(event));
+    let is_told = |event: u32| trace.parts.iter().any(|part| part.at >= Some(event));
     let untold = trace.verdicts.iter().filter(|verdict| match verdict.standing {
         PropertyStatus::Broken(event, _) => !is_told(event),
         _ => false,
@@ -125,7 +125,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let catalog = catalog();
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
-    for part in trace.beats.iter().filter(|part| !is_quiz(&session, part)) {
+    for part in trace.parts.iter().filter(|part| !is_quiz(&session, part)) {
         let Some((_, event)) = part.predict.as_ref().and_then(|it| it.answer) else { continue };
         let answered = session
             .update(&catalog, Action::Go(part.at.unwrap()))
@@ -148,6 +148,6 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
 }
 
 /// Whether the question of `part` is written in its chapter, with its reason.
-pub fn is_quiz(session: &Session, part: &NarratedPart) -> bool {
+pub fn is_quiz(session: &Session, part: &StoryPart) -> bool {
     session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].quiz.is_some())
 }

@@ -139,7 +139,7 @@ fn a_fault_that_the_script_ends_is_marked_so() {
     let crashed = with(&at("quorum"), "crash.E");
     let repaired = crashed.what_if().unwrap().headings[0].repaired.unwrap();
     assert_eq!(repaired.label, "Repaired by the chapter");
-    assert!(crashed.trace.beats.iter().any(|part| part.at >= Some(repaired.event)));
+    assert!(crashed.trace.parts.iter().any(|part| part.at >= Some(repaired.event)));
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn a_fault_in_a_further_run_keeps_its_part_and_gets_its_own() {
     let crashed = with(&further, "crash.A");
     assert!(crashed.is_further_run() && crashed.has_what_if());
     assert_eq!(crashed.part().unwrap().title, "Clinic A crashes");
-    let back = crashed.update(&catalog(), Action::Beat(-1));
+    let back = crashed.update(&catalog(), Action::Part(-1));
     assert_eq!(
         (back.part().unwrap().id, &back.link.interventions),
         ("choose-quorums", &crashed.link.interventions)

@@ -8,7 +8,7 @@ use super::unrepaired::UNREPAIRED;
 use super::{faults, part};
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace, Verdict};
+use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart, Trace, Verdict};
 use lesson::telling::label;
 use sim::sorted::sort_by_key;
 
@@ -39,11 +39,11 @@ pub fn counterexample(
     verdict: &Verdict,
     causes: &[Cause],
     harm: Option<&Verdict>,
-) -> Vec<NarratedPart> {
+) -> Vec<StoryPart> {
     let last = match &verdict.standing {
         PropertyStatus::Broken(event, why) => failure(trace, *event, why, causes),
         _ => {
-            let own = trace.beats.iter().find(|it| it.name == ENDING && it.at.is_some());
+            let own = trace.parts.iter().find(|it| it.name == ENDING && it.at.is_some());
             own.cloned().unwrap_or_else(|| ending(trace))
         }
     };
@@ -58,7 +58,7 @@ pub fn counterexample(
         add_cause(trace, &mut parts, cause);
     }
     for request in requests.into_iter().rev() {
-        let is_told = |part: &NarratedPart| part.at == Some(request) && part.name == CAUSE;
+        let is_told = |part: &StoryPart| part.at == Some(request) && part.name == CAUSE;
         if !parts.iter().any(is_told) {
             let later = parts.iter().filter_map(|it| it.at).filter(|at| *at >= request);
             let told = tell_request(trace, request, later.fold(end, u32::min));
@@ -68,7 +68,7 @@ pub fn counterexample(
     parts.push(last);
     parts.extend(harm.and_then(|harm| tell_harm(trace, harm)));
     sort_by_key(&mut parts, |part| part.at);
-    (0..).zip(parts).map(|(place, part)| NarratedPart { place, predict: None, ..part }).collect()
+    (0..).zip(parts).map(|(place, part)| StoryPart { place, predict: None, ..part }).collect()
 }
 
 fn is_request(trace: &Trace, event: u32) -> bool {
@@ -77,26 +77,26 @@ fn is_request(trace: &Trace, event: u32) -> bool {
 
 /// Tells the last faults and repairs up to the event `end`. It uses the general words, because a
 /// pattern's own often say why a fault does no harm.
-fn fault_parts(trace: &Trace, end: u32) -> Vec<NarratedPart> {
+fn fault_parts(trace: &Trace, end: u32) -> Vec<StoryPart> {
     let mut parts = faults(trace, &[]);
     parts.retain(|fault| fault.at <= Some(end) && fault.name != UNREPAIRED);
-    let is_loss = |part: &NarratedPart| part.name == LOSS;
+    let is_loss = |part: &StoryPart| part.name == LOSS;
     let rows = parts.chunk_by(|one, next| is_loss(one) && is_loss(next));
-    let mut parts: Vec<NarratedPart> = rows.flat_map(join_losses).collect();
+    let mut parts: Vec<StoryPart> = rows.flat_map(join_losses).collect();
     parts.split_off(parts.len().saturating_sub(STEPS_MAX))
 }
 
-fn join_losses(row: &[NarratedPart]) -> Vec<NarratedPart> {
+fn join_losses(row: &[StoryPart]) -> Vec<StoryPart> {
     if row.len() < LOSSES_TO_JOIN {
         return row.to_vec();
     }
     let text = format!("{} Several more are lost after it.", row[0].text);
-    vec![NarratedPart { text, ..row[0].clone() }]
+    vec![StoryPart { text, ..row[0].clone() }]
 }
 
 /// Gives `cause` a part, or adds it to that of an earlier cause at its event. If that event is a
 /// fault, the cause tells the fault too, and replaces its general part.
-fn add_cause(trace: &Trace, parts: &mut Vec<NarratedPart>, cause: &Cause) {
+fn add_cause(trace: &Trace, parts: &mut Vec<StoryPart>, cause: &Cause) {
     let Cause { event, title, text } = cause.clone();
     if let Some(told) = parts.iter_mut().find(|it| it.at == Some(event) && it.name == CAUSE) {
         told.text += &format!(" {text}");
@@ -119,7 +119,7 @@ fn request_title(trace: &Trace, request: u32) -> (&'static str, &str) {
 }
 
 /// Tells a request, together with its outcome if that comes before the event of the `next` part.
-fn tell_request(trace: &Trace, request: u32, next: u32) -> NarratedPart {
+fn tell_request(trace: &Trace, request: u32, next: u32) -> StoryPart {
     let outcome = outcome_of(trace, request).filter(|outcome| *outcome < next);
     let (title, rest) = request_title(trace, request);
     let events = [request].into_iter().chain(outcome);
@@ -129,7 +129,7 @@ fn tell_request(trace: &Trace, request: u32, next: u32) -> NarratedPart {
 }
 
 /// Tells `why` the guarantee breaks, after the request and the causes at that event.
-fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> NarratedPart {
+fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> StoryPart {
     let mut sentences = Vec::new();
     if is_request(trace, event) {
         sentences.push(trace.record(event).text.clone());
@@ -139,7 +139,7 @@ fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> NarratedPa
     part("found-failure", "The failure", sentences.join(" "), event)
 }
 
-fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<NarratedPart> {
+fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<StoryPart> {
     let PropertyStatus::Broken(event, why) = &harm.standing else { return None };
     let text = format!("{}. {}.", trace.statements().headline(harm), capitalize(why));
     Some(part("found-harm", "The harm that follows", text, *event))

@@ -4,11 +4,11 @@
 use super::part;
 use lesson::kit::words::pluralize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Trace};
+use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart, Trace};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
 
-pub(super) fn ending(trace: &Trace) -> NarratedPart {
+pub(super) fn ending(trace: &Trace) -> StoryPart {
     let mut title = "How it ended";
     let mut sentences = Vec::new();
     if !trace.end.is_final() {

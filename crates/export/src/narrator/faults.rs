@@ -5,7 +5,7 @@ use super::{is_narrated, part};
 use lesson::kit::words::listed;
 use lesson::narration::ENDING;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{Ending, Message, NarratedPart, StretchKind, Trace};
+use lesson::run::trace::{Ending, Message, StoryPart, StretchKind, Trace};
 use lesson::text::in_sentence;
 use sim::simulation::Loss;
 use sim::sorted::sort_by_key;
@@ -24,7 +24,7 @@ struct Fault {
 
 /// Returns the parts about the faults that `shown` leaves out, and one about those that remain at
 /// the end. A part counts as telling the fault at its own event.
-pub fn faults(trace: &Trace, shown: &[NarratedPart]) -> Vec<NarratedPart> {
+pub fn faults(trace: &Trace, shown: &[StoryPart]) -> Vec<StoryPart> {
     if !is_narrated(trace) {
         return Vec::new();
     }
@@ -34,7 +34,7 @@ pub fn faults(trace: &Trace, shown: &[NarratedPart]) -> Vec<NarratedPart> {
     untold.retain(|fault| !is_told(trace, shown, *fault));
     sort_by_key(&mut untold, |fault| fault.event);
     let bursts = untold.chunk_by(|one, next| one.kind == next.kind && one.event + 1 == next.event);
-    let mut parts: Vec<NarratedPart> = bursts.map(|burst| tell(trace, shown, burst)).collect();
+    let mut parts: Vec<StoryPart> = bursts.map(|burst| tell(trace, shown, burst)).collect();
     parts.extend(unrepaired(trace));
     parts
 }
@@ -57,7 +57,7 @@ fn crashes(trace: &Trace) -> impl Iterator<Item = Fault> {
 }
 
 /// Returns each message that an intervention dropped, and the first that was lost at random.
-fn losses(trace: &Trace, shown: &[NarratedPart]) -> Vec<Fault> {
+fn losses(trace: &Trace, shown: &[StoryPart]) -> Vec<Fault> {
     let events = |wanted: Loss| {
         trace.letters.iter().filter_map(move |message| match message.ending {
             Ending::Lost(event, loss) if loss == wanted => Some(event),
@@ -71,11 +71,11 @@ fn losses(trace: &Trace, shown: &[NarratedPart]) -> Vec<Fault> {
 }
 
 /// Returns the parts at `event`, without the ending, which is about the whole run.
-fn parts_at(shown: &[NarratedPart], event: u32) -> impl Iterator<Item = &NarratedPart> {
+fn parts_at(shown: &[StoryPart], event: u32) -> impl Iterator<Item = &StoryPart> {
     shown.iter().filter(move |part| part.at == Some(event) && part.name != ENDING)
 }
 
-fn is_told(trace: &Trace, shown: &[NarratedPart], fault: Fault) -> bool {
+fn is_told(trace: &Trace, shown: &[StoryPart], fault: Fault) -> bool {
     let mut parts = parts_at(shown, fault.event);
     // If a node crashes in the middle of a step, a part may be about the step alone.
     if fault.kind == FaultKind::Crash && trace.fault_kind(fault.event) != Some(FaultKind::Crash) {
@@ -84,12 +84,12 @@ fn is_told(trace: &Trace, shown: &[NarratedPart], fault: Fault) -> bool {
     parts.next().is_some()
 }
 
-fn tells_crash(trace: &Trace, part: &NarratedPart) -> bool {
+fn tells_crash(trace: &Trace, part: &StoryPart) -> bool {
     part.name == CRASH || trace.statements().crash_parts.contains(&part.name)
 }
 
 /// Tells faults of one kind at consecutive events, at the last of them.
-fn tell(trace: &Trace, shown: &[NarratedPart], burst: &[Fault]) -> NarratedPart {
+fn tell(trace: &Trace, shown: &[StoryPart], burst: &[Fault]) -> StoryPart {
     let Fault { kind, event } = burst[burst.len() - 1];
     let (name, title) = heading(trace, kind, event);
     let event = if kind == FaultKind::Delay { after_open_question(shown, event) } else { event };
@@ -98,7 +98,7 @@ fn tell(trace: &Trace, shown: &[NarratedPart], burst: &[Fault]) -> NarratedPart 
 
 /// Returns the event that decides the question that is open at `event`, or else `event`. Scripts
 /// delay messages to stage the very race that a question is about, which must not interrupt it.
-fn after_open_question(shown: &[NarratedPart], event: u32) -> u32 {
+fn after_open_question(shown: &[StoryPart], event: u32) -> u32 {
     let asked = shown.iter().filter(|part| part.at.is_some_and(|at| at < event));
     let decided = asked.filter_map(|part| part.predict.as_ref()?.answer).map(|(_, at)| at);
     decided.filter(|at| *at > event).min().unwrap_or(event)

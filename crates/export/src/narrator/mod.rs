@@ -8,7 +8,7 @@ mod outcomes;
 mod unrepaired;
 
 use lesson::narration::ENDING;
-use lesson::run::trace::{NarratedPart, Trace};
+use lesson::run::trace::{StoryPart, Trace};
 use sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
@@ -20,35 +20,35 @@ pub use outcomes::outcomes;
 const FAULT_PREFIX: &str = "fault-";
 
 /// Returns every part that the narrator adds to the story of `trace`, in event order.
-pub(crate) fn parts(trace: &Trace) -> Vec<NarratedPart> {
-    let mut all = faults(trace, &trace.beats);
+pub(crate) fn parts(trace: &Trace) -> Vec<StoryPart> {
+    let mut all = faults(trace, &trace.parts);
     all.extend(outcomes(trace));
     sort_by_key(&mut all, |part| part.at);
     all
 }
 
 /// Whether the narrator added `part` to tell a fault, a repair, or the faults that remain.
-pub fn is_about_faults(part: &NarratedPart) -> bool {
+pub fn is_about_faults(part: &StoryPart) -> bool {
     part.name.starts_with(FAULT_PREFIX)
 }
 
 /// Inserts `parts` into `story`, each after the parts that its event has already. Only the ending
 /// stays behind them, because they may be its cause.
-pub fn insert(story: &mut Vec<NarratedPart>, mut parts: Vec<NarratedPart>) {
+pub fn insert(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
     let first_place = story.iter().map(|part| part.place + 1).max().unwrap_or(0);
-    let rank = |part: &NarratedPart| match part.name {
+    let rank = |part: &StoryPart| match part.name {
         ENDING => 1,
         UNREPAIRED => 2,
         _ => 0,
     };
-    let is_early_ending = |told: &NarratedPart| {
+    let is_early_ending = |told: &StoryPart| {
         told.name == ENDING && parts.iter().any(|part| part.at == told.at && rank(part) == 0)
     };
     if let Some(index) = story.iter().position(is_early_ending) {
         parts.push(story.remove(index));
     }
     sort_by_key(&mut parts, rank);
-    story.extend((first_place..).zip(parts).map(|(place, part)| NarratedPart { place, ..part }));
+    story.extend((first_place..).zip(parts).map(|(place, part)| StoryPart { place, ..part }));
     sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.place));
 }
 
@@ -57,6 +57,6 @@ fn is_narrated(trace: &Trace) -> bool {
     trace.live().is_none() && !trace.is_imported()
 }
 
-fn part(name: &'static str, title: &'static str, text: String, event: u32) -> NarratedPart {
-    NarratedPart { name, title, text, at: Some(event), place: 0, predict: None }
+fn part(name: &'static str, title: &'static str, text: String, event: u32) -> StoryPart {
+    StoryPart { name, title, text, at: Some(event), place: 0, predict: None }
 }

@@ -6,20 +6,20 @@ use super::{is_narrated, part};
 use lesson::inspect::Tone;
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{Announcement, NarratedPart, PropertyStatus, Record, RecordKind, Trace};
+use lesson::run::trace::{Announcement, PropertyStatus, Record, RecordKind, StoryPart, Trace};
 
 const GOES_WRONG: &str = "Something goes wrong";
 
 /// Returns the parts about outcomes that the pattern's own story in `trace` leaves out.
-pub fn outcomes(trace: &Trace) -> Vec<NarratedPart> {
+pub fn outcomes(trace: &Trace) -> Vec<StoryPart> {
     if !is_narrated(trace) {
         return Vec::new();
     }
-    if trace.beats.iter().any(|part| part.name != ENDING) {
+    if trace.parts.iter().any(|part| part.name != ENDING) {
         return last_request(trace).into_iter().collect();
     }
     let mut parts = flagged_notes(trace);
-    if trace.beats.is_empty() {
+    if trace.parts.is_empty() {
         add_violations(trace, &mut parts);
         add_deciding_events(trace, &mut parts);
         parts.push(ending(trace));
@@ -37,7 +37,7 @@ pub(super) fn report(caption: &str, record: &Record) -> String {
 }
 
 /// Tells the first flagged note of each fact and tone.
-fn flagged_notes(trace: &Trace) -> Vec<NarratedPart> {
+fn flagged_notes(trace: &Trace) -> Vec<StoryPart> {
     let (mut parts, mut told) = (Vec::new(), Vec::new());
     for (event, record) in (0..).zip(&trace.records) {
         let Some(note) = flagged(record).find(|it| !told.contains(&(it.fact, it.tone))) else {
@@ -62,7 +62,7 @@ fn flagged_notes(trace: &Trace) -> Vec<NarratedPart> {
 
 /// Tells why each guarantee breaks, in the part that its event has already, or else in a new one.
 /// A guarantee about the end of the run is left to the ending.
-fn add_violations(trace: &Trace, parts: &mut Vec<NarratedPart>) {
+fn add_violations(trace: &Trace, parts: &mut Vec<StoryPart>) {
     for verdict in trace.verdicts.iter().filter(|it| it.when != "finally") {
         let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };
         let told = part_at(trace, parts, *event, "violation", GOES_WRONG);
@@ -70,7 +70,7 @@ fn add_violations(trace: &Trace, parts: &mut Vec<NarratedPart>) {
     }
 }
 
-fn add_deciding_events(trace: &Trace, parts: &mut Vec<NarratedPart>) {
+fn add_deciding_events(trace: &Trace, parts: &mut Vec<StoryPart>) {
     for (event, phrase) in trace.stage().deciding_events(trace) {
         let told = part_at(trace, parts, event, phrase.id, phrase.title);
         told.text += &format!(" {}", phrase.text);
@@ -80,11 +80,11 @@ fn add_deciding_events(trace: &Trace, parts: &mut Vec<NarratedPart>) {
 /// Returns the part at `event`. If there is none, inserts one that reports the event.
 fn part_at<'p>(
     trace: &Trace,
-    parts: &'p mut Vec<NarratedPart>,
+    parts: &'p mut Vec<StoryPart>,
     event: u32,
     name: &'static str,
     title: &'static str,
-) -> &'p mut NarratedPart {
+) -> &'p mut StoryPart {
     let index = parts.partition_point(|part| part.at < Some(event));
     if parts.get(index).is_none_or(|part| part.at != Some(event)) {
         let record = trace.record(event);
@@ -95,10 +95,10 @@ fn part_at<'p>(
 
 /// Tells the last request, if no part tells anything that followed from it. A story skips a request
 /// that ends like an earlier one, but a run is usually about its last.
-fn last_request(trace: &Trace) -> Option<NarratedPart> {
+fn last_request(trace: &Trace) -> Option<StoryPart> {
     let request = (0..=trace.last()).rfind(|at| trace.record(*at).kind == RecordKind::Command)?;
     let follows = consequences(trace, request);
-    let own_parts = trace.beats.iter().filter(|part| part.name != ENDING);
+    let own_parts = trace.parts.iter().filter(|part| part.name != ENDING);
     if own_parts.filter_map(|part| part.at).any(|event| follows[event as usize]) {
         return None;
     }

@@ -2,7 +2,7 @@
 
 use super::part;
 use lesson::kit::words::{listed, pluralize};
-use lesson::run::trace::{Ending, NarratedPart, StretchKind, Trace};
+use lesson::run::trace::{Ending, StoryPart, StretchKind, Trace};
 use sim::SortedSet;
 use sim::time::NodeId;
 
@@ -12,7 +12,7 @@ pub(super) const UNREPAIRED: &str = "fault-unrepaired";
 type Connection = (NodeId, NodeId);
 
 /// Returns the part about the faults that last to the end of the run, if there are any.
-pub(super) fn unrepaired(trace: &Trace) -> Option<NarratedPart> {
+pub(super) fn unrepaired(trace: &Trace) -> Option<StoryPart> {
     let (mut down, mut paused, mut cut) = (Vec::new(), Vec::new(), Vec::new());
     for stretch in trace.stretches.iter().filter(|stretch| stretch.to.is_none()) {
         match &stretch.kind {

@@ -90,7 +90,7 @@ impl ImportedRun {
             stretches: self.stretches,
             dials: ClockHistory::default(),
             bars: Vec::new(),
-            beats: Vec::new(),
+            parts: Vec::new(),
             verdicts: Vec::new(),
             interventions: Vec::new(),
             complaints: Vec::new(),

@@ -1,6 +1,6 @@
 //! The facts about a run's story as a whole, such as whether its ending reports a failed request.
 
-use super::trace::{NarratedPart, Trace};
+use super::trace::{StoryPart, Trace};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct StoryDetails {
@@ -17,7 +17,7 @@ impl Trace {
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.
-    pub fn is_declared(&self, part: &NarratedPart) -> bool {
+    pub fn is_declared(&self, part: &StoryPart) -> bool {
         part.place < self.story.declared
     }
 

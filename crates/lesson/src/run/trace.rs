@@ -176,7 +176,7 @@ pub enum StretchKind {
 
 /// A part of the story, as it occurred in a run.
 #[derive(Clone, Debug)]
-pub struct NarratedPart {
+pub struct StoryPart {
     /// The stable id, or the title if the pattern has no ids.
     pub name: &'static str,
     /// The title.
@@ -207,7 +207,7 @@ pub struct Question {
     pub explanation: Option<String>,
 }
 
-impl NarratedPart {
+impl StoryPart {
     /// Returns the reason for the answer to this part's question.
     pub fn explanation(&self) -> Option<&str> {
         self.predict.as_ref()?.explanation.as_deref()
@@ -280,7 +280,7 @@ pub struct Trace {
     /// their start.
     pub bars: Vec<Bar>,
     /// The story's parts: those that occurred, in event order, then those that did not.
-    pub beats: Vec<NarratedPart>,
+    pub parts: Vec<StoryPart>,
     /// The verdict of every property.
     pub verdicts: Vec<Verdict>,
     /// All interventions: those from the link, followed by the script's lines.

@@ -238,7 +238,7 @@ fn a_fault_changes_the_outcomes_only_if_it_lasts_or_loses_a_request() {
 #[test]
 fn the_adaptive_ending_says_how_records_with_equal_stocks_differ() {
     let ending = |query| {
-        let part = run(query).beats.into_iter().find(|part| part.name == "ending");
+        let part = run(query).parts.into_iter().find(|part| part.name == "ending");
         part.expect("an ending").text.replace('\u{a0}', " ")
     };
     for (query, differences) in [

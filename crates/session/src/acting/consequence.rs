@@ -156,14 +156,14 @@ impl Session {
                 let stop = Some(Stop { speed: *speed, ..stop });
                 return Some(Session { speed: *speed, ..self.clone() }.with_stop(stop));
             }
-            (Action::Onward | Action::Beat(1..), Some(stop)) => paused_at(stop.time),
+            (Action::Onward | Action::Part(1..), Some(stop)) => paused_at(stop.time),
             (Action::Onward, None) => self.clone().running_to_next_stop(),
-            (Action::Beat(1..), None) => {
+            (Action::Part(1..), None) => {
                 let next = self.clone().running_to_next_stop();
                 let time = next.clicker.next.map_or(next.intervention_time(), |stop| stop.time);
                 Session { playing: false, ..next }.at_time(time)
             }
-            (Action::Beat(_), _) => {
+            (Action::Part(_), _) => {
                 paused_at(self.previous_stop().unwrap_or(self.intervention_time()))
             }
             _ => return None,

@@ -76,7 +76,7 @@ impl Session {
             Action::TogglePlay | Action::Onward => {
                 Session { playing: !self.playing && !self.is_full(), ..self.clone() }
             }
-            Action::Beat(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
+            Action::Part(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
             Action::AddIntervention(text) => {
                 Session { cue: None, ..self.acted(catalog, clock, text) }
             }

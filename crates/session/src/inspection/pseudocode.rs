@@ -30,8 +30,8 @@ impl Session {
     /// line that the part [declares](lesson::Lesson::part_lines), if it does. Otherwise it
     /// is the [current line](Session::line_now).
     pub fn shown_line(&self) -> Option<&Line> {
-        let here = self.trace.beats.iter().filter(|beat| beat.at == Some(self.cursor));
-        let part = self.part().filter(|part| here.clone().any(|beat| beat.name == part.id));
+        let here = self.trace.parts.iter().filter(|told| told.at == Some(self.cursor));
+        let part = self.part().filter(|part| here.clone().any(|told| told.name == part.id));
         let declared = part.and_then(|part| self.part_lines.iter().find(|(id, _)| *id == part.id));
         let Some((_, name)) = declared else { return self.line_now() };
         let has_name = |line: &&Line| {

@@ -204,7 +204,7 @@ fn tell_chapter(
         Some(FurtherRun::new(lesson, written, (part, event), trace))
     });
     let telling = Rc::new(told.unwrap_or_else(|| Telling::from(written)));
-    trace.beats = match further {
+    trace.parts = match further {
         Some(run) if !is_changed => run.narrated(written, &telling),
         _ => telling.narrated(),
     };

@@ -66,9 +66,9 @@ impl Session {
         self.playing = !self.playing;
         if self.playing {
             // Resuming playback skips an open question.
-            if let Some((beat, _)) = self.question() {
-                let beat = beat.name;
-                self.guesses.insert(beat, Guess::Skipped);
+            if let Some((part, _)) = self.question() {
+                let part = part.name;
+                self.guesses.insert(part, Guess::Skipped);
             }
             if self.tells_finding() && self.has_told_run() {
                 let opening = self.opening();
@@ -103,7 +103,7 @@ impl Session {
         let events: Vec<u32> = if self.hides_story() {
             self.notes.iter().map(|note| note.at).collect()
         } else {
-            self.trace.beats.iter().filter_map(|part| part.at).collect()
+            self.trace.parts.iter().filter_map(|part| part.at).collect()
         };
         let mut events = events.into_iter();
         if by > 0 {

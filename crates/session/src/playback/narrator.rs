@@ -7,7 +7,7 @@ use super::displayed_run::Viewing;
 use super::paced::Drive;
 use crate::tour::{Page, Stop};
 use crate::{Action, Session};
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use view::narration::described;
 
 /// The words below the picture.
@@ -93,7 +93,7 @@ impl Session {
     }
 
     /// Returns the parts that were told last, while the reader steps or pauses after them.
-    pub fn parts_behind(&self) -> Vec<&NarratedPart> {
+    pub fn parts_behind(&self) -> Vec<&StoryPart> {
         // The step that reaches a part still belongs to the way there.
         let is_arriving = self.is_settling() && !self.is_running();
         if !self.follows() || self.narrator() != Narrator::Step && !is_arriving {
@@ -139,7 +139,7 @@ impl Session {
             return true;
         }
         // Other stories have an introduction before their first part, and a result at their end.
-        match self.beat_now() {
+        match self.part_now() {
             Some(_) => self.cursor < self.trace.last(),
             None => self.cursor > self.intro().max(self.setup()),
         }
@@ -158,14 +158,14 @@ impl Session {
 
     /// Returns the actions that play the range to the current part again, if it has one.
     pub fn replay_actions(&self) -> Option<[Action; 2]> {
-        let part = self.beat_now().filter(|part| part.at == Some(self.cursor))?;
+        let part = self.part_now().filter(|part| part.at == Some(self.cursor))?;
         if self.narrator() != Narrator::Part || self.is_at_start() {
             return None;
         }
         let back = match self.place.further_run().filter(|run| run.part == part.place as usize) {
             Some(run) if run.start < self.cursor => Action::Go(run.start),
-            _ if self.part_elsewhere(&Action::Beat(-1)).is_some() => return None,
-            _ => Action::Beat(-1),
+            _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
+            _ => Action::Part(-1),
         };
         Some([back, Action::Onward])
     }

@@ -86,7 +86,7 @@ impl Session {
             }
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
-            Action::Onward | Action::Beat(1..) if self.is_settling() => now.settled(),
+            Action::Onward | Action::Part(1..) if self.is_settling() => now.settled(),
             Action::TogglePlay if self.is_running() => now.at_rest(),
             Action::TogglePlay if self.is_settling() => now.driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {

@@ -11,7 +11,7 @@ use super::plan::{Destination, EventRange};
 use crate::Session;
 use lesson::Direction;
 use lesson::draw::Scene;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::telling::{KeyMoment, Repetition};
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
@@ -124,7 +124,7 @@ impl Session {
 
     /// Returns this resting session as the end of a range.
     pub(super) fn destination(&self) -> Destination {
-        let part = self.beat_now().filter(|part| part.at == Some(self.cursor) && self.follows());
+        let part = self.part_now().filter(|part| part.at == Some(self.cursor) && self.follows());
         let title = match part {
             Some(part) => part.title,
             None => first_sentence(&self.trace.record(self.cursor).text),
@@ -143,8 +143,8 @@ impl Session {
     /// Whether a later part at this event reveals its outcome, as an answer or in a key moment.
     fn reveals_outcome_later(&self) -> bool {
         let mut later = (0..self.pending_parts).map(|it| self.clone().with_pending_parts(it));
-        let mut all_here = self.trace.beats.iter().filter(|part| part.at == Some(self.cursor));
-        let is_answered_here = |part: &NarratedPart| {
+        let mut all_here = self.trace.parts.iter().filter(|part| part.at == Some(self.cursor));
+        let is_answered_here = |part: &StoryPart| {
             part.predict.as_ref().and_then(|it| it.answer).is_some_and(|(_, at)| at == self.cursor)
         };
         self.has_another_part_here()
@@ -154,7 +154,7 @@ impl Session {
     /// Returns the key moment of the part at the cursor. Most keys name a node, so a changed part
     /// has one only if its title and its focus are still the same.
     pub(super) fn key_moment(&self) -> Option<&'static KeyMoment> {
-        self.beat_now().filter(|part| part.at == Some(self.cursor))?;
+        self.part_now().filter(|part| part.at == Some(self.cursor))?;
         let part = self.part()?;
         let moment =
             self.lesson?.story()?.all_key_moments().iter().find(|it| it.part == part.id)?;
@@ -173,7 +173,7 @@ impl Session {
         // A part with a further run may have a place in the chapter's own run too.
         let own = parts.filter(|it| it.further_run("").is_some() == self.is_further_run());
         let is_here = |id: &str| {
-            let mut placed = self.trace.beats.iter().filter(|it| it.at == Some(event));
+            let mut placed = self.trace.parts.iter().filter(|it| it.at == Some(event));
             placed.any(|it| it.name == id) && own.clone().any(|it| it.id == id)
         };
         story.repetitions().iter().filter(|(id, ..)| is_here(id)).collect()

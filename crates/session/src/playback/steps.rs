@@ -73,7 +73,7 @@ impl Session {
             return self.update(catalog, Action::Onward).at_rest();
         }
         if self.has_another_part_here() {
-            let next = self.update(catalog, Action::Beat(1));
+            let next = self.update(catalog, Action::Part(1));
             return next.driven_by(Drive::Step).with_move_in_place(&self);
         }
         if is_at_end {
@@ -131,7 +131,7 @@ impl Session {
 
     fn stepped_back(self, catalog: &Catalog) -> Session {
         if self.steps_back_to_part() {
-            return self.update(catalog, Action::Beat(-1));
+            return self.update(catalog, Action::Part(-1));
         }
         let Some(previous) = self.cursor.checked_sub(1) else { return self };
         let steps = self.steps_from(previous, self.pacing.viewing);
@@ -145,7 +145,7 @@ impl Session {
         let by_event = self.steps_by_event(self.pacing.viewing);
         let leaves_run = is_at_entrance && (self.cursor == 0 || !by_event);
         self.pending_parts + 1 < self.parts_at(self.cursor)
-            || leaves_run && self.part_elsewhere(&Action::Beat(-1)).is_some()
+            || leaves_run && self.part_elsewhere(&Action::Part(-1)).is_some()
     }
 
     /// Whether this is the picture with which a further run begins to play.

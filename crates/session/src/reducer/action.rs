@@ -34,7 +34,7 @@ pub enum Action {
     /// Move this many events forward, or back if negative.
     Step(i32),
     /// Go to the next story part (1) or the previous one (−1).
-    Beat(i32),
+    Part(i32),
     /// Go to the start.
     Home,
     /// Go to the end.

@@ -94,7 +94,7 @@ impl Action {
             self,
             Action::Go(_)
                 | Action::Step(_)
-                | Action::Beat(_)
+                | Action::Part(_)
                 | Action::Home
                 | Action::End
                 | Action::TogglePlay

@@ -28,7 +28,7 @@ impl Session {
                 (None, None) => return None,
             },
             Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
-            Action::Beat(_) => self.part_elsewhere(action)?,
+            Action::Part(_) => self.part_elsewhere(action)?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
             _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,
             _ => return None,

@@ -51,7 +51,7 @@ impl Session {
             }
             Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
             Action::Guess(name, guess) => {
-                let parts = trace.beats.iter().filter(|part| part.name == *name);
+                let parts = trace.parts.iter().filter(|part| part.name == *name);
                 let mut questions = parts.filter_map(|part| part.predict.as_ref());
                 !questions.any(|question| is_answer_to(question, *guess))
             }

@@ -36,10 +36,10 @@ impl Session {
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
-            Action::Onward | Action::TogglePlay | Action::Beat(1..) if self.pending_parts > 0 => {
+            Action::Onward | Action::TogglePlay | Action::Part(1..) if self.pending_parts > 0 => {
                 self.clone().with_pending_parts(self.pending_parts - 1)
             }
-            Action::Beat(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
+            Action::Part(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
                 self.clone().with_pending_parts(self.pending_parts + 1)
             }
             Action::Onward if self.link_after_chapter().is_some() => self
@@ -48,10 +48,10 @@ impl Session {
             Action::Go(at) => self.clone().seek(at),
             Action::Step(by) => self.clone().seek(self.cursor.saturating_add_signed(by)),
             // At either end of the run, seeking would start over with the parts of that event.
-            Action::Beat(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
-            Action::Beat(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
-            Action::Beat(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
-            Action::Beat(by) => self.clone().seek(self.adjacent_part(by)),
+            Action::Part(1..) if self.cursor == self.trace.last() => self.clone().seek(self.cursor),
+            Action::Part(..=-1) if self.cursor == 0 => self.clone().seek(0).at_first_part(),
+            Action::Part(by @ 1..) => self.clone().seek(self.adjacent_part(by)).at_first_part(),
+            Action::Part(by) => self.clone().seek(self.adjacent_part(by)),
             Action::Home => self.clone().seek(0),
             Action::End => self.clone().seek(self.trace.last()),
             Action::TogglePlay => self.clone().toggle_play(),
@@ -77,9 +77,9 @@ impl Session {
                 None if self.showing().is_some() => self.clone().with_showing(None),
                 None => self.clone(),
             },
-            Action::Guess(beat, guess) => {
+            Action::Guess(part, guess) => {
                 let mut next = self.clone();
-                next.guesses.insert(beat, guess);
+                next.guesses.insert(part, guess);
                 next
             }
             Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),

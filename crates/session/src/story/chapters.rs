@@ -109,7 +109,7 @@ impl Session {
     }
 
     fn is_at_last_part(&self) -> bool {
-        let later = &self.trace.beats[self.parts_shown()..];
+        let later = &self.trace.parts[self.parts_shown()..];
         // A teacher's notes keep the reader in the chapter's own run.
         if !self.notes.is_empty() && matches!(self.place, StoryPlace::Chapter(_)) {
             return later.iter().all(|part| part.at.is_none());
@@ -131,8 +131,8 @@ impl Session {
         if let Some(link) = self.link_to_other_run(index) {
             return Some(link);
         }
-        let event = self.trace.beats[index].at?;
-        let number = self.trace.beats[..=index].iter().filter(|it| it.at == Some(event)).count();
+        let event = self.trace.parts[index].at?;
+        let number = self.trace.parts[..=index].iter().filter(|it| it.at == Some(event)).count();
         let at = (number < self.parts_at(event)).then(|| format!("{event}.{number}"))?;
         Some(Link { at: Some(at), ..self.link.clone() })
     }
@@ -194,7 +194,7 @@ impl Session {
 
     /// Returns the number of the chapter's parts at this event.
     pub(crate) fn parts_at(&self, event: u32) -> usize {
-        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        let here = self.trace.parts.iter().filter(|part| part.at == Some(event));
         if self.place.is_in_chapter() && self.follows() { here.count() } else { 0 }
     }
 
@@ -203,7 +203,7 @@ impl Session {
     pub(crate) fn sequels_at(&self, event: u32) -> usize {
         let is_own_run = !self.is_changed() && !self.is_further_run() && self.notes.is_empty();
         let chapter = self.written_chapter().filter(|_| is_own_run && self.parts_at(event) > 1);
-        let last = self.trace.beats.iter().rfind(|part| part.at == Some(event));
+        let last = self.trace.parts.iter().rfind(|part| part.at == Some(event));
         usize::from(chapter.zip(last).is_some_and(|(it, part)| it.is_sequel(part.place as usize)))
     }
 
@@ -228,7 +228,7 @@ impl Session {
     /// stored, and then shows the last part at that event.
     pub(crate) fn parse_part(&self, text: &str) -> Option<(u32, usize)> {
         let (event, number) = split_part(text)?;
-        let here = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        let here = self.trace.parts.iter().filter(|part| part.at == Some(event));
         let is_lost = self.is_changed() && event <= self.trace.last();
         let exists = self.place.is_in_chapter() && (here.count() >= number || is_lost);
         exists.then(|| (event, self.parts_at(event).saturating_sub(number)))
@@ -236,7 +236,7 @@ impl Session {
 
     /// Returns the number of the chapter's parts up to and including the current one.
     pub(crate) fn parts_shown(&self) -> usize {
-        match self.beat_now().filter(|_| self.place.is_in_chapter()) {
+        match self.part_now().filter(|_| self.place.is_in_chapter()) {
             Some(part) => part.place as usize + 1,
             None => self.place.further_run().map_or(0, |run| run.part + 1),
         }

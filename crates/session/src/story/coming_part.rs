@@ -3,7 +3,7 @@
 
 use crate::{Guess, Session};
 use lesson::Direction;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 
 /// The end of an `at` value such as `12.next`: event 12, on the way to the next part.
 const UNDER_WAY: &str = ".next";
@@ -31,12 +31,12 @@ impl Session {
             return None;
         }
         let event = self.next_stop();
-        let is_decided_on_the_way = |part: &NarratedPart| {
+        let is_decided_on_the_way = |part: &StoryPart| {
             let answer = part.predict.as_ref().and_then(|question| question.answer);
             matches!(self.guesses.get(part.name), Some(Guess::Chose(_)))
                 && answer.is_some_and(|(_, decided)| self.cursor < decided && decided <= event)
         };
-        if event <= self.cursor || self.trace.beats.iter().any(is_decided_on_the_way) {
+        if event <= self.cursor || self.trace.parts.iter().any(is_decided_on_the_way) {
             return None;
         }
         self.stops().iter().position(|stop| stop.at == event)
@@ -52,7 +52,7 @@ impl Session {
     /// those of its other cues that are set already.
     pub(crate) fn coming_direction(&self) -> Option<Direction> {
         let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
-        let present = self.direction_at(self.cursor, self.beat_now().map_or("", |part| part.name));
+        let present = self.direction_at(self.cursor, self.part_now().map_or("", |part| part.name));
         let layouts = self.lesson?.story()?.layout_cues();
         direction.cues.retain(|cue| layouts.contains(cue) || present.cues.contains(cue));
         Some(direction)

@@ -31,7 +31,7 @@ impl Session {
     /// Returns the [part that opened this run](Self::detour_origin), if no part is left to go back
     /// to.
     pub(crate) fn before_detour(&self) -> Option<&Link> {
-        let mut events = self.trace.beats.iter().filter_map(|part| part.at);
+        let mut events = self.trace.parts.iter().filter_map(|part| part.at);
         self.detour_origin().filter(|_| events.all(|event| event >= self.cursor))
     }
 

@@ -8,7 +8,7 @@ use export::narrator::is_about_faults;
 use lesson::link::Link;
 use lesson::narration::ENDING;
 use lesson::run::Trace;
-use lesson::run::trace::{NarratedPart, PropertyStatus, RecordKind, Source};
+use lesson::run::trace::{PropertyStatus, RecordKind, Source, StoryPart};
 use lesson::{AnyLesson, Experiment};
 
 /// The `at` value that opens an experiment just before its first stop.
@@ -48,7 +48,7 @@ fn first_own_event(trace: &Trace) -> Option<u32> {
 
 /// Returns the first event that an experiment plays.
 pub(crate) fn first_told_event(trace: &Trace) -> u32 {
-    let parts = trace.beats.iter().filter(|part| part.name != ENDING && !is_about_faults(part));
+    let parts = trace.parts.iter().filter(|part| part.name != ENDING && !is_about_faults(part));
     let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
     first_own_event(trace).or(first_part.min()).unwrap_or(0)
 }
@@ -62,19 +62,19 @@ fn first_violation(trace: &Trace) -> Option<u32> {
 /// The ending always stays.
 pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     let first = first_own_event(trace).unwrap_or(0);
-    trace.beats.retain(|part| part.at.is_none_or(|at| at >= first));
-    let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
-    let is_repeat = |part: &NarratedPart| {
-        story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING).any(|original| {
+    trace.parts.retain(|part| part.at.is_none_or(|at| at >= first));
+    let answer = |part: &StoryPart| part.predict.as_ref()?.answer;
+    let is_repeat = |part: &StoryPart| {
+        story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING).any(|original| {
             let right = |part| answer(part).map(|(option, _)| option);
             (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
         })
     };
     // Keep a repeated part if its event reveals the answer to another part's question, because its
     // text explains that answer.
-    let own = trace.beats.iter().filter(|part| !is_repeat(part));
+    let own = trace.parts.iter().filter(|part| !is_repeat(part));
     let answers: Vec<u32> = own.filter_map(answer).map(|(_, event)| event).collect();
-    trace.beats.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
+    trace.parts.retain(|part| !is_repeat(part) || part.at.is_some_and(|at| answers.contains(&at)));
 }
 
 impl Session {
@@ -110,7 +110,7 @@ impl Session {
     /// guarantee and each failed request. Declared stops end with their own result.
     pub fn experiment_ending(&self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
-        let Some(ending) = self.trace.beats.iter().find(|part| part.name == ENDING) else {
+        let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING) else {
             return Some(result);
         };
         Some(match first_violation(&self.trace) {
@@ -145,9 +145,9 @@ impl Session {
         self.cursor >= last_stop.unwrap_or(self.trace.last())
     }
 
-    pub(crate) fn declared_stops(&self) -> &[NarratedPart] {
+    pub(crate) fn declared_stops(&self) -> &[StoryPart] {
         let has_stops = matches!(self.place, StoryPlace::WithStops { .. } | StoryPlace::Found);
-        if has_stops { &self.trace.beats } else { &[] }
+        if has_stops { &self.trace.parts } else { &[] }
     }
 }
 
@@ -172,13 +172,13 @@ mod tests {
     /// default run `story`. `whole` is the experiment's run with all of its parts. Returns the
     /// number of omitted parts.
     fn assert_keeps_only_new_parts(experiment: &Session, whole: &Trace, story: &Trace) -> usize {
-        let (kept, link) = (&experiment.trace.beats, &experiment.link);
-        let answer = |part: &NarratedPart| part.predict.as_ref()?.answer;
-        let option = |part: &NarratedPart| answer(part).map(|(option, _)| option);
+        let (kept, link) = (&experiment.trace.parts, &experiment.link);
+        let answer = |part: &StoryPart| part.predict.as_ref()?.answer;
+        let option = |part: &StoryPart| answer(part).map(|(option, _)| option);
         let mut dropped = 0;
-        for (part, at) in whole.beats.iter().filter_map(|part| Some((part, part.at?))) {
+        for (part, at) in whole.parts.iter().filter_map(|part| Some((part, part.at?))) {
             let mut originals =
-                story.beats.iter().filter(|it| it.at.is_some() && it.name != ENDING);
+                story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING);
             let original = originals.find(|it| it.name == part.name && it.text == part.text);
             let is_new =
                 original.is_none_or(|it| it.text != part.text || option(it) != option(part));
@@ -228,10 +228,10 @@ mod tests {
             (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
         let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
         drop_repeats(&mut same, &story);
-        assert!(same.beats.iter().all(|part| part.at.is_none() || part.name == ENDING));
-        let all = other.beats.len();
+        assert!(same.parts.iter().all(|part| part.at.is_none() || part.name == ENDING));
+        let all = other.parts.len();
         drop_repeats(&mut other, &story);
-        assert!((1..all).contains(&other.beats.len()), "{} of {all}", other.beats.len());
+        assert!((1..all).contains(&other.parts.len()), "{} of {all}", other.parts.len());
     }
 
     #[test]
@@ -248,7 +248,7 @@ mod tests {
             let Some(first) = links.first() else { continue };
             assert_eq!(open(first.clone()).story_link(), Link::of(name));
             for chapter in storyboard.chapters {
-                let left = open(chapter.link(name)).update(&catalog, Action::Beat(1));
+                let left = open(chapter.link(name)).update(&catalog, Action::Part(1));
                 let away = links.iter().fold(left.clone(), |it, link| visit(&it, link.clone()));
                 let back = visit(&away, away.story_link());
                 assert_eq!(back.place_in_story(), left.place_in_story(), "{}", left.link);

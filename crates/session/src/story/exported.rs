@@ -2,7 +2,7 @@
 
 use crate::Session;
 use export::json::Document;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::telling::{ELSEWHERE, ToldPart};
 use serde::Serialize;
 
@@ -55,7 +55,7 @@ impl Session {
             return self.stops().into_iter().flat_map(|stop| stop.parts).map(stop_part).collect();
         };
         let mut parts = Vec::new();
-        for (part, narrated) in chapter.parts.iter().zip(&self.trace.beats) {
+        for (part, narrated) in chapter.parts.iter().zip(&self.trace.parts) {
             if narrated.at.is_some() || !self.is_further_run() {
                 parts.push(self.exported_part(part, narrated));
             }
@@ -63,7 +63,7 @@ impl Session {
         parts
     }
 
-    fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &NarratedPart) -> ExportedPart<'s> {
+    fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {
         let event = narrated.at.unwrap_or(ELSEWHERE);
         let ToldPart { id, title, text, detail, .. } = part;
         let is_elsewhere = event == ELSEWHERE || part.further_run("").is_some();
@@ -96,7 +96,7 @@ impl Session {
 }
 
 /// Converts a part of a run that is not a chapter.
-fn stop_part(part: &NarratedPart) -> ExportedPart<'_> {
+fn stop_part(part: &StoryPart) -> ExportedPart<'_> {
     let question = part.predict.as_ref().map(|question| ExportedQuestion {
         text: &question.question,
         options: &question.options,

@@ -10,7 +10,7 @@ use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::storyboard::{Chapter, Part, Storyboard};
 use lesson::telling::{ELSEWHERE, Telling, ToldPart};
 use lesson::{AnyLesson, Direction};
@@ -62,7 +62,7 @@ impl FurtherRun {
     }
 
     /// Returns the parts of `chapter` in the unchanged further run. Only its own have an event.
-    pub fn narrated(self, written: &Chapter, chapter: &Telling) -> Vec<NarratedPart> {
+    pub fn narrated(self, written: &Chapter, chapter: &Telling) -> Vec<StoryPart> {
         let own = self.written_part..=written.last_of_run(self.written_part);
         let mut placed = chapter.clone();
         for part in &mut placed.parts {
@@ -75,10 +75,10 @@ impl FurtherRun {
 
     /// Returns the part of `trace` that is shown at `event`. Of several there, it is the one with
     /// this `id`.
-    pub fn part_at<'t>(self, trace: &'t Trace, event: u32, id: &str) -> &'t NarratedPart {
-        let mut reached = trace.beats.iter().filter(|part| part.at.is_some_and(|at| at <= event));
+    pub fn part_at<'t>(self, trace: &'t Trace, event: u32, id: &str) -> &'t StoryPart {
+        let mut reached = trace.parts.iter().filter(|part| part.at.is_some_and(|at| at <= event));
         let named = reached.clone().find(|part| part.at == Some(event) && part.name == id);
-        named.or(reached.next_back()).unwrap_or(&trace.beats[self.part])
+        named.or(reached.next_back()).unwrap_or(&trace.parts[self.part])
     }
 
     /// Returns the scene's display options at `event`, under the part `shown`.
@@ -87,15 +87,15 @@ impl FurtherRun {
         storyboard: &Storyboard,
         chapter: &Telling,
         trace: &Trace,
-        shown: &NarratedPart,
+        shown: &StoryPart,
         event: u32,
     ) -> Direction {
         let part = &chapter.parts[shown.place as usize];
         let own = chapter.direction(storyboard, part.event, part.id);
         let has_cues = shown.at == Some(event) || part.is_lasting;
         let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
-        let earlier = trace.beats.iter().filter_map(|part| part.at).rfind(|at| *at < event);
-        let previous = earlier.filter(|_| trace.beats.iter().any(|part| part.at >= Some(event)));
+        let earlier = trace.parts.iter().filter_map(|part| part.at).rfind(|at| *at < event);
+        let previous = earlier.filter(|_| trace.parts.iter().any(|part| part.at >= Some(event)));
         Direction { cues, losses_after: Some(previous.unwrap_or(self.start)), ..own }
     }
 }
@@ -129,11 +129,11 @@ impl Session {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
-        let event = self.trace.beats[current].at?;
+        let event = self.trace.parts[current].at?;
         let index = match action {
             Action::Onward if self.playing => return None,
-            Action::Onward | Action::Beat(1..) if self.cursor >= event => current + 1,
-            Action::Beat(..=-1) if self.cursor <= event => current.checked_sub(1)?,
+            Action::Onward | Action::Part(1..) if self.cursor >= event => current + 1,
+            Action::Part(..=-1) if self.cursor <= event => current.checked_sub(1)?,
             _ => return None,
         };
         self.link_to_other_run(index)
@@ -143,7 +143,7 @@ impl Session {
     pub(crate) fn link_to_other_run(&self, index: usize) -> Option<Link> {
         let (chapter, pattern) = (self.chapter()?.1, &self.link.pattern);
         let further = chapter.parts.get(index)?.further_run(pattern);
-        if self.is_further_run() && self.trace.beats[index].at.is_some() {
+        if self.is_further_run() && self.trace.parts[index].at.is_some() {
             return None;
         }
         let link = match (further, &self.place) {
@@ -172,7 +172,7 @@ impl Session {
         let part = chapter.telling.parts.iter().position(|it| it.origin == Some(run.written_part));
         if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
             let run = FurtherRun { part, ..run };
-            trace.beats = run.narrated(written, &chapter.telling);
+            trace.parts = run.narrated(written, &chapter.telling);
             self.place = StoryPlace::Further(chapter.clone(), run);
         }
         self

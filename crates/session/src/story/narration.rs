@@ -52,8 +52,8 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
         add_narrator(trace);
         return StoryPlace::Outside;
     };
-    trace.beats = super::found::parts(lesson, link, trace, verdict);
-    let first = trace.beats.iter().find_map(|part| part.at).unwrap_or_default();
+    trace.parts = super::found::parts(lesson, link, trace, verdict);
+    let first = trace.parts.iter().find_map(|part| part.at).unwrap_or_default();
     trace.opening = trace.opening.min(first.saturating_sub(1));
     StoryPlace::Found
 }
@@ -76,28 +76,28 @@ fn experiment(
         return StoryPlace::Experiment(experiment);
     }
     let first_told = experiments::first_told_event(trace);
-    trace.beats = stops;
+    trace.parts = stops;
     StoryPlace::WithStops { experiment, first_told }
 }
 
 /// Adds the shared narrator's parts to the adaptive story of `trace`.
 fn add_narrator(trace: &mut Trace) {
     let outcomes = narrator::outcomes(trace);
-    narrator::insert(&mut trace.beats, outcomes);
-    let faults = narrator::faults(trace, &trace.beats);
-    narrator::insert(&mut trace.beats, faults);
+    narrator::insert(&mut trace.parts, outcomes);
+    let faults = narrator::faults(trace, &trace.parts);
+    narrator::insert(&mut trace.parts, faults);
 }
 
 /// Like [`add_narrator`], but leaves out what an experiment does not need.
 pub(crate) fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
     let outcomes = narrator::outcomes(trace);
-    narrator::insert(&mut trace.beats, outcomes);
+    narrator::insert(&mut trace.parts, outcomes);
     if lesson.storyboard().is_some() {
         experiments::drop_repeats(trace, &lesson.run(&Link::of(trace.pattern)));
     }
     // An experiment opens with its instructions, which an earlier part would replace.
     let first = experiments::first_told_event(trace);
-    let mut faults = narrator::faults(trace, &trace.beats);
+    let mut faults = narrator::faults(trace, &trace.parts);
     faults.retain(|part| part.at >= Some(first));
-    narrator::insert(&mut trace.beats, faults);
+    narrator::insert(&mut trace.parts, faults);
 }

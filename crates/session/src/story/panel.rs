@@ -3,7 +3,7 @@
 
 use super::predictions::Question;
 use crate::{Guess, Session};
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 
 /// A graded answer.
 #[derive(Clone, Debug)]
@@ -35,7 +35,7 @@ pub struct Page<'s> {
     /// The total number of stops.
     pub of: usize,
     /// The parts to show.
-    pub parts: Vec<&'s NarratedPart>,
+    pub parts: Vec<&'s StoryPart>,
     /// The answers graded during the reader's last move, or since the current stop.
     pub judged: Vec<GradedAnswer<'s>>,
     /// The question that the reader has yet to answer, or that the run has yet to decide.
@@ -122,7 +122,7 @@ impl Session {
     }
 
     /// Returns the reason that a chapter gives for the answer to this part's question.
-    pub(super) fn quiz_reason(&self, part: &NarratedPart) -> Option<&str> {
+    pub(super) fn quiz_reason(&self, part: &StoryPart) -> Option<&str> {
         let (_, chapter) = self.chapter()?;
         Some(&chapter.parts.get(part.place as usize)?.quiz.as_ref()?.reason)
     }
@@ -134,9 +134,9 @@ impl Session {
     /// result is `None`.
     fn reason(
         &self,
-        asking: &NarratedPart,
+        asking: &StoryPart,
         event: u32,
-        shown: &mut Vec<&NarratedPart>,
+        shown: &mut Vec<&StoryPart>,
     ) -> Option<String> {
         let reason = match asking.explanation() {
             Some(reason) => reason.to_string(),
@@ -151,7 +151,7 @@ impl Session {
     /// Returns the text of the first story part at `event`, or else the event's notes. They explain
     /// the answer to a question that was declared without explanations.
     fn text_at(&self, event: u32) -> Option<String> {
-        let parts = self.trace.beats.iter().filter(|part| part.at == Some(event));
+        let parts = self.trace.parts.iter().filter(|part| part.at == Some(event));
         if let Some(part) = parts.min_by_key(|part| part.place) {
             return Some(part.text.clone());
         }

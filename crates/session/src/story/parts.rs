@@ -3,50 +3,50 @@
 
 use crate::Session;
 use export::narrator::is_about_faults;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use sim::sorted::sort_by_key;
 
 impl Session {
     /// Returns the current story part.
-    pub fn beat_now(&self) -> Option<&NarratedPart> {
-        let past = |part: &&NarratedPart| part.at.is_some_and(|at| at <= self.cursor);
-        self.trace.beats.iter().rev().filter(past).nth(self.pending_parts)
+    pub fn part_now(&self) -> Option<&StoryPart> {
+        let past = |part: &&StoryPart| part.at.is_some_and(|at| at <= self.cursor);
+        self.trace.parts.iter().rev().filter(past).nth(self.pending_parts)
     }
 
     /// Returns the story parts in an order that does not give away what happens next. Parts that
     /// have occurred come first, in event order. Those that may still occur follow in the pattern's
     /// declared order. Parts that are already known not to occur come last. A part about a fault
     /// is listed only once it has occurred.
-    pub fn beats_now(&self) -> Vec<&NarratedPart> {
-        let mut beats: Vec<&NarratedPart> = self.trace.beats.iter().collect();
-        beats.retain(|part| !is_about_faults(part) || part.at <= Some(self.cursor));
-        sort_by_key(&mut beats, |part| match part.at {
+    pub fn parts_now(&self) -> Vec<&StoryPart> {
+        let mut parts: Vec<&StoryPart> = self.trace.parts.iter().collect();
+        parts.retain(|part| !is_about_faults(part) || part.at <= Some(self.cursor));
+        sort_by_key(&mut parts, |part| match part.at {
             Some(at) if at <= self.cursor => (0, at, part.place),
             _ if self.missed(part) => (2, 0, part.place),
             _ => (1, 0, part.place),
         });
-        beats
+        parts
     }
 
     /// Whether the page may reveal that `part` does not occur in this run. Doing so early would be
     /// a spoiler. It is allowed at the end of the run. It is also allowed after a later part has
     /// occurred, unless a question is open.
-    pub fn missed(&self, part: &NarratedPart) -> bool {
+    pub fn missed(&self, part: &StoryPart) -> bool {
         let is_at_end = self.cursor == self.trace.last();
-        let past = |other: &NarratedPart| {
+        let past = |other: &StoryPart| {
             let is_later = other.place > part.place && self.trace.is_declared(other);
             is_later && other.at.is_some_and(|at| at <= self.cursor)
         };
         part.at.is_none()
-            && (is_at_end || !self.has_open_question() && self.trace.beats.iter().any(past))
+            && (is_at_end || !self.has_open_question() && self.trace.parts.iter().any(past))
     }
 
     /// Whether `part` is current: the cursor has reached its event, but no later event that has a
     /// part. Parts that share an event are all current. A part about a fault does not count, so a
     /// reader can crash a node and then answer the question, unless the script has gone on by then.
-    pub(crate) fn is_current_part(&self, part: &NarratedPart) -> bool {
-        let now = self.beat_now().and_then(|now| now.at);
-        let mut others = self.trace.beats.iter().filter(|other| !is_about_faults(other));
+    pub(crate) fn is_current_part(&self, part: &StoryPart) -> bool {
+        let now = self.part_now().and_then(|now| now.at);
+        let mut others = self.trace.parts.iter().filter(|other| !is_about_faults(other));
         let is_over = others.any(|other| part.at < other.at && other.at <= now);
         let is_outdated =
             part.at.zip(now).is_some_and(|(at, now)| self.script_lines_between(at, now));

@@ -11,14 +11,14 @@
 
 use crate::reducer::stale_ids::is_answer_to;
 use crate::{Action, Guess, Session};
-use lesson::run::trace::{self, NarratedPart};
+use lesson::run::trace::{self, StoryPart};
 use sim::sorted::sort_by_key;
 
 /// A question that the story has reached.
 #[derive(Copy, Clone, Debug)]
 pub struct Question<'s> {
     /// The story part that asks the question.
-    pub told: &'s NarratedPart,
+    pub told: &'s StoryPart,
     /// The question's text and options.
     pub puzzle: &'s trace::Question,
     /// The reader's answer.
@@ -51,7 +51,7 @@ pub struct Predictions<'s> {
 impl Session {
     /// Returns the open question, if any. A question is open until the reader answers it, the run
     /// reveals its answer, or the story moves past it.
-    pub fn question(&self) -> Option<(&NarratedPart, &trace::Question)> {
+    pub fn question(&self) -> Option<(&StoryPart, &trace::Question)> {
         let now = self.predictions().now.filter(|_| self.follows() && !self.is_settling())?;
         (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
     }
@@ -98,7 +98,7 @@ impl Session {
         let now = now.or_else(|| {
             let decided_at = |question: &Question| question.answer.map(|(_, event)| event);
             let last = (0..reached.len()).max_by_key(|at| decided_at(&reached[*at]))?;
-            let part_event = self.beat_now().and_then(|part| part.at);
+            let part_event = self.part_now().and_then(|part| part.at);
             (part_event <= decided_at(&reached[last])).then_some(last)
         });
         let now = now.map(|at| reached.remove(at));
@@ -131,7 +131,7 @@ impl Session {
     /// Returns the questions reached so far, in order.
     fn reached(&self) -> impl Iterator<Item = Question<'_>> {
         let seen = |event: u32| event <= self.cursor;
-        let past = self.trace.beats.iter().filter(move |part| part.at.is_some_and(seen));
+        let past = self.trace.parts.iter().filter(move |part| part.at.is_some_and(seen));
         // A part may wait behind another at its event, and so may the answer that it shows.
         let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
         past.filter(move |part| (part.place as usize) < shown).filter_map(move |part| {
@@ -202,9 +202,9 @@ mod tests {
         let ways: [Navigation; 4] = [
             ("by steps", |_| Action::Step(1)),
             ("playing", |session| if session.playing { Action::Tick } else { Action::TogglePlay }),
-            ("by parts of the story", |_| Action::Beat(1)),
+            ("by parts of the story", |_| Action::Part(1)),
             ("by jumps", |session| {
-                if session.cursor.is_multiple_of(7) { Action::Step(5) } else { Action::Beat(1) }
+                if session.cursor.is_multiple_of(7) { Action::Step(5) } else { Action::Part(1) }
             }),
         ];
         stories(|catalog, link| {
@@ -218,7 +218,7 @@ mod tests {
                     let shown = session.predictions();
                     let graded = shown.judged.iter().chain(&shown.now);
                     let graded = graded.filter(|question| question.verdict().is_some()).count();
-                    let due = session.trace.beats.iter().filter(|part| {
+                    let due = session.trace.parts.iter().filter(|part| {
                         let answer = part.predict.as_ref().and_then(|puzzle| puzzle.answer);
                         session.guesses.contains_key(part.name)
                             && answer.is_some_and(|(_, event)| event <= session.cursor)
@@ -228,7 +228,7 @@ mod tests {
                     assert_eq!(session.verdicts(), due, "{way}: {link}");
                 }
                 assert_eq!(session.verdicts(), guess_count(&session), "{way}: {link} at its end");
-                let asked = session.trace.beats.iter().filter(|part| part.predict.is_some());
+                let asked = session.trace.parts.iter().filter(|part| part.predict.is_some());
                 if way != "by jumps" {
                     assert_eq!(
                         guess_count(&session),
@@ -251,7 +251,7 @@ mod tests {
             assert!(session.question().is_some(), "{link}: nothing is asked");
             let mut session = answered(&catalog, session);
             let part_name = *session.guesses.iter().next().expect("an answer").0;
-            let part = session.trace.beats.iter().find(|part| part.name == part_name);
+            let part = session.trace.parts.iter().find(|part| part.name == part_name);
             let answer = part.and_then(|part| part.predict.as_ref()?.answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {

@@ -8,7 +8,7 @@
 //! shows whether the answer was right and why.
 
 use crate::{Guess, Session};
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::telling::ELSEWHERE;
 use sim::sorted::sort_by_key;
 
@@ -20,7 +20,7 @@ pub struct Stop<'s> {
     /// The event.
     pub at: u32,
     /// The parts, in declared order.
-    pub parts: Vec<&'s NarratedPart>,
+    pub parts: Vec<&'s StoryPart>,
 }
 
 impl Session {
@@ -44,8 +44,8 @@ impl Session {
 
     /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
     pub fn stops(&self) -> Vec<Stop<'_>> {
-        let mut parts: Vec<(u32, &NarratedPart)> =
-            self.trace.beats.iter().filter_map(|part| Some((part.at?, part))).collect();
+        let mut parts: Vec<(u32, &StoryPart)> =
+            self.trace.parts.iter().filter_map(|part| Some((part.at?, part))).collect();
         sort_by_key(&mut parts, |(at, part)| (*at, part.place));
         let mut stops: Vec<Stop<'_>> = Vec::new();
         for (at, part) in parts {
@@ -63,16 +63,16 @@ impl Session {
         if !self.place.is_in_chapter() {
             return self.stops();
         }
-        let at = |part: &NarratedPart| part.at.or(self.place.further_run().map(|run| run.event));
+        let at = |part: &StoryPart| part.at.or(self.place.further_run().map(|run| run.event));
         let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
-        self.trace.beats.iter().map(stop).collect()
+        self.trace.parts.iter().map(stop).collect()
     }
 
     /// Whether playback stops at this event, for a note, a story part or a graded answer.
     pub(crate) fn stops_at(&self, at: u32) -> bool {
         self.has_stopping_note(at)
             || !self.hides_story()
-                && self.trace.beats.iter().any(|part| {
+                && self.trace.parts.iter().any(|part| {
                     let answer = part.predict.as_ref().and_then(|question| question.answer);
                     let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
                     part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
@@ -82,7 +82,7 @@ impl Session {
     /// Returns the next event at which playback stops.
     pub fn next_stop(&self) -> u32 {
         let last = self.trace.last();
-        let parts = self.trace.beats.iter().flat_map(|part| {
+        let parts = self.trace.parts.iter().flat_map(|part| {
             let answer = part.predict.as_ref().and_then(|question| question.answer);
             [part.at, answer.map(|(_, event)| event)]
         });
@@ -96,7 +96,7 @@ impl Session {
     ///
     /// The range starts earlier if that is needed to show where its last message was sent.
     pub fn part_range(&self) -> Option<(u32, u32)> {
-        let stops = self.trace.beats.iter().filter_map(|part| part.at);
+        let stops = self.trace.parts.iter().filter_map(|part| part.at);
         stops.clone().next().filter(|_| self.follows())?;
         // While a question is open, the range is the part that led up to the question.
         let asked_at = self.question().and_then(|(part, _)| part.at);
@@ -216,7 +216,7 @@ mod tests {
         let mut position_counts = [0; 4];
         for lesson in catalog().iter() {
             let session = open(&format!("{}?seed=1", lesson.about().name));
-            for question in session.trace.beats.iter().filter_map(|part| part.predict.as_ref()) {
+            for question in session.trace.parts.iter().filter_map(|part| part.predict.as_ref()) {
                 let (order, Some((right, _))) = (session.option_order(question), question.answer)
                 else {
                     continue;

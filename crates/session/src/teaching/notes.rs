@@ -108,7 +108,7 @@ impl Session {
     pub fn notes_now(&self) -> &[Note] {
         let reached = self.notes.partition_point(|note| note.at <= self.cursor);
         let Some(last) = self.notes[..reached].last() else { return &[] };
-        let part_event = self.beat_now().and_then(|part| part.at).filter(|_| self.follows());
+        let part_event = self.part_now().and_then(|part| part.at).filter(|_| self.follows());
         if part_event.is_some_and(|at| at > last.at) {
             return &[];
         }

@@ -156,7 +156,7 @@ fn a_cut_is_stored_in_the_link() {
 #[test]
 fn the_order_of_the_story_gives_nothing_away() {
     let titles = |text: &str| -> Vec<&'static str> {
-        open(text).beats_now().iter().map(|part| part.title).collect()
+        open(text).parts_now().iter().map(|part| part.title).collect()
     };
     // In the second run, the write is refused for lack of acknowledgments. At the start of the run,
     // the order of the story's parts must not reveal that.
@@ -172,7 +172,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
     {
         let session = open(text);
         // The question of the `write` part assumes that a clinic is down.
-        let write = session.trace.beats.iter().find(|part| part.name == "write").expect("a part");
+        let write = session.trace.parts.iter().find(|part| part.name == "write").expect("a part");
         let crashed = session
             .trace
             .stretches
@@ -185,7 +185,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
 #[test]
 fn free_play_asks_nothing_and_leads_back() {
     let catalog = catalog();
-    let tour = after("quorum", &[Action::Beat(1)]);
+    let tour = after("quorum", &[Action::Part(1)]);
     let crash = Action::AddIntervention("crash.B".to_string());
     let mut free = [Action::Explore, crash, Action::TogglePlay]
         .into_iter()
@@ -252,19 +252,19 @@ fn a_part_that_was_passed_over_is_no_longer_announced() {
     let link = "two-phase-commit?seed=1";
     let session = open(link);
     let trace = &session.trace;
-    let absent: Vec<_> = trace.beats.iter().filter(|part| part.at.is_none()).collect();
+    let absent: Vec<_> = trace.parts.iter().filter(|part| part.at.is_none()).collect();
     assert!(!absent.is_empty(), "a story in which nothing is left out shows nothing");
     for at in 0..=trace.last() {
         let session = open(&format!("{link}&at={at}"));
         for part in &absent {
             let later = trace
-                .beats
+                .parts
                 .iter()
                 .any(|other| other.place > part.place && other.at.is_some_and(|there| there <= at));
             let known = at == trace.last() || later && !session.has_open_question();
             assert_eq!(session.missed(part), known, "event {at}: {}", part.title);
         }
-        let order = session.beats_now();
+        let order = session.parts_now();
         let first = order.iter().position(|part| session.missed(part)).unwrap_or(order.len());
         assert!(order[first..].iter().all(|part| session.missed(part)), "event {at}");
     }

@@ -195,7 +195,7 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
     for _ in 0..2 * session.trace.last() {
         session = play_out(session);
         if session.cursor < session.trace.last() {
-            assert!(session.trace.beats.iter().any(|part| part.at == Some(session.cursor)));
+            assert!(session.trace.parts.iter().any(|part| part.at == Some(session.cursor)));
             stops += 1;
             session = session.update(&catalog, Action::TogglePlay);
         }

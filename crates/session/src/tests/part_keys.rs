@@ -7,7 +7,7 @@ fn step_to_the_end(mut session: Session, by: i32) -> Session {
     let catalog = catalog();
     let mut seen = Vec::new();
     loop {
-        let next = session.update(&catalog, Action::Beat(by));
+        let next = session.update(&catalog, Action::Part(by));
         if next.link == session.link {
             return next;
         }

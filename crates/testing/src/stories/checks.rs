@@ -21,7 +21,7 @@ const HARMLESS_FIT: usize = 85;
 /// Returns the parts that the run of `session` shows, each with its event in that run.
 pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
     let parts = &chapter(session).parts;
-    let shown = session.trace.beats.iter().filter_map(|part| Some((part.at?, part.place)));
+    let shown = session.trace.parts.iter().filter_map(|part| Some((part.at?, part.place)));
     let all = shown.map(|(event, place)| (event, &parts[place as usize]));
     let is_own_run = session.is_prepared() && !session.is_further_run();
     all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
@@ -119,7 +119,7 @@ impl Subject {
             }
             faults.extend(form_faults(session, part));
         }
-        for part in &trace.beats {
+        for part in &trace.parts {
             let (Some(question), Some(event)) = (&part.predict, part.at) else { continue };
             let (answer, decided) = question.answer.expect("a part that answers");
             let asked =

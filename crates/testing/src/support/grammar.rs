@@ -67,7 +67,7 @@ pub fn texts(trace: &Trace) -> Vec<String> {
         all.push(record.text.clone());
         all.extend(record.notes.iter().map(|note| note.text.clone()));
     }
-    all.extend(trace.beats.iter().map(|part| part.text.clone()));
+    all.extend(trace.parts.iter().map(|part| part.text.clone()));
     all.extend(trace.bars.iter().map(|bar| bar.what.words.clone()));
     for verdict in &trace.verdicts {
         all.extend(verdict.promised.clone().err());

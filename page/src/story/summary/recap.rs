@@ -20,11 +20,11 @@ const RECAP_PARTS: usize = 3;
 /// parts if they all occurred. Otherwise they are the run's last few parts.
 fn recap_parts(session: &Session) -> Vec<KeyMoment> {
     let parts = key_moments(session.declared.about.name);
-    let to_moment = |part: &lesson::run::trace::NarratedPart| {
+    let to_moment = |part: &lesson::run::trace::StoryPart| {
         let (title, text) = (part.title.to_string(), part.text.clone());
         Some(KeyMoment { title, text, at: part.at? })
     };
-    let story_parts = || session.trace.beats.iter();
+    let story_parts = || session.trace.parts.iter();
     let key_parts: Vec<KeyMoment> = parts
         .iter()
         .filter_map(|(_, name)| to_moment(story_parts().find(|part| part.name == *name)?))

@@ -31,12 +31,12 @@ fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     let PropertyStatus::Broken(failure, _) = end.found_verdict().unwrap().standing else {
         panic!("{} holds", start.link)
     };
-    let told = start.trace.beats.iter().find(|part| part.name == "found-failure");
+    let told = start.trace.parts.iter().find(|part| part.name == "found-failure");
     assert_eq!(told.and_then(|part| part.at), Some(failure), "{}", start.link);
     assert!(!end.trace.record(end.cursor).breaks.is_empty(), "{}", start.link);
     assert_eq!(end.found_time(), open(found).found_time());
     assert!(clips.iter().all(|session| session.question().is_none()));
-    assert!(start.trace.beats.iter().all(|part| part.title != "What is not repaired"));
+    assert!(start.trace.parts.iter().all(|part| part.title != "What is not repaired"));
     let read = clips.iter().filter(|it| it.is_reading()).map(|it| it.cursor);
     let stops: Vec<u32> = start.stops().iter().map(|stop| stop.at).collect();
     assert!(read.chain([end.cursor]).eq(stops), "{} does not rest at each part", start.link);
@@ -55,7 +55,7 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
     let link = "quorum?r=2&w=2&latency=constant&skip=all&note=breaks.fresh\
                 &do=1ms.split.A,B~2ms.write.A.latex~100ms.read.D";
     let session = at(link);
-    let parts = &session.trace.beats;
+    let parts = &session.trace.parts;
     let titles: Vec<_> = parts.iter().map(|part| part.title).collect();
     let write = "Doctor 1 records “latex” at Clinic A";
     let read = "Doctor 2 opens the chart at Clinic D";

@@ -176,7 +176,7 @@ fn named_values(trace: &Trace, row: &Row, event: u32) -> Vec<String> {
 /// or it is not true of each of its events.
 fn subtitle_faults(caption: &Caption, arrived: &Session, room: Room) -> Vec<String> {
     let (events, session) = (caption.events(), &caption.sessions[0]);
-    let is_title = |words: &&String| arrived.trace.beats.iter().any(|it| it.title == *words);
+    let is_title = |words: &&String| arrived.trace.parts.iter().any(|it| it.title == *words);
     let Some((words, first)) =
         caption.words.as_ref().filter(|it| !is_title(it)).zip(events.first())
     else {

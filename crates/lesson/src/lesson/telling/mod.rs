@@ -47,7 +47,7 @@ pub(super) use part::pieces;
 use super::direction::Direction;
 use super::storyboard::{Chapter, Storyboard};
 use crate::link::Link;
-use crate::run::trace::{self, NarratedPart};
+use crate::run::trace::{self, StoryPart};
 
 /// The start of the ids of the session's parts about the reader's faults. They may stand between a
 /// question and its answer.
@@ -163,8 +163,8 @@ impl Telling {
     }
 
     /// Converts the parts to the type in which a trace stores its story.
-    pub fn narrated(&self) -> Vec<NarratedPart> {
-        let narrate = |(index, part): (usize, &ToldPart)| NarratedPart {
+    pub fn narrated(&self) -> Vec<StoryPart> {
+        let narrate = |(index, part): (usize, &ToldPart)| StoryPart {
             name: part.id,
             title: part.title,
             text: part.pieces().map(|(piece, _)| piece).collect(),

@@ -297,7 +297,7 @@ impl TraceBuilder {
             stretches: self.stretches,
             dials: self.clock_history,
             bars: self.bars.all,
-            beats: parts,
+            parts,
             verdicts: details.verdicts,
             interventions: self.interventions,
             complaints: truncate_complaints(self.complaints),

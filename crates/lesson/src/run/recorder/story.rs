@@ -11,7 +11,7 @@ use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
-use crate::run::trace::{NarratedPart, PropertyStatus, Verdict};
+use crate::run::trace::{PropertyStatus, StoryPart, Verdict};
 use sim::machines::{Devices, machine_name};
 use sim::protocol::Role;
 use sim::sorted::sort_by_key;
@@ -51,7 +51,7 @@ pub(super) struct Story {
     phrases: Phrases,
     /// One entry for each declared part, whether or not it has occurred, and then the parts that
     /// were told again.
-    parts: Vec<NarratedPart>,
+    parts: Vec<StoryPart>,
     /// The outcomes that have been told, each with the index of its part.
     outcomes: Vec<(usize, &'static str)>,
     /// The node of each request that was lost because that node was down. It leaves no note.
@@ -156,7 +156,7 @@ impl Story {
         let phrase = find(name, self.phrases.parts);
         let (title, absent) = phrase.map_or((name, absent), |it| (it.title, it.text));
         let text = absent.to_string();
-        self.parts.push(NarratedPart { name, title, text, at: None, place: 0, predict: None });
+        self.parts.push(StoryPart { name, title, text, at: None, place: 0, predict: None });
     }
 
     fn apply(&mut self, told: Vec<Telling>, event: u32) {
@@ -164,7 +164,7 @@ impl Story {
             self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
             let part = &mut self.parts[beat];
             if part.at.is_some() {
-                let again = NarratedPart { text, at: Some(event), predict: None, ..*part };
+                let again = StoryPart { text, at: Some(event), predict: None, ..*part };
                 self.parts.push(again);
             } else {
                 (part.at, part.text) = (Some(event), text);
@@ -216,15 +216,15 @@ impl Story {
             sentences.push("No guarantee was broken in this run.".to_string());
         }
         let (text, at) = (sentences.join(" "), Some(last));
-        self.parts.push(NarratedPart { name: ENDING, title, text, at, place: 0, predict: None });
+        self.parts.push(StoryPart { name: ENDING, title, text, at, place: 0, predict: None });
     }
 
     /// Returns the parts that occurred in event order, followed by those that did not.
-    pub(super) fn into_parts(self) -> (Vec<NarratedPart>, StoryDetails) {
+    pub(super) fn into_parts(self) -> (Vec<StoryPart>, StoryDetails) {
         let Story { mut parts, mut details, .. } = self;
         // For a part that did not occur, `text` is a hint on how to trigger it. Drop such a part if
         // it has no hint.
-        let is_listed = |part: &NarratedPart| part.at.is_some() || !part.text.is_empty();
+        let is_listed = |part: &StoryPart| part.at.is_some() || !part.text.is_empty();
         let declared = parts.iter().take(details.declared as usize);
         details.declared = declared.filter(|part| is_listed(part)).count() as u32;
         parts.retain(is_listed);

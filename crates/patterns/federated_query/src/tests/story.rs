@@ -44,7 +44,7 @@ fn the_default_story_is_the_scenario() {
 fn questions_are_answered_by_the_run() {
     let answers = |query: &str| -> Vec<(&str, Option<usize>)> {
         let trace = run(query);
-        let asked = trace.beats.iter().filter_map(|part| Some((part.name, part.predict.as_ref()?)));
+        let asked = trace.parts.iter().filter_map(|part| Some((part.name, part.predict.as_ref()?)));
         asked.map(|(id, question)| (id, question.answer.map(|(answer, _)| answer))).collect()
     };
     let all = |split, lost, sells| {
@@ -63,7 +63,7 @@ fn the_hedge_question_ignores_other_missing_sources() {
     let query = "hedge=p95&freshness=1s&skip=all&do=1.9s.crash.FB2~1.9s.crash.FA1~2s.ask.M";
     assert_eq!(results(query)[0].1.absent.len(), 1);
     let trace = run(query);
-    let hedge = trace.beats.iter().find(|part| part.name == "hedge").expect("the part occurs");
+    let hedge = trace.parts.iter().find(|part| part.name == "hedge").expect("the part occurs");
     let answer = hedge.predict.as_ref().and_then(|question| question.answer);
     assert_eq!(answer.map(|(option, _)| option), Some(0));
 }
@@ -88,7 +88,7 @@ fn the_result_caption_states_the_sequential_latency() {
     let parallel = run("latency=constant");
     let sequential = run("latency=constant&execution=sequential");
     for trace in [&parallel, &sequential] {
-        let split = trace.beats.iter().find(|part| part.name == "split").expect("the part occurs");
+        let split = trace.parts.iter().find(|part| part.name == "split").expect("the part occurs");
         let answer = split.predict.as_ref().and_then(|question| question.answer);
         assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
@@ -261,7 +261,7 @@ fn the_story_says_when_a_missing_rule_does_harm() {
 #[test]
 fn the_story_parts_follow_the_settings() {
     let ids = |query: &str| -> Vec<&'static str> {
-        run(query).beats.iter().map(|part| part.name).collect()
+        run(query).parts.iter().map(|part| part.name).collect()
     };
     let central = ids("centralised=on");
     assert!(central.contains(&"copied") && central.contains(&"from-copy"), "{central:?}");

@@ -320,7 +320,7 @@ fn a_request_that_never_ends_has_an_outcome() {
 
 /// Returns the adaptive story's parts about results with old prices, each with its event.
 fn old_prices(trace: &Trace) -> Vec<(u32, &str)> {
-    let parts = trace.beats.iter().filter(|it| it.text.contains("before the sudden change"));
+    let parts = trace.parts.iter().filter(|it| it.text.contains("before the sudden change"));
     parts.filter_map(|part| Some((part.at?, part.text.as_str()))).collect()
 }
 
@@ -329,7 +329,7 @@ fn the_adaptive_story_blames_only_a_feed_that_the_result_depends_on() {
     for query in ["centralised=on&freshness=1s&seed=15", "freshness=60s&seed=15"] {
         let trace = run(query);
         assert!(!old_prices(&trace)[0].1.contains('$'), "{query}");
-        assert!(trace.beats.iter().all(|it| it.name != "within-bound" || it.at.is_none()));
+        assert!(trace.parts.iter().all(|it| it.name != "within-bound" || it.at.is_none()));
     }
     assert!(old_prices(&run("centralised=on"))[0].1.contains('$'));
 }

@@ -42,7 +42,7 @@ fn the_default_link_runs_the_scenario() {
     assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
     assert!(matches!(property_status(&observed, TAKEOVER), PropertyStatus::Reached(_)));
     assert_eq!(observed.end, End::Settled);
-    let occurred = observed.beats.iter().filter(|part| part.at.is_some());
+    let occurred = observed.parts.iter().filter(|part| part.at.is_some());
     let questions = occurred.filter_map(|part| part.predict.as_ref());
     let answers: Vec<usize> =
         questions.filter_map(|question| question.answer).map(|(at, _)| at).collect();
@@ -139,7 +139,7 @@ fn claim_4_two_prices_without_leases() {
 #[test]
 fn a_node_without_the_lease_has_to_ask_for_the_price() {
     let observed = observe("");
-    let part = observed.beats.iter().find(|part| part.name == "update").expect("a part");
+    let part = observed.parts.iter().find(|part| part.name == "update").expect("a part");
     let known = [price("$95", Some("lease")), price("?", Some("no lease"))];
     assert_eq!(pictures(&observed, part.at.expect("it comes")), known);
     let answer = part.predict.as_ref().and_then(|question| question.answer);

@@ -49,7 +49,7 @@ fn a_prepared_write_finishes_before_the_release() {
     first!(observed, "T1", Note::Traded { at: B, price: 95, .. });
     assert_eq!(metric(&observed, "stale_trades"), Some(0.0));
     assert_no_write_after_loss(query);
-    let part = observed.beats.iter().find(|part| part.name == "give-back");
+    let part = observed.parts.iter().find(|part| part.name == "give-back");
     assert!(part.is_some_and(|part| part.at.is_some()));
 }
 

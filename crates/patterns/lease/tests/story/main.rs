@@ -202,7 +202,7 @@ fn a_slow_clock_misleads_a_trader_only_beyond_the_margin() {
 #[test]
 fn the_adaptive_ending_calls_only_the_older_price_outdated() {
     let trace = lease::guide::lesson().run(&link(paused!("fencing=off")));
-    let ending = &trace.beats.iter().find(|part| part.name == "ending").expect("an ending").text;
+    let ending = &trace.parts.iter().find(|part| part.name == "ending").expect("an ending").text;
     assert!(ending.contains("outdated price, $95") && !ending.contains("price, $96"), "{ending}");
 }
 

@@ -48,7 +48,7 @@ fn an_add_that_reads_an_outdated_chart_breaks_the_guarantees_and_the_loss_is_tol
             assert!(part_text(&trace, part).is_some_and(|it| it.contains("latex")), "{part}");
         }
         assert!(ending(&trace).contains("is lost"));
-        assert!(trace.beats.iter().all(|part| !part.text.contains("is up to date")));
+        assert!(trace.parts.iter().all(|part| !part.text.contains("is up to date")));
         let scene = view::stage::scene(&trace, trace.last(), Room::Wide, &Direction::default());
         let scene = scene.expect("a scene");
         let shapes = &scene.item("reader-speech").expect("a bubble").shapes;

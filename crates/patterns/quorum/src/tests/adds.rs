@@ -59,7 +59,7 @@ fn the_story_says_which_of_two_charts_is_kept_and_why() {
             None => at_once(settings),
         };
         let trace = run(&query);
-        let text = &trace.beats.iter().rfind(|it| it.name == part).expect(part).text;
+        let text = &trace.parts.iter().rfind(|it| it.name == part).expect(part).text;
         assert!(text.contains("numbered v2") && text.contains(kept), "{query}: {text}");
     }
 }

@@ -49,7 +49,7 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 
 /// Returns the text of the story part with this id, if it occurred.
 fn part_text(trace: &Trace, id: &str) -> Option<String> {
-    let part = trace.beats.iter().find(|part| part.name == id && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == id && part.at.is_some());
     part.map(|part| part.text.clone())
 }
 
@@ -308,7 +308,7 @@ fn p999(mut values: Vec<f64>) -> f64 {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -326,9 +326,9 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     let answers: Vec<Option<usize>> = trace
-        .beats
+        .parts
         .iter()
-        .filter_map(|beat| beat.predict.as_ref())
+        .filter_map(|told| told.predict.as_ref())
         .map(|prediction| prediction.answer.map(|(option, _)| option))
         .collect();
     assert!(answers.len() >= 3, "at least three predictions");

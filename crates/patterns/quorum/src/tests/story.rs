@@ -514,7 +514,7 @@ fn story_texts_match_the_facts_of_the_run() {
         watch::<Quorum>(&link, |now| {
             oracle.observe(now);
             // `tests/runs/stories` checks the ending.
-            let told = trace.beats.iter().filter(|part| part.at == Some(now.step.index));
+            let told = trace.parts.iter().filter(|part| part.at == Some(now.step.index));
             for part in told.filter(|part| part.name != ENDING) {
                 *seen.entry(part.name).or_insert(0) += 1;
                 if now.is_interrupted() && wording::SENDING_PARTS.contains(&part.name) {

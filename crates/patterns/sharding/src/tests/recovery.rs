@@ -15,7 +15,7 @@ fn a_stale_map_is_replaced_after_a_timeout() {
     assert_eq!(["gives-up", "reroutes", "answered"].map(|fact| count(&trace, fact)), [1, 1, 1]);
     assert_eq!(row(&trace, "R", "map"), row(&trace, "K", "map"));
     assert_no_violations(&trace);
-    let part = trace.beats.iter().find(|part| part.name == "no-answer").expect("a timeout");
+    let part = trace.parts.iter().find(|part| part.name == "no-answer").expect("a timeout");
     assert!(part.text.contains("stale map"), "{}", part.text);
     assert_eq!(compare("f19-5emZJaqjPk7fJn6ftZd6sk4", &trace), DigestMatch::Earlier(19));
 }

@@ -13,7 +13,7 @@ fn a_request_that_waits_for_the_map_does_not_wait_for_the_handoff() {
     let trace = run("do=0.delay.K-A.1.300ms~100ms.leave.K.C~200ms.view.R.63");
     assert_eq!(sentences_of(&trace, "answered").len(), 1);
     assert_eq!(sentences_of(&trace, "waits"), [""; 0]);
-    assert!(trace.beats.iter().all(|part| part.name != "held"));
+    assert!(trace.parts.iter().all(|part| part.name != "held"));
     assert!(trace.records.iter().any(|it| it.text.contains("lacks the new map")));
 }
 

@@ -26,7 +26,7 @@ const CHECKED_STEPS: u32 = 1_500;
 /// Runs `BASE_QUERY` with the extra parameters `more`. Returns the text of the story part `id`, if
 /// the run reached it.
 fn part(more: &str, id: &str) -> Option<String> {
-    let mut parts = run(&format!("{BASE_QUERY}&{more}")).beats.into_iter();
+    let mut parts = run(&format!("{BASE_QUERY}&{more}")).parts.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 

@@ -103,7 +103,7 @@ fn the_default_link_plays_the_scenario() {
     assert_eq!(log(trace, "E", 10_000), "1 1 1 1 2 2");
     assert!(["leader-crash", "takes-over", "goes-on"].iter().all(|part| has_part(trace, part)));
     assert!(has_part(trace, "order"));
-    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
     let asked: Vec<_> = occurred.filter_map(|part| part.predict.as_ref()).collect();
     let answers: Vec<_> =
         asked.iter().filter_map(|question| question.answer).map(|it| it.0).collect();
@@ -361,7 +361,7 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
 
 /// Returns the text of a story part, and the right answer to its question.
 fn told<'t>(trace: &'t Trace, id: &str) -> (&'t str, Option<&'static str>) {
-    let part = trace.beats.iter().find(|part| part.name == id).expect(id);
+    let part = trace.parts.iter().find(|part| part.name == id).expect(id);
     (&part.text, part.predict.as_ref().and_then(|it| Some(it.options[it.answer?.0])))
 }
 

@@ -193,7 +193,7 @@ fn a_lease_is_shown_until_it_expires() {
 fn a_slow_clock_makes_a_read_stale_unless_the_lease_allows_for_it() {
     let [slow, allowed] = ["slow-leader", "slow-leader-allowed"].map(|id| run(link(id)));
     let late = |trace: &Trace| {
-        let mut parts = trace.beats.iter();
+        let mut parts = trace.parts.iter();
         parts.find(|part| part.name == "late-lease").map(|part| part.text.clone())
     };
     let text = late(&slow).expect("the part occurs");

@@ -290,7 +290,7 @@ fn every_sentence_is_true_when_it_is_shown() {
 /// If the story stopped using a word in `RAFT_TERMS`, its entry in `PREMISES` would check nothing.
 #[test]
 fn the_story_uses_every_raft_term() {
-    let parts = super::run("").beats.into_iter().filter(|part| part.at.is_some());
+    let parts = super::run("").parts.into_iter().filter(|part| part.at.is_some());
     let texts: Vec<String> = parts.map(|part| format!("{}. {}", part.title, part.text)).collect();
     for term in RAFT_TERMS {
         assert!(texts.iter().any(|text| text.contains(term)), "no part says “{term}”");

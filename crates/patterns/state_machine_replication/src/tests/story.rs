@@ -20,7 +20,7 @@ use testing::{assert_holds, mean, run};
 
 /// Returns the text of part `id`, if the run reached it.
 fn part(query: &str, id: &str) -> Option<String> {
-    let mut parts = run::<Raft>(query).beats.into_iter();
+    let mut parts = run::<Raft>(query).parts.into_iter();
     parts.find(|part| part.name == id && part.at.is_some()).map(|part| part.text)
 }
 

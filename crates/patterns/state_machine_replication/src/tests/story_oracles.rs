@@ -435,7 +435,7 @@ fn the_story_omits_nothing_that_happened() {
         let faulty = lesson.run_within(&other, EVENTS);
         for (link, trace) in [(&base, &baseline), (&other, &faulty)] {
             for (id, oracle) in OPTIONAL_ORACLES {
-                let Some(part) = trace.beats.iter().find(|part| part.name == *id) else { continue };
+                let Some(part) = trace.parts.iter().find(|part| part.name == *id) else { continue };
                 let Some(event) = oracle(trace) else { continue };
                 seen.insert(*id);
                 if part.at.is_none() {
@@ -480,7 +480,7 @@ fn the_story_is_true_under_the_nemesis() {
         let link = schedule(lesson, Rules::MaybeOff, number, EVENTS);
         let trace = lesson.run_within(&link, EVENTS);
         for (id, oracle) in ORACLES.iter().filter(|(id, _)| ANNOUNCED.contains(id)) {
-            let part = trace.beats.iter().find(|part| part.name == *id);
+            let part = trace.parts.iter().find(|part| part.name == *id);
             if part.is_some_and(|part| part.at.is_none()) && oracle(&trace).is_some() {
                 wrong.push(format!("{id} is denied: {link}"));
             }
@@ -491,7 +491,7 @@ fn the_story_is_true_under_the_nemesis() {
             .iter()
             .all(|oracle| announced(&trace, oracle).next().is_none());
         let is_replicated = nodes(&trace).len() > 1 && link.param("replication") != Some("none");
-        for part in trace.beats.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
+        for part in trace.parts.iter().filter(|part| is_plain && part.name.ends_with("crash")) {
             let Some(at) = part.at.filter(|_| is_replicated) else { continue };
             let is_connected = best_reach(&trace, at) > nodes(&trace).len() / 2;
             crashes[usize::from(is_connected)] += 1;

@@ -11,7 +11,7 @@ use lesson::run::trace::PropertyStatus;
 use testing::{metric, property_status};
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
-    trace.beats.iter().find(|it| it.name == part)?.at
+    trace.parts.iter().find(|it| it.name == part)?.at
 }
 
 #[test]

@@ -133,7 +133,7 @@ fn in_doubt_is_a_bar_under_the_lane() {
 #[test]
 fn the_default_story_is_the_scenario() {
     let trace = run("");
-    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -150,9 +150,9 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     assert!(trace.records.len() <= 40);
-    let asked = trace.beats.iter().filter(|beat| beat.at.is_some());
+    let asked = trace.parts.iter().filter(|told| told.at.is_some());
     let answers: Vec<Option<usize>> = asked
-        .filter_map(|beat| beat.predict.as_ref())
+        .filter_map(|told| told.predict.as_ref())
         .map(|question| question.answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(0); 3]);

@@ -155,7 +155,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
         part_text(&trace, "end"),
         Some(wording::saga::end(TRANSFER, SagaEnding::Finished, (5_000, 5_000), 0))
     );
-    let part = trace.beats.iter().find(|part| part.name == "end").expect("listed");
+    let part = trace.parts.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
         .find(|at| trace.record(*at).notes.iter().any(|note| note.fact == "adds-up"));
     assert!(part.at > audited, "{:?} and {audited:?}", part.at);

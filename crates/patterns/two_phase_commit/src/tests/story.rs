@@ -34,7 +34,7 @@ fn a_missing_rule_is_named_when_it_matters() {
         );
     }
     let correct = run("latency=constant");
-    assert!(correct.beats.iter().all(|part| part.name != "broken-rule"));
+    assert!(correct.parts.iter().all(|part| part.name != "broken-rule"));
 }
 
 /// In each run that shows why a rule is needed, the story reports that the rule is disabled.
@@ -83,7 +83,7 @@ fn an_abort_caption_names_a_conflicting_commit() {
 #[test]
 fn parts_that_cannot_occur_are_not_listed() {
     let parts =
-        |query: &str| -> Vec<&str> { run(query).beats.iter().map(|part| part.name).collect() };
+        |query: &str| -> Vec<&str> { run(query).parts.iter().map(|part| part.name).collect() };
     for (query, absent) in [
         ("protocol=none", &["prepare", "yes", "commit-point", "abort", "doubt"][..]),
         ("protocol=basic", &["debit", "takes-over", "broken-rule"]),
@@ -131,13 +131,13 @@ fn the_story_names_the_account_that_stays_locked() {
 #[test]
 fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     let trace = run("latency=constant&off=never-guess&do=0.drop.C-N1.2");
-    let event_of = |name: &str| trace.beats.iter().find(|part| part.name == name)?.at;
+    let event_of = |name: &str| trace.parts.iter().find(|part| part.name == name)?.at;
     assert_eq!(event_of("doubt"), None);
     let aborts = event_of("abort").expect("the abort is narrated");
     assert_eq!(event_of("broken-rule"), Some(aborts));
     assert_eq!(trace.record(aborts).node, Some(N1));
     assert!(!trace.record(aborts).breaks.is_empty(), "the coordinator has committed");
-    for part in trace.beats.iter().filter(|part| part.at.is_some()) {
+    for part in trace.parts.iter().filter(|part| part.at.is_some()) {
         let question = part.predict.as_ref();
         assert!(question.is_none_or(|it| it.answer.is_some()), "{} has no answer", part.name);
     }
@@ -156,7 +156,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
         (link("peers-in-doubt"), "The other participants are in doubt, too"),
     ] {
         let trace = run(query);
-        let part = trace.beats.iter().find(|part| part.name == "doubt").expect("a part");
+        let part = trace.parts.iter().find(|part| part.name == "doubt").expect("a part");
         let question = part.predict.as_ref().expect(query);
         let answer = question.answer.map(|(answer, _)| question.options[answer]);
         assert_eq!(answer, Some(right), "{query}");
@@ -169,7 +169,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
 #[test]
 fn votes_that_were_not_heard_are_not_called_missing() {
     let trace = run(link("blocked"));
-    let part = trace.beats.iter().find(|part| part.name == "votes").expect("listed");
+    let part = trace.parts.iter().find(|part| part.name == "votes").expect("listed");
     assert_eq!(part.at, None);
     assert!(part.text.contains("before the coordinator decides"), "{}", part.text);
 }
@@ -189,7 +189,7 @@ fn no_text_speaks_of_locks_that_are_not_there() {
     assert_eq!(locks_taken(link("lock")), [false; 4]);
     let [(story, events), unlocked] = ["", link("lock")].map(|query| {
         let trace = run(query);
-        let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+        let occurred = trace.parts.iter().filter(|part| part.at.is_some());
         let story: Vec<&str> = occurred.map(|part| part.text.as_str()).collect();
         let notes = trace.records.iter().flat_map(|record| &record.notes);
         let events: Vec<&str> = notes.map(|note| note.text.as_str()).collect();
@@ -275,7 +275,7 @@ fn predictions_of_the_story_hold() {
                 _ => None,
             }));
         });
-        for part in &trace.beats {
+        for part in &trace.parts {
             let Some(at) = part.at else { continue };
             for (_, tx) in seen.closed.iter().filter(|(event, _)| *event == at) {
                 let names = [
@@ -329,7 +329,7 @@ fn a_different_outcome_is_told_again() {
         ("protocol=saga&do=0.audit.C~30ms.audit.C&latency=constant", "audit"),
     ] {
         let trace = run(query);
-        let told = trace.beats.iter().filter(|it| it.name == part && it.at.is_some());
+        let told = trace.parts.iter().filter(|it| it.name == part && it.at.is_some());
         assert_eq!(told.count(), 2, "{query}");
     }
 }

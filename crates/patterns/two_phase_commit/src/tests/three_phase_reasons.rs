@@ -15,7 +15,7 @@ fn query(faults: &str) -> String {
 }
 
 fn explanation(trace: &Trace, part: &str) -> Option<String> {
-    let part = trace.beats.iter().find(|it| it.name == part)?;
+    let part = trace.parts.iter().find(|it| it.name == part)?;
     part.explanation().map(String::from)
 }
 

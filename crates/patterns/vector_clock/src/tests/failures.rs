@@ -138,7 +138,7 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
     let at = |interventions: &str| {
         let query = format!("disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~{interventions}");
         let trace = run(&query);
-        let narrated = trace.beats.iter().find(|part| part.name == "lost").and_then(|part| part.at);
+        let narrated = trace.parts.iter().find(|part| part.name == "lost").and_then(|part| part.at);
         narrated.map(|event| trace.record(event).kind)
     };
     assert_eq!(at("30ms.crash.S1"), Some(RecordKind::Fault));
@@ -154,7 +154,7 @@ fn a_like_on_a_lost_disk_is_lost_at_the_crash() {
 #[test]
 fn the_text_explains_how_a_new_slot_is_named() {
     let trace = run("disk=lost&skip=all&do=10ms.like.S1.B~30ms.crash.S1~40ms.restart.S1");
-    let narrated = trace.beats.iter().find(|part| part.name == "restart").expect("listed");
+    let narrated = trace.parts.iter().find(|part| part.name == "restart").expect("listed");
     for text in [narrated.text.as_str(), VectorClocks::about().omitted] {
         assert!(text.contains("a new random name"), "{text}");
     }

@@ -12,7 +12,7 @@ use testing::{messages, metric};
 fn the_default_story_is_the_scenario() {
     let trace = run("");
     assert!(trace.records.len() <= 40, "{} events", trace.records.len());
-    let occurred = trace.beats.iter().filter(|part| part.at.is_some());
+    let occurred = trace.parts.iter().filter(|part| part.at.is_some());
     let ids: Vec<&str> = occurred.map(|part| part.name).collect();
     assert_eq!(
         ids,
@@ -50,7 +50,7 @@ fn predictions_are_settled_by_the_run() {
         ("merge=add", [2, 2, 0]),
     ] {
         let trace = run(query);
-        let predictions = trace.beats.iter().filter_map(|beat| beat.predict.as_ref());
+        let predictions = trace.parts.iter().filter_map(|part| part.predict.as_ref());
         let answers: Vec<usize> = predictions
             .filter_map(|prediction| prediction.answer.map(|(option, _)| option))
             .collect();
@@ -61,7 +61,7 @@ fn predictions_are_settled_by_the_run() {
 /// Returns the questions asked in a run as (story part, answer). An answer is the index of the
 /// correct option and the event that settled it, or `None` if the run does not settle the question.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
-    let narrated = trace.beats.iter().filter(|part| part.at.is_some());
+    let narrated = trace.parts.iter().filter(|part| part.at.is_some());
     narrated.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
 }
 
@@ -121,7 +121,7 @@ fn experiments_settle_every_question_they_ask() {
 fn the_narration_distinguishes_version_vectors_from_event_clocks() {
     let narrated = |query: &str| {
         let trace = run(query);
-        let part = trace.beats.iter().find(|part| part.name == "clock" && part.at.is_some());
+        let part = trace.parts.iter().find(|part| part.name == "clock" && part.at.is_some());
         part.map(|part| part.text.clone()).unwrap_or_else(|| panic!("{query}: not narrated"))
     };
     let text = narrated("");
@@ -238,8 +238,8 @@ fn likes_cost_no_message_delay_and_each_click_is_an_operation() {
 fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {
         let trace = run(query);
-        let beat = trace.beats.iter().find(|part| part.name == "overtakes").expect("listed");
-        let prediction = beat.predict.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
+        let told = trace.parts.iter().find(|part| part.name == "overtakes").expect("listed");
+        let prediction = told.predict.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
         prediction.answer.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";
@@ -271,7 +271,7 @@ fn the_merge_of_two_sets_tells_what_an_unlike_removes() {
     ] {
         let query = "merge=set-of-users&gossip=off&skip=all&do=10ms.like.S1.B~20ms.sync.S1";
         let trace = run(&format!("{query}~{clicks}~2s.sync.S1"));
-        let merge = trace.beats.iter().find(|part| part.name == "merge").expect("a part");
+        let merge = trace.parts.iter().find(|part| part.name == "merge").expect("a part");
         assert!(merge.text.contains(expected), "{clicks}: {}", merge.text);
     }
 }

@@ -294,7 +294,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _)
             if *found == second_sale));
     let noticed = events(&trace, "finds-concurrent")[0];
-    let told: Vec<_> = trace.beats.iter().filter(|part| part.name == "oversold").collect();
+    let told: Vec<_> = trace.parts.iter().filter(|part| part.name == "oversold").collect();
     assert_eq!([told[0].at, told[1].at], [Some(second_sale), Some(noticed)]);
     let who = trace.record(noticed).node.expect("a warehouse finds it");
     assert_eq!(told[1].text, wording::oversold(who, &ShownStock::One(-1), true));

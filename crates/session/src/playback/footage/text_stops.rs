@@ -3,7 +3,7 @@
 
 use crate::{Action, Narrator, Session};
 use course::catalog::Catalog;
-use lesson::run::trace::{NarratedPart, RecordKind};
+use lesson::run::trace::{RecordKind, StoryPart};
 use std::iter::successors;
 use std::rc::Rc;
 
@@ -76,12 +76,12 @@ impl Session {
     fn chapter_rests(&self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
-            from.update(catalog, Action::Beat(by)).seen_as(self.pacing.viewing)
+            from.update(catalog, Action::Part(by)).seen_as(self.pacing.viewing)
         };
         let back = |it: &Session| (it.parts_shown() > 1).then(|| go(it, -1));
         let on = |it: &Session| (!it.ends_chapter()).then(|| go(it, 1));
         let parts_max =
-            self.trace.beats.len().max(self.written_chapter().map_or(0, |it| it.parts.len()));
+            self.trace.parts.len().max(self.written_chapter().map_or(0, |it| it.parts.len()));
         let mut all: Vec<Session> = successors(back(&here), back).take(parts_max).collect();
         all.reverse();
         let current = all.len();
@@ -94,20 +94,20 @@ impl Session {
         let index = self.page().number.saturating_sub(1);
         match self.link_to_other_run(index) {
             Some(link) => self.opened(catalog, link).seen_as(self.pacing.viewing),
-            None => self.at_own_part(&self.trace.beats[index]),
+            None => self.at_own_part(&self.trace.parts[index]),
         }
     }
 
-    fn at_own_part(&self, part: &NarratedPart) -> Session {
+    fn at_own_part(&self, part: &StoryPart) -> Session {
         let session = self.clone().with_cursor(part.at.unwrap_or(self.cursor));
-        let is_later = |other: &&NarratedPart| other.at == part.at && other.place > part.place;
-        let later = self.trace.beats.iter().filter(is_later).count();
+        let is_later = |other: &&StoryPart| other.at == part.at && other.place > part.place;
+        let later = self.trace.parts.iter().filter(is_later).count();
         if self.place.is_in_chapter() { session.with_pending_parts(later) } else { session }
     }
 
     /// Returns the story's parts that are about this run.
-    fn own_parts(&self) -> impl Iterator<Item = &NarratedPart> {
-        let is_own = |part: &&NarratedPart| self.link_to_other_run(part.place as usize).is_none();
+    fn own_parts(&self) -> impl Iterator<Item = &StoryPart> {
+        let is_own = |part: &&StoryPart| self.link_to_other_run(part.place as usize).is_none();
         self.stops()
             .into_iter()
             .flat_map(|stop| stop.parts)
@@ -135,7 +135,7 @@ impl Session {
     }
 
     fn part_rest(self) -> TextStop {
-        let part = &self.trace.beats[self.parts_shown().saturating_sub(1)];
+        let part = &self.trace.parts[self.parts_shown().saturating_sub(1)];
         let (title, text) = (part.title, self.text_without_card(part));
         TextStop::new(self, title, text)
     }

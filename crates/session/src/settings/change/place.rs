@@ -41,7 +41,7 @@ impl Session {
             return None;
         }
         let (name, target) = earlier.part_under_way()?;
-        let parts = &self.trace.beats;
+        let parts = &self.trace.parts;
         let mut shown = (0..parts.len()).filter(|index| parts[*index].at.is_some());
         let origin = earlier.origin_of(target);
         let is_same = |index: &usize| {
@@ -60,13 +60,13 @@ impl Session {
     fn part_under_way(&self) -> Option<(&'static str, usize)> {
         let is_under_way = self.playing || self.coming_stop().is_some();
         let event = Some(self.next_stop()).filter(|it| is_under_way && *it > self.cursor)?;
-        let index = self.trace.beats.iter().position(|part| part.at == Some(event))?;
-        Some((self.trace.beats[index].name, index))
+        let index = self.trace.parts.iter().position(|part| part.at == Some(event))?;
+        Some((self.trace.parts[index].name, index))
     }
 
     /// Goes on toward the part with this index, from as near to the current time as possible.
     fn heading_for(self, index: usize, earlier: &Session) -> Session {
-        let parts = &self.trace.beats;
+        let parts = &self.trace.parts;
         let previous = parts[..index].iter().filter_map(|part| part.at).max();
         let start = previous.unwrap_or(self.trace.opening);
         let Some(event) = parts[index].at.filter(|event| *event > start) else {
@@ -92,14 +92,14 @@ impl Session {
             }
             let wanted = earlier.origin_of(earlier.parts_shown().saturating_sub(1));
             let mut own =
-                (run.part..self.trace.beats.len()).filter(|it| self.trace.beats[*it].at.is_some());
+                (run.part..self.trace.parts.len()).filter(|it| self.trace.parts[*it].at.is_some());
             let index = own.find(|it| self.origin_of(*it) >= wanted).unwrap_or(run.part);
             return self.at_part(index);
         }
         let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);
         let shown = earlier.parts_shown().checked_sub(1).and_then(|it| earlier.origin_of(it));
         let wanted = awaited.map(|(part, _)| part).or(shown);
-        let mut indexes = 0..self.trace.beats.len();
+        let mut indexes = 0..self.trace.parts.len();
         if let Some(index) = indexes.find(|it| wanted.is_some() && self.origin_of(*it) == wanted) {
             return self.within_part(index, earlier);
         }
@@ -116,17 +116,17 @@ impl Session {
 
     /// Returns the index of the part that has the name of one that is current in `earlier`.
     fn namesake(&self, earlier: &Session) -> Option<usize> {
-        let current = earlier.trace.beats.iter().filter(|part| earlier.is_current_part(part));
-        let shown = earlier.beat_now().filter(|_| earlier.place.is_in_chapter());
+        let current = earlier.trace.parts.iter().filter(|part| earlier.is_current_part(part));
+        let shown = earlier.part_now().filter(|_| earlier.place.is_in_chapter());
         shown.into_iter().chain(current).find_map(|part| {
-            self.trace.beats.iter().position(|it| it.name == part.name && it.at.is_some())
+            self.trace.parts.iter().position(|it| it.name == part.name && it.at.is_some())
         })
     }
 
     /// Goes to the event of the part with this index.
     fn at_part(self, index: usize) -> Session {
-        let Some(event) = self.trace.beats[index].at else { return self };
-        let later = self.trace.beats[index + 1..].iter().filter(|it| it.at == Some(event)).count();
+        let Some(event) = self.trace.parts[index].at else { return self };
+        let later = self.trace.parts[index + 1..].iter().filter(|it| it.at == Some(event)).count();
         let pending_parts = if self.place.is_in_chapter() { later } else { 0 };
         self.with_cursor(event).with_pending_parts(pending_parts)
     }
@@ -134,9 +134,9 @@ impl Session {
     /// Goes to the part with this index. If `earlier` has moved on from its part's event, stays as
     /// near to the current time as that part lasts.
     fn within_part(self, index: usize, earlier: &Session) -> Session {
-        let parts = &self.trace.beats;
+        let parts = &self.trace.parts;
         let Some(start) = parts[index].at else { return self };
-        let is_at_part = earlier.beat_now().and_then(|part| part.at) == Some(earlier.cursor);
+        let is_at_part = earlier.part_now().and_then(|part| part.at) == Some(earlier.cursor);
         if !self.place.is_in_chapter() && earlier.cursor == earlier.trace.last() {
             let last = self.trace.last();
             return self.with_cursor(last);

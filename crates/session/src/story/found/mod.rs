@@ -31,7 +31,7 @@ use export::narrator::{Cause, counterexample};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{NarratedPart, PropertyStatus, Verdict};
+use lesson::run::trace::{PropertyStatus, StoryPart, Verdict};
 use lesson::telling::label;
 use sim::sorted::sort_by_key;
 
@@ -45,7 +45,7 @@ pub(super) fn parts(
     link: &Link,
     trace: &Trace,
     verdict: &Verdict,
-) -> Vec<NarratedPart> {
+) -> Vec<StoryPart> {
     let PropertyStatus::Broken(event, _) = verdict.standing else {
         return counterexample(trace, verdict, &[], None);
     };

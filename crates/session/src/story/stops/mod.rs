@@ -15,14 +15,14 @@ mod moment;
 
 use lesson::metric::format_rounded;
 use lesson::run::Trace;
-use lesson::run::trace::NarratedPart;
+use lesson::run::trace::StoryPart;
 use lesson::telling::label;
 use moment::Moment;
 
 /// Returns the stops that `text` declares for the experiment `id`, if any. `trace` is its run, with
 /// the whole adaptive story. The error names a line that does not fit the run.
-pub fn declared(text: &'static str, trace: &Trace, id: &str) -> Result<Vec<NarratedPart>, String> {
-    let mut stops: Vec<NarratedPart> = Vec::new();
+pub fn declared(text: &'static str, trace: &Trace, id: &str) -> Result<Vec<StoryPart>, String> {
+    let mut stops: Vec<StoryPart> = Vec::new();
     for (place, line) in (0..).zip(lines_of(text, id)) {
         let stop = read(trace, line, place).map_err(|why| format!("{id}: {why}: {line}"))?;
         if stops.last().is_some_and(|last| last.at >= stop.at) {
@@ -40,17 +40,17 @@ fn lines_of(text: &'static str, id: &str) -> impl Iterator<Item = &'static str> 
     lines.skip_while(move |line| *line != heading).skip(1).take_while(|line| !line.starts_with('['))
 }
 
-fn read(trace: &Trace, line: &'static str, place: u32) -> Result<NarratedPart, &'static str> {
+fn read(trace: &Trace, line: &'static str, place: u32) -> Result<StoryPart, &'static str> {
     let mut fields = line.splitn(3, " | ");
     let moment = Moment::parse(fields.next().unwrap_or_default()).ok_or("not a moment")?;
     let event = moment.find(trace).ok_or("the run has no such moment")?;
     let Some((title, text)) = fields.next().zip(fields.next()) else {
         let part = moment.part(trace, event).ok_or("a title and a text are missing")?;
-        return Ok(NarratedPart { place, ..part.clone() });
+        return Ok(StoryPart { place, ..part.clone() });
     };
     let name = label(format!("stop-{}", place + 1));
     let text = with_figures(trace, text).ok_or("the run has no such metric")?;
-    Ok(NarratedPart { name, title, text, at: Some(event), place, predict: None })
+    Ok(StoryPart { name, title, text, at: Some(event), place, predict: None })
 }
 
 /// Replaces each `{name}` by that metric, or by the cost with that label.
@@ -68,7 +68,7 @@ fn with_figures(trace: &Trace, text: &str) -> Option<String> {
 }
 
 /// Keeps a question only if the run answers it by the next stop.
-fn drop_unanswered_questions(stops: &mut [NarratedPart]) {
+fn drop_unanswered_questions(stops: &mut [StoryPart]) {
     for index in 0..stops.len() {
         let next = stops.get(index + 1).and_then(|next| next.at);
         stops[index].predict.take_if(|it| it.answer.is_none_or(|(_, event)| Some(event) > next));

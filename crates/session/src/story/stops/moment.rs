@@ -14,7 +14,7 @@
 
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{NarratedPart, RecordKind, StretchKind};
+use lesson::run::trace::{RecordKind, StoryPart, StretchKind};
 
 pub(super) struct Moment<'t> {
     kind: &'t str,
@@ -51,9 +51,9 @@ impl<'t> Moment<'t> {
     }
 
     /// Returns the adaptive part at `event` that this moment names.
-    pub fn part<'r>(&self, trace: &'r Trace, event: u32) -> Option<&'r NarratedPart> {
-        let is_named = |part: &&NarratedPart| part.name == self.name && part.at == Some(event);
-        trace.beats.iter().find(is_named).filter(|_| self.kind == "part")
+    pub fn part<'r>(&self, trace: &'r Trace, event: u32) -> Option<&'r StoryPart> {
+        let is_named = |part: &&StoryPart| part.name == self.name && part.at == Some(event);
+        trace.parts.iter().find(is_named).filter(|_| self.kind == "part")
     }
 
     fn is_at(&self, trace: &Trace, event: u32) -> bool {

@@ -22,7 +22,7 @@ use crate::Session;
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{NarratedPart, PropertyStatus};
+use lesson::run::trace::{PropertyStatus, StoryPart};
 use std::rc::Rc;
 use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 
@@ -99,7 +99,7 @@ impl Session {
 
     /// Returns the text of `part` for a place without the card, such as a film. A result then
     /// keeps its cause.
-    pub fn text_without_card(&self, part: &NarratedPart) -> String {
+    pub fn text_without_card(&self, part: &StoryPart) -> String {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         let key = told.and_then(|told| told.rows.first());
         match key.and_then(|key| self.place.edits()?.cause_in(key)) {
@@ -110,7 +110,7 @@ impl Session {
 
     /// Returns the heading and the text of `part`, once the reader has reached it. A part about an
     /// outcome has its result as the heading. Its title only names the subject, for the way there.
-    pub fn heading_and_text<'p>(&self, part: &'p NarratedPart) -> (&'p str, &'p str) {
+    pub fn heading_and_text<'p>(&self, part: &'p StoryPart) -> (&'p str, &'p str) {
         let told = self.chapter().and_then(|(_, it)| it.parts.iter().find(|it| it.id == part.name));
         if !told.is_some_and(is_result) {
             return (part.title, &part.text);
@@ -120,7 +120,7 @@ impl Session {
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
     pub fn reveals(&self, event: u32) -> bool {
-        let has_later_part = self.trace.beats.iter().any(|part| part.at > Some(self.cursor));
+        let has_later_part = self.trace.parts.iter().any(|part| part.at > Some(self.cursor));
         let is_told = !(has_later_part || self.has_another_part_here() || self.is_settling());
         self.has_shown(event) || is_told
     }

@@ -154,7 +154,7 @@ impl Row {
     /// Whether the current part has revealed this row.
     pub fn is_news(&self, session: &Session) -> bool {
         let since = self.event..session.cursor;
-        let mut parts = session.trace.beats.iter().filter_map(|part| part.at);
+        let mut parts = session.trace.parts.iter().filter_map(|part| part.at);
         session.reveals(self.event) && !parts.any(|event| since.contains(&event))
     }
 

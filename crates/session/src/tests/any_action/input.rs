@@ -36,7 +36,7 @@ impl Input<'_> {
         each_variant![Action:
             Go(self.event()),
             Step(self.offset()),
-            Beat(self.offset()),
+            Part(self.offset()),
             Home, End, TogglePlay, Onward, Tick,
             Speed(self.any(&[0, 25, 100, u16::MAX])),
             Select(self.maybe(Self::target)),
@@ -163,7 +163,7 @@ impl Input<'_> {
     }
 
     fn part(&mut self) -> &'static str {
-        let asking = self.source.trace.beats.iter().filter(|part| part.predict.is_some());
+        let asking = self.source.trace.parts.iter().filter(|part| part.predict.is_some());
         let names: Vec<&str> = asking.map(|part| part.name).chain(["none"]).collect();
         self.any(&names)
     }

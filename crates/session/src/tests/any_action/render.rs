@@ -45,7 +45,7 @@ fn assert_own_ids(session: &Session) {
 }
 
 fn story(session: &Session) {
-    let _ = (session.page(), session.beats_now(), session.notes_now(), session.next_stop());
+    let _ = (session.page(), session.parts_now(), session.notes_now(), session.next_stop());
     let _ = (session.part(), session.place_in_story(), session.chapter_answers());
     let _ =
         (session.before_chapter(), session.own_settings_note(), session.has_next_part_elsewhere());

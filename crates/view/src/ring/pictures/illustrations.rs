@@ -224,8 +224,8 @@ fn pulse(missed: u8, level: u16, alert: Option<u8>, area: Area) -> Vec<Shape> {
     let line = area.at.y + (area.height - BAR - 4.0) * 0.62;
     let (step, up) = (area.width / f64::from(BEATS), (line - area.at.y).min(16.0));
     let mut stroke = PathData::default().move_to(area.at.x, line);
-    for beat in 0..BEATS - missed.min(BEATS) {
-        let x = area.at.x + step * (f64::from(beat) + 0.35);
+    for part in 0..BEATS - missed.min(BEATS) {
+        let x = area.at.x + step * (f64::from(part) + 0.35);
         stroke =
             stroke.line_to(x, line).line_to(x + 3.5, line - up).line_to(x + 7.0, line + up * 0.5);
         stroke = stroke.line_to(x + 10.0, line);

@@ -25,8 +25,8 @@ const LOSSES: &[(&str, &str)] = &[("5%", "5%"), ("10%", "10%"), ("20%", "20%")];
 
 /// Returns fewer runs than usual if a very long limit makes each of them long.
 fn runs(values: &Values) -> u32 {
-    let beats = BEATS + 2 * limit(values, "phi") / values.span("heartbeat").0;
-    (20_000 / beats).clamp(1, RUNS.into()) as u32
+    let parts = BEATS + 2 * limit(values, "phi") / values.span("heartbeat").0;
+    (20_000 / parts).clamp(1, RUNS.into()) as u32
 }
 
 /// Counts `metric` for each minute in which Service 1 has jitter.

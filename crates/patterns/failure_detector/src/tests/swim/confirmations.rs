@@ -10,7 +10,7 @@ use testing::wording::common_prefix;
 
 /// Returns the text of the story part about a second suspicion, if it occurred.
 fn second_suspicion_text(trace: &Trace) -> Option<&str> {
-    let part = trace.beats.iter().find(|part| part.name == "second" && part.at.is_some());
+    let part = trace.parts.iter().find(|part| part.name == "second" && part.at.is_some());
     part.map(|part| &*part.text)
 }
 

@@ -95,7 +95,7 @@ fn captions_state_what_happened() {
 /// Checks the caption about two concurrent writes. It must mention a read exactly if one write's
 /// clinic had already returned the other write's value.
 fn had_read(trace: &Trace) -> Option<bool> {
-    let text = &trace.beats.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
+    let text = &trace.parts.iter().find(|it| it.name == "at-once" && it.at.is_some())?.text;
     // The story names a write as “latex” (v2 from Clinic A). Event lines omit the clinic: “latex”
     // (v2).
     let write = |rest: &str| {
@@ -126,7 +126,7 @@ fn had_read(trace: &Trace) -> Option<bool> {
 }
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
-    let part = trace.beats.iter().find(|it| it.name == "write" && it.predict.is_some())?;
+    let part = trace.parts.iter().find(|it| it.name == "write" && it.predict.is_some())?;
     Some(trace.stage().statuses(part.at?).contains(&Status::Down))
 }
 

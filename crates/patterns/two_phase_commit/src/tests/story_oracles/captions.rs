@@ -132,7 +132,7 @@ fn captions_state_what_happened() {
 
 /// Returns the event and text of the story part `id`, if it occurred.
 fn part<'t>(trace: &'t Trace, id: &str) -> Option<(u32, &'t str)> {
-    let found = trace.beats.iter().find(|found| found.name == id)?;
+    let found = trace.parts.iter().find(|found| found.name == id)?;
     Some((found.at?, &found.text))
 }
 

@@ -174,8 +174,8 @@ fn a_further_run_is_no_chapter_or_experiment_and_answers_only_its_own_questions(
             lesson.experiments().iter().map(|experiment| experiment.opening(pattern));
         assert!(!experiments.any(|link| link.same_run_in_any_order(&case.link)), "{id}");
         let parts = case.chapter.parts;
-        assert!(!case.starts_its_run() || parts[case.index - 1].quiz.is_none(), "{id}");
-        assert!(parts[case.chapter.last_of_run(case.index)].quiz.is_none(), "{id}");
+        assert!(!case.starts_its_run() || parts[case.index - 1].question.is_none(), "{id}");
+        assert!(parts[case.chapter.last_of_run(case.index)].question.is_none(), "{id}");
     }
 }
 

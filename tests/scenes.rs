@@ -269,7 +269,7 @@ fn parts_are_short_and_their_words_and_runs_exist() {
             assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == trace.opening);
             let placed = chapter.parts.iter().filter(|part| part.has_place());
             assert!(placed.is_sorted_by_key(|part| part.event));
-            assert!(chapter.parts.last().is_some_and(|part| part.quiz.is_none()));
+            assert!(chapter.parts.last().is_some_and(|part| part.question.is_none()));
             for part in chapter.parts {
                 assert!(!ids.contains(&part.id), "{}", part.id);
                 ids.push(part.id);
@@ -331,19 +331,19 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
         for chapter in storyboard.chapters {
             let stops = stops(lesson.about().name, chapter);
             for (stop, part) in stops.iter().zip(chapter.parts) {
-                let Some(quiz) = part.quiz else { continue };
-                right_answers.push(quiz.answer);
+                let Some(question) = part.question else { continue };
+                right_answers.push(question.answer);
                 let seen_all = stop.update(&catalog, Action::End);
                 let back = seen_all.update(&catalog, Action::Go(stop.cursor));
                 assert_eq!(back.until(), Some(stop.cursor), "{}", part.id);
-                for option in 0..quiz.options.len() {
+                for option in 0..question.options.len() {
                     let guessed =
                         stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
                     assert!(guessed.page().judged.is_empty());
                     let next = guessed.update(&catalog, Action::Part(1));
                     let judged = next.page().judged;
-                    assert_eq!(judged[0].question.verdict(), Some(option == quiz.answer));
-                    assert_eq!(judged[0].reason.as_deref(), Some(quiz.reason));
+                    assert_eq!(judged[0].question.verdict(), Some(option == question.answer));
+                    assert_eq!(judged[0].reason.as_deref(), Some(question.reason));
                 }
             }
         }

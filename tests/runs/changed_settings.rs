@@ -95,7 +95,7 @@ fn a_change_at_a_question_does_not_answer_it() {
     for lesson in catalog().iter() {
         let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
         for start in [Link::of(pattern), Link::parse(&format!("{pattern}?seed=2"))].map(open) {
-            let asked = start.trace.parts.iter().filter(|part| part.predict.is_some());
+            let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
             let Some(event) = asked.filter_map(|part| part.at).min() else { continue };
             let session = start.update(&catalog(), Action::Go(event));
             let (params, values) = (&session.declared.params, &session.declared.values);
@@ -118,7 +118,7 @@ fn a_change_at_a_question_does_not_answer_it() {
 fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
     let waiting = |link: &str, name: &'static str, text: &str| -> Vec<bool> {
         let start = open(Link::parse(link));
-        let asked = start.trace.parts.iter().filter(|part| part.predict.is_some());
+        let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
         let event = asked.filter_map(|part| part.at).min().unwrap();
         let next = set(&start.update(&catalog(), Action::Go(event)), name, text);
         let claims = next.changed_pair(trade_offs(&next.link.pattern)).unwrap().claims();

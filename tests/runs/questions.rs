@@ -31,7 +31,7 @@ fn no_part_comes_between_a_question_and_its_answer() {
     for link in LINKS {
         let trace = &open(link).trace;
         for part in &trace.parts {
-            let answer = part.predict.as_ref().and_then(|question| question.answer);
+            let answer = part.question.as_ref().and_then(|question| question.answer);
             if let (Some(asked), Some((_, answered))) = (part.at, answer) {
                 assert_eq!(stops_between(trace, asked, answered), 0, "{link}: {}", part.name);
             }
@@ -43,7 +43,7 @@ fn no_part_comes_between_a_question_and_its_answer() {
 fn the_right_answers_of_a_usual_run_are_shown_in_different_places() {
     for link in &LINKS[..3] {
         let session = open(link);
-        let questions = session.trace.parts.iter().filter_map(|part| part.predict.as_ref());
+        let questions = session.trace.parts.iter().filter_map(|part| part.question.as_ref());
         let position = |question| {
             let order = session.option_order(question);
             order.iter().position(|option| Some(*option) == question.answer.map(|it| it.0))

@@ -82,7 +82,7 @@ fn no_question_grades_luck() {
         let answer = |seed: u32| {
             let part =
                 run(&format!("{link}&seed={seed}")).parts.into_iter().find(|it| it.name == id);
-            Some(part?.predict?.answer?.0)
+            Some(part?.question?.answer?.0)
         };
         let answers: Vec<usize> = (1..=10).filter_map(answer).collect();
         assert!(answers.len() >= 8 && answers.iter().all(|it| *it == answers[0]), "{answers:?}");

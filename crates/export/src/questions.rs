@@ -28,7 +28,7 @@ pub struct QuestionLine<'t> {
 
 pub(super) fn questions<'t>(trace: &'t Trace) -> Vec<QuestionLine<'t>> {
     let line = |part: &'t StoryPart| {
-        let question = part.predict.as_ref()?;
+        let question = part.question.as_ref()?;
         let (answer, answered_by) = question.answer?;
         Some(QuestionLine {
             part: part.name,

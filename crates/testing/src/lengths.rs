@@ -44,7 +44,7 @@ impl Lengths {
     pub fn check_story(&mut self, trace: &Trace) {
         for part in &trace.parts {
             self.check(part.name, &part.text, 280);
-            if let Some(question) = &part.predict {
+            if let Some(question) = &part.question {
                 self.check("question", &question.question, 110);
                 question.options.iter().for_each(|option| self.check("answer", option, 50));
             }

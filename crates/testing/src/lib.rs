@@ -255,7 +255,7 @@ pub fn check_alternative_answers<L: Tested>() {
     for other in L::phrases().elsewhere {
         let trace = run::<L>(other.run);
         let part = trace.parts.iter().find(|part| part.name == other.part);
-        let question = part.and_then(|part| part.predict.as_ref());
+        let question = part.and_then(|part| part.question.as_ref());
         let answer = question.and_then(|question| question.answer).map(|(answer, _)| answer);
         let at = link::<L>(other.run).at.and_then(|at| at.parse().ok());
         if answer != Some(other.answer) || part.and_then(|part| part.at) != at {

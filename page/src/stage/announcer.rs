@@ -159,21 +159,21 @@ pub fn passages(session: &Session, page: &Page) -> Vec<String> {
     let notes = session.notes().iter().filter(|note| note.at == session.cursor);
     all.extend(notes.map(|note| format!("Note from the link: {}", note.text)));
     all.extend(page.question.as_ref().and_then(choice));
-    if let Some((_, puzzle)) = session.question() {
-        let options = session.option_order(puzzle).into_iter();
-        let options: String = options.map(|at| format!(" {}.", puzzle.options[at])).collect();
-        all.push(format!("{QUESTION}{}{options}", puzzle.question));
+    if let Some((_, question)) = session.question() {
+        let options = session.option_order(question).into_iter();
+        let options: String = options.map(|at| format!(" {}.", question.options[at])).collect();
+        all.push(format!("{QUESTION}{}{options}", question.question));
     }
     all
 }
 
 fn choice(question: &Question) -> Option<String> {
     let Some(Guess::Chose(at)) = question.guess else { return None };
-    Some(format!("You chose “{}”.", question.puzzle.options[at]))
+    Some(format!("You chose “{}”.", question.question.options[at]))
 }
 
 fn verdict(GradedAnswer { question, reason }: &GradedAnswer) -> Option<String> {
-    let right = question.puzzle.options[question.answer?.0];
+    let right = question.question.options[question.answer?.0];
     let verdict = match choice(question) {
         Some(choice) if question.verdict() == Some(true) => format!("{choice} That is right."),
         Some(choice) => format!("{choice} The answer is “{right}”."),

@@ -14,14 +14,14 @@ use yew::prelude::*;
 /// The open question. It shows the options or, once the reader has chosen one, that choice until
 /// the run reveals the right answer.
 pub fn question(panel: &Panel, question: &Question) -> Html {
-    let puzzle = question.puzzle;
+    let asked = question.question;
     let option = |at: usize| {
         let panel = panel.clone();
-        (puzzle.options[at], Callback::from(move |_| answer(&panel, at)))
+        (asked.options[at], Callback::from(move |_| answer(&panel, at)))
     };
-    let options = panel.session.option_order(puzzle).into_iter().map(option);
-    let said = chosen(question.guess).map(|at| puzzle.options[at]);
-    prediction(&puzzle.question, said, options.collect())
+    let options = panel.session.option_order(asked).into_iter().map(option);
+    let said = chosen(question.guess).map(|at| asked.options[at]);
+    prediction(&asked.question, said, options.collect())
 }
 
 fn answer(panel: &Panel, option: usize) {
@@ -67,20 +67,20 @@ pub fn prediction(
 
 /// A graded answer: the right option, the reader's choice if it was wrong, and the reason.
 pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
-    let Question { puzzle, guess, answer, .. } = judged.question;
+    let Question { question, guess, answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
     let chosen = chosen(guess);
     let run = judged.elsewhere().zip(chosen).map(|(run, chosen)| {
         let link = offered_links::run(panel.session.trace.pattern, run);
         html! {
             <a class="button" data-test="elsewhere" href={href(&link)}>
-                { format!("See a run with “{}”", puzzle.options[chosen]) }</a>
+                { format!("See a run with “{}”", question.options[chosen]) }</a>
         }
     });
     let reason = html! {
         <>
             if panel.session.has_what_if() {
-                <button key={puzzle.question.as_str()} class="quiet show-why" data-test="show-why"
+                <button key={question.question.as_str()} class="quiet show-why" data-test="show-why"
                     aria-expanded="false" onclick={toggle_reason}>{ "Show why" }</button>
             }
             <p class="reason">
@@ -94,7 +94,12 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
             { run.unwrap_or_default() }
         </>
     };
-    verdict(&puzzle.question, puzzle.options[right], chosen.map(|at| puzzle.options[at]), reason)
+    verdict(
+        &question.question,
+        question.options[right],
+        chosen.map(|at| question.options[at]),
+        reason,
+    )
 }
 
 /// Opens or folds the reason. Only the What if card's styles fold it, by this attribute.

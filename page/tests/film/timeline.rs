@@ -289,11 +289,11 @@ fn a_film_has_the_key_moment_and_a_still_has_its_result() {
 fn a_film_asks_nothing() {
     let session = open("quorum");
     let film = film(&session, Extent::Whole);
-    let asking = session.trace.parts.iter().filter(|part| part.predict.is_some());
+    let asking = session.trace.parts.iter().filter(|part| part.question.is_some());
     let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
     assert!(!asking.is_empty());
     for part in asking {
-        let question = part.predict.as_ref().map_or("", |predict| predict.question.as_str());
+        let question = part.question.as_ref().map_or("", |asked| asked.question.as_str());
         assert!(film.footage.iter().all(|it| it.title != question && words(it) != question));
         assert_eq!(rests(&film).filter(|it| words(it) == part.text).count(), 1, "{}", part.title);
     }

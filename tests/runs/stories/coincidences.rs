@@ -12,7 +12,7 @@ fn row(session: &Session, subject: &str) -> Row {
 
 fn has_question(session: &Session) -> bool {
     session.chapter().unwrap().1.parts.iter().any(|part| {
-        part.quiz.is_some() && ["finds-allergy", "asks-every-clinic"].contains(&part.id)
+        part.question.is_some() && ["finds-allergy", "asks-every-clinic"].contains(&part.id)
     })
 }
 

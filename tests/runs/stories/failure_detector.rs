@@ -193,7 +193,7 @@ fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t StoryPart> {
 }
 
 fn answer(part: &StoryPart) -> &'static str {
-    let question = part.predict.as_ref().expect("a question");
+    let question = part.question.as_ref().expect("a question");
     question.options[question.answer.expect("an answer").0]
 }
 

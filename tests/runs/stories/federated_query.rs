@@ -114,7 +114,8 @@ fn run(query: &str) -> Trace {
 
 fn answer(query: &str, part: &str) -> &'static str {
     let trace = run(query);
-    let question = trace.parts.iter().find(|it| it.name == part).unwrap().predict.as_ref().unwrap();
+    let question =
+        trace.parts.iter().find(|it| it.name == part).unwrap().question.as_ref().unwrap();
     question.options[question.answer.unwrap().0]
 }
 

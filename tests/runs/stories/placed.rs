@@ -28,9 +28,10 @@ const TOLD_BEFOREHAND: (&str, &str, &str) = ("federated-query", "young", "never 
 
 /// Returns all that a reader can read of `part`.
 fn wording(part: &ToldPart) -> String {
-    let quiz =
-        part.quiz.iter().flat_map(|it| [&[it.question, &it.reason][..], it.options].concat());
-    let texts: Vec<&str> = [part.title, &part.text, &part.detail].into_iter().chain(quiz).collect();
+    let question =
+        part.question.iter().flat_map(|it| [&[it.question, &it.reason][..], it.options].concat());
+    let texts: Vec<&str> =
+        [part.title, &part.text, &part.detail].into_iter().chain(question).collect();
     texts.join(" ").replace('\u{a0}', " ")
 }
 
@@ -55,7 +56,7 @@ pub fn oracle_faults(oracle: &Oracle, session: &Session) -> Vec<String> {
     }
     let (trace, own) = (&session.trace, own_run(session));
     let mut all = Vec::new();
-    for part in trace.parts.iter().filter(|part| !walk::is_quiz(session, part)) {
+    for part in trace.parts.iter().filter(|part| !walk::is_chapter_question(session, part)) {
         all.extend(walk::question_faults(oracle, trace, part));
     }
     // Without a branch, a chapter tells only its outcomes. `faults` decides whether it needs one.
@@ -216,8 +217,8 @@ fn a_reason_is_kept_only_if_it_is_the_reason() {
     assert!(!text(&link(1), "disappears-again").contains("fail"));
     assert!(text("quorum?r=4&note=chapter.2", "quorums-overlap").contains("at least one is in"));
     assert!(!text("quorum?r=2&note=chapter.2", "quorums-overlap").contains("at least one is in"));
-    let quiz = part_of("quorum?r=2&note=chapter.2", "asks-every-clinic").unwrap().quiz;
-    assert!(quiz.is_none_or(|quiz| quiz.options[quiz.answer] != "No"));
+    let question = part_of("quorum?r=2&note=chapter.2", "asks-every-clinic").unwrap().question;
+    assert!(question.is_none_or(|question| question.options[question.answer] != "No"));
 }
 
 #[test]

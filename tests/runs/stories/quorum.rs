@@ -158,7 +158,7 @@ fn the_stories_of_adds_are_true_with_any_quorums() {
         for settings in ["", "&r=1&w=1&seed=2", "&r=5&w=5", "&write_back=on"] {
             let link = Link::parse(&format!("quorum?{}{settings}", experiment.query));
             let trace = lesson.run(&link);
-            assert!(trace.parts.iter().any(|it| it.name == "next-add" && it.predict.is_some()));
+            assert!(trace.parts.iter().any(|it| it.name == "next-add" && it.question.is_some()));
             assert_eq!(super::walk::faults(&ORACLE, &trace), [""; 0], "{link}");
         }
     }
@@ -166,7 +166,7 @@ fn the_stories_of_adds_are_true_with_any_quorums() {
 
 fn read_answer(link: &str) -> Option<&'static str> {
     let session = open(link);
-    let question = told(&session, "read")[0].predict.as_ref()?;
+    let question = told(&session, "read")[0].question.as_ref()?;
     Some(question.options[question.answer?.0])
 }
 

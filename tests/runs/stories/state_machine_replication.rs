@@ -198,7 +198,7 @@ fn told<'t>(trace: &'t Trace, id: &str) -> Vec<&'t str> {
 }
 
 fn answer(trace: &Trace, id: &str) -> Option<&'static str> {
-    let question = trace.parts.iter().find(|part| part.name == id)?.predict.as_ref()?;
+    let question = trace.parts.iter().find(|part| part.name == id)?.question.as_ref()?;
     Some(question.options[question.answer?.0])
 }
 

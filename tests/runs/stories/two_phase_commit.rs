@@ -169,7 +169,7 @@ const CHAPTERS: [&str; 3] = [
 #[test]
 fn the_first_record_is_that_of_the_named_node() {
     let trace = &open("amount=3000").trace;
-    let question = told(trace, "order").predict.as_ref().unwrap();
+    let question = told(trace, "order").question.as_ref().unwrap();
     assert!(question.question.starts_with("Node 1 "));
     assert_eq!(question.options[question.answer.unwrap().0], "A refusal");
 }

@@ -73,7 +73,7 @@ pub fn faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 }
 
 pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &StoryPart) -> Option<String> {
-    let (question, event) = (part.predict.as_ref()?, part.at?);
+    let (question, event) = (part.question.as_ref()?, part.at?);
     let marked = question.options[question.answer?.0];
     let asked = Asked { trace, part: part.name, event, question: &question.question };
     let options = question.options.iter().copied();
@@ -125,8 +125,8 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
     let catalog = catalog();
     let session = Session::open(&catalog, link.clone()).unwrap();
     let (trace, mut all) = (&session.trace, Vec::new());
-    for part in trace.parts.iter().filter(|part| !is_quiz(&session, part)) {
-        let Some((_, event)) = part.predict.as_ref().and_then(|it| it.answer) else { continue };
+    for part in trace.parts.iter().filter(|part| !is_chapter_question(&session, part)) {
+        let Some((_, event)) = part.question.as_ref().and_then(|it| it.answer) else { continue };
         let answered = session
             .update(&catalog, Action::Go(part.at.unwrap()))
             .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
@@ -148,6 +148,6 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
 }
 
 /// Whether the question of `part` is written in its chapter, with its reason.
-pub fn is_quiz(session: &Session, part: &StoryPart) -> bool {
-    session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].quiz.is_some())
+pub fn is_chapter_question(session: &Session, part: &StoryPart) -> bool {
+    session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].question.is_some())
 }

@@ -68,7 +68,7 @@ pub fn counterexample(
     parts.push(last);
     parts.extend(harm.and_then(|harm| tell_harm(trace, harm)));
     sort_by_key(&mut parts, |part| part.at);
-    (0..).zip(parts).map(|(place, part)| StoryPart { place, predict: None, ..part }).collect()
+    (0..).zip(parts).map(|(place, part)| StoryPart { place, question: None, ..part }).collect()
 }
 
 fn is_request(trace: &Trace, event: u32) -> bool {

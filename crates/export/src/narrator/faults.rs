@@ -100,7 +100,7 @@ fn tell(trace: &Trace, shown: &[StoryPart], burst: &[Fault]) -> StoryPart {
 /// delay messages to stage the very race that a question is about, which must not interrupt it.
 fn after_open_question(shown: &[StoryPart], event: u32) -> u32 {
     let asked = shown.iter().filter(|part| part.at.is_some_and(|at| at < event));
-    let decided = asked.filter_map(|part| part.predict.as_ref()?.answer).map(|(_, at)| at);
+    let decided = asked.filter_map(|part| part.question.as_ref()?.answer).map(|(_, at)| at);
     decided.filter(|at| *at > event).min().unwrap_or(event)
 }
 

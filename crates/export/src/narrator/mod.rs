@@ -58,5 +58,5 @@ fn is_narrated(trace: &Trace) -> bool {
 }
 
 fn part(name: &'static str, title: &'static str, text: String, event: u32) -> StoryPart {
-    StoryPart { name, title, text, at: Some(event), place: 0, predict: None }
+    StoryPart { name, title, text, at: Some(event), place: 0, question: None }
 }

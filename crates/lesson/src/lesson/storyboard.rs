@@ -92,7 +92,7 @@ pub struct Part {
     /// Whether all of the part's cues stay set for as long as the text is shown.
     pub is_lasting: bool,
     /// A question that the next part answers.
-    pub quiz: Option<Quiz>,
+    pub question: Option<ChapterQuestion>,
     /// The text behind "More detail", or `""`.
     pub detail: &'static str,
     /// Other runs that the part offers as buttons: (label, link without the pattern's name).
@@ -104,7 +104,7 @@ pub struct Part {
 
 /// A question with its answer.
 #[derive(Copy, Clone, Debug)]
-pub struct Quiz {
+pub struct ChapterQuestion {
     /// The question.
     pub question: &'static str,
     /// The answers to choose from.

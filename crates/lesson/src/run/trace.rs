@@ -188,7 +188,7 @@ pub struct StoryPart {
     /// The part's position in the pattern's declared order, from 0.
     pub place: u32,
     /// A prediction question at which playback stops.
-    pub predict: Option<Question>,
+    pub question: Option<Question>,
 }
 
 /// A prediction question, with the answer that the run gave.
@@ -210,7 +210,7 @@ pub struct Question {
 impl StoryPart {
     /// Returns the reason for the answer to this part's question.
     pub fn explanation(&self) -> Option<&str> {
-        self.predict.as_ref()?.explanation.as_deref()
+        self.question.as_ref()?.explanation.as_deref()
     }
 }
 

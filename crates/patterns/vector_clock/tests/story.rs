@@ -183,7 +183,7 @@ fn the_first_chapter_never_mentions_clocks() {
         assert!(trace.letters.iter().all(|copy| !trace.message_title(copy).contains('[')));
         assert!(telling.fits);
         for part in &telling.parts {
-            let reason = part.quiz.as_ref().map_or("", |quiz| &quiz.reason);
+            let reason = part.question.as_ref().map_or("", |question| &question.reason);
             let all = format!("{} {} {} {reason}", part.title, part.text, part.detail);
             assert!(["clock", "vector", "entry"].iter().all(|word| !all.contains(word)), "{all}");
         }

@@ -145,7 +145,7 @@ impl Session {
         let mut later = (0..self.pending_parts).map(|it| self.clone().with_pending_parts(it));
         let mut all_here = self.trace.parts.iter().filter(|part| part.at == Some(self.cursor));
         let is_answered_here = |part: &StoryPart| {
-            part.predict.as_ref().and_then(|it| it.answer).is_some_and(|(_, at)| at == self.cursor)
+            part.question.as_ref().and_then(|it| it.answer).is_some_and(|(_, at)| at == self.cursor)
         };
         self.has_another_part_here()
             && (all_here.any(is_answered_here) || later.any(|it| it.key_moment().is_some()))

@@ -52,7 +52,7 @@ impl Session {
             Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
             Action::Guess(name, guess) => {
                 let parts = trace.parts.iter().filter(|part| part.name == *name);
-                let mut questions = parts.filter_map(|part| part.predict.as_ref());
+                let mut questions = parts.filter_map(|part| part.question.as_ref());
                 !questions.any(|question| is_answer_to(question, *guess))
             }
             Action::EditIntervention(index, _) | Action::RemoveIntervention(index) => {

@@ -35,7 +35,7 @@ pub(crate) struct Answers {
 /// Returns the question of the part with this id, and the event at which it is asked.
 fn asked<'t>(trace: &'t Trace, id: &str) -> Option<(&'t Question, u32)> {
     let part = trace.parts.iter().find(|part| part.name == id)?;
-    part.predict.as_ref().zip(part.at)
+    part.question.as_ref().zip(part.at)
 }
 
 impl Answer {

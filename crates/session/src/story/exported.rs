@@ -71,11 +71,11 @@ impl Session {
             let runs = part.runs.iter().take(1).map(|run| self.exported_run(*run)).collect();
             return ExportedPart { id, title, runs, ..ExportedPart::default() };
         }
-        let question = part.quiz.as_ref().map(|quiz| ExportedQuestion {
-            text: quiz.question,
-            options: quiz.options,
-            answer: Some(quiz.answer),
-            explanation: Some(&quiz.reason),
+        let question = part.question.as_ref().map(|asked| ExportedQuestion {
+            text: asked.question,
+            options: asked.options,
+            answer: Some(asked.answer),
+            explanation: Some(&asked.reason),
         });
         ExportedPart {
             id,
@@ -97,7 +97,7 @@ impl Session {
 
 /// Converts a part of a run that is not a chapter.
 fn stop_part(part: &StoryPart) -> ExportedPart<'_> {
-    let question = part.predict.as_ref().map(|question| ExportedQuestion {
+    let question = part.question.as_ref().map(|question| ExportedQuestion {
         text: &question.question,
         options: &question.options,
         answer: question.answer.map(|(option, _)| option),

@@ -20,7 +20,7 @@ impl GradedAnswer<'_> {
     /// `ALTERNATE_ANSWERS` table.
     pub fn elsewhere(&self) -> Option<&'static str> {
         let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
-        let runs = &self.question.puzzle.elsewhere;
+        let runs = &self.question.question.elsewhere;
         let own = runs.iter().find(|(answer, _)| *answer == chosen);
         own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
     }
@@ -103,7 +103,7 @@ impl Session {
         }
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
-            if let Some(reason) = self.quiz_reason(question.told) {
+            if let Some(reason) = self.question_reason(question.told) {
                 // In a chapter, the verdict is new only in the part that answers the question.
                 let chapter = self.chapter().map(|(_, chapter)| chapter);
                 let answering = chapter.and_then(|it| it.answering(question.told.place as usize));
@@ -122,9 +122,9 @@ impl Session {
     }
 
     /// Returns the reason that a chapter gives for the answer to this part's question.
-    pub(super) fn quiz_reason(&self, part: &StoryPart) -> Option<&str> {
+    pub(super) fn question_reason(&self, part: &StoryPart) -> Option<&str> {
         let (_, chapter) = self.chapter()?;
-        Some(&chapter.parts.get(part.place as usize)?.quiz.as_ref()?.reason)
+        Some(&chapter.parts.get(part.place as usize)?.question.as_ref()?.reason)
     }
 
     /// Returns the explanation of the answer to the question of `asking`, decided at `event`.

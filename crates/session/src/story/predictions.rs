@@ -20,7 +20,7 @@ pub struct Question<'s> {
     /// The story part that asks the question.
     pub told: &'s StoryPart,
     /// The question's text and options.
-    pub puzzle: &'s trace::Question,
+    pub question: &'s trace::Question,
     /// The reader's answer.
     pub guess: Option<Guess>,
     /// The index of the correct option, and the event that decides the question. `None` until the
@@ -53,7 +53,7 @@ impl Session {
     /// reveals its answer, or the story moves past it.
     pub fn question(&self) -> Option<(&StoryPart, &trace::Question)> {
         let now = self.predictions().now.filter(|_| self.follows() && !self.is_settling())?;
-        (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.puzzle))
+        (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.question))
     }
 
     /// Whether a question is open and the run has events left to answer it.
@@ -115,11 +115,11 @@ impl Session {
         let count = question.options.len();
         let checksum: usize = question.question.bytes().map(usize::from).sum();
         let parts = self.chapter().map_or(&[][..], |(_, chapter)| &chapter.parts);
-        let is_quiz = parts
+        let is_chapter_question = parts
             .iter()
-            .filter_map(|it| it.quiz.as_ref())
+            .filter_map(|it| it.question.as_ref())
             .any(|it| it.question == question.question);
-        let shift = if is_quiz { 0 } else { checksum };
+        let shift = if is_chapter_question { 0 } else { checksum };
         (0..count).map(|index| (index + shift) % count).collect()
     }
 
@@ -135,14 +135,14 @@ impl Session {
         // A part may wait behind another at its event, and so may the answer that it shows.
         let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
         past.filter(move |part| (part.place as usize) < shown).filter_map(move |part| {
-            let puzzle = part.predict.as_ref()?;
+            let question = part.question.as_ref()?;
             let guess = self.guesses.get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
-            let guess = guess.filter(|guess| is_answer_to(puzzle, *guess));
+            let guess = guess.filter(|guess| is_answer_to(question, *guess));
             let answering = self.chapter().and_then(|(_, it)| it.answering(part.place as usize));
-            let is_shown = self.quiz_reason(part).is_none() || answering < Some(shown);
-            let answer = puzzle.answer.filter(|(_, event)| seen(*event) && is_shown);
-            Some(Question { told: part, puzzle, guess, answer })
+            let is_shown = self.question_reason(part).is_none() || answering < Some(shown);
+            let answer = question.answer.filter(|(_, event)| seen(*event) && is_shown);
+            Some(Question { told: part, question, guess, answer })
         })
     }
 }
@@ -173,10 +173,10 @@ mod tests {
 
     /// Answers every open question, varying the option so that some answers are wrong.
     fn answered(catalog: &Catalog, mut session: Session) -> Session {
-        while let Some((part, puzzle)) = session.question() {
+        while let Some((part, question)) = session.question() {
             let shown = session.predictions().now.expect("what is asked is shown").told.name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
-            let chosen = session.guesses.iter().count() % puzzle.options.len();
+            let chosen = session.guesses.iter().count() % question.options.len();
             let guess = Action::Guess(part.name, Guess::Chose(chosen));
             session = session.update(catalog, guess);
         }
@@ -219,7 +219,7 @@ mod tests {
                     let graded = shown.judged.iter().chain(&shown.now);
                     let graded = graded.filter(|question| question.verdict().is_some()).count();
                     let due = session.trace.parts.iter().filter(|part| {
-                        let answer = part.predict.as_ref().and_then(|puzzle| puzzle.answer);
+                        let answer = part.question.as_ref().and_then(|asked| asked.answer);
                         session.guesses.contains_key(part.name)
                             && answer.is_some_and(|(_, event)| event <= session.cursor)
                     });
@@ -228,7 +228,7 @@ mod tests {
                     assert_eq!(session.verdicts(), due, "{way}: {link}");
                 }
                 assert_eq!(session.verdicts(), guess_count(&session), "{way}: {link} at its end");
-                let asked = session.trace.parts.iter().filter(|part| part.predict.is_some());
+                let asked = session.trace.parts.iter().filter(|part| part.question.is_some());
                 if way != "by jumps" {
                     assert_eq!(
                         guess_count(&session),
@@ -252,7 +252,7 @@ mod tests {
             let mut session = answered(&catalog, session);
             let part_name = *session.guesses.iter().next().expect("an answer").0;
             let part = session.trace.parts.iter().find(|part| part.name == part_name);
-            let answer = part.and_then(|part| part.predict.as_ref()?.answer);
+            let answer = part.and_then(|part| part.question.as_ref()?.answer);
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();

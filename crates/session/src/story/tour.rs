@@ -73,7 +73,7 @@ impl Session {
         self.has_stopping_note(at)
             || !self.hides_story()
                 && self.trace.parts.iter().any(|part| {
-                    let answer = part.predict.as_ref().and_then(|question| question.answer);
+                    let answer = part.question.as_ref().and_then(|question| question.answer);
                     let guessed = matches!(self.guesses.get(part.name), Some(Guess::Chose(_)));
                     part.at == Some(at) || guessed && answer.is_some_and(|(_, event)| event == at)
                 })
@@ -83,7 +83,7 @@ impl Session {
     pub fn next_stop(&self) -> u32 {
         let last = self.trace.last();
         let parts = self.trace.parts.iter().flat_map(|part| {
-            let answer = part.predict.as_ref().and_then(|question| question.answer);
+            let answer = part.question.as_ref().and_then(|question| question.answer);
             [part.at, answer.map(|(_, event)| event)]
         });
         let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.at));
@@ -216,7 +216,7 @@ mod tests {
         let mut position_counts = [0; 4];
         for lesson in catalog().iter() {
             let session = open(&format!("{}?seed=1", lesson.about().name));
-            for question in session.trace.parts.iter().filter_map(|part| part.predict.as_ref()) {
+            for question in session.trace.parts.iter().filter_map(|part| part.question.as_ref()) {
                 let (order, Some((right, _))) = (session.option_order(question), question.answer)
                 else {
                     continue;

@@ -178,7 +178,7 @@ fn a_question_is_asked_only_if_its_premise_holds() {
             .stretches
             .iter()
             .any(|stretch| matches!(stretch.kind, lesson::run::trace::StretchKind::Down(_)));
-        assert_eq!(write.predict.is_some(), asked && crashed, "{text}");
+        assert_eq!(write.question.is_some(), asked && crashed, "{text}");
     }
 }
 

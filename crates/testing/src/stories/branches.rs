@@ -49,7 +49,11 @@ pub(super) fn labels_of(session: &Session) -> Vec<&'static str> {
         all.push(part.title);
         all.extend(part.focus);
         all.extend(part.runs.iter().flat_map(|(button, query)| [button, query]));
-        all.extend(part.quiz.iter().flat_map(|quiz| quiz.options.iter().chain([&quiz.question])));
+        all.extend(
+            part.question
+                .iter()
+                .flat_map(|question| question.options.iter().chain([&question.question])),
+        );
     }
     all
 }

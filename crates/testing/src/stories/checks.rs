@@ -120,7 +120,7 @@ impl Subject {
             faults.extend(form_faults(session, part));
         }
         for part in &trace.parts {
-            let (Some(question), Some(event)) = (&part.predict, part.at) else { continue };
+            let (Some(question), Some(event)) = (&part.question, part.at) else { continue };
             let (answer, decided) = question.answer.expect("a part that answers");
             let asked =
                 Asked { trace, part: part.name, event, decided, question: &question.question };
@@ -177,14 +177,15 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     }
     let garbled = [&part.text, &part.detail].into_iter().filter(|it| empty_clause(it).is_some());
     faults.extend(garbled.map(|text| format!("{} has an empty clause: {text}", part.id)));
-    let quiz = part.quiz.iter();
-    let options = quiz.clone().flat_map(|quiz| quiz.options).map(|option| (*option, 50));
+    let question = part.question.iter();
+    let options =
+        question.clone().flat_map(|question| question.options).map(|option| (*option, 50));
     // The page numbers the options, so a bare number would read like a key to press.
     let bare = options.clone().filter(|(option, _)| option.parse::<f64>().is_ok());
     faults.extend(bare.map(|(option, _)| format!("{}: “{option}” has no unit", part.id)));
     // The title of a fault names its nodes.
     let title = (part.title, if is_added && part.id.contains("fault") { 80 } else { 45 });
-    let labels = quiz.map(|quiz| (quiz.question, 110)).chain(options).chain([title]);
+    let labels = question.map(|question| (question.question, 110)).chain(options).chain([title]);
     let long = labels.filter(|(text, most)| text.chars().count() > *most);
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));
     let storyboard = session.storyboard().expect("a storyboard");

@@ -42,7 +42,7 @@ fn chapter_lines(chapter: &Chapter) -> Vec<String> {
 }
 
 fn part_lines(part: &Part) -> Vec<String> {
-    let Part { id, event, title, text, focus, cues, is_lasting, quiz, detail, runs } = part;
+    let Part { id, event, title, text, focus, cues, is_lasting, question, detail, runs } = part;
     let place = if part.has_place() { format!("event {event}") } else { "unplaced".to_string() };
     let mut lines = vec![
         format!("[{id}] {place}: {title}"),
@@ -52,9 +52,9 @@ fn part_lines(part: &Part) -> Vec<String> {
     if !detail.is_empty() {
         lines.push(format!("  Detail: {detail}"));
     }
-    if let Some(quiz) = quiz {
-        lines.push(format!("  Question: {} ({})", quiz.question, quiz.options.join(" · ")));
-        lines.push(format!("  Answer: {}. {}", quiz.options[quiz.answer], quiz.reason));
+    if let Some(question) = question {
+        lines.push(format!("  Question: {} ({})", question.question, question.options.join(" · ")));
+        lines.push(format!("  Answer: {}. {}", question.options[question.answer], question.reason));
     }
     lines.extend(runs.iter().map(|(button, query)| format!("  {button}: ?{query}")));
     lines

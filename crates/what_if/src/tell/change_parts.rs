@@ -104,7 +104,7 @@ impl Teller<'_> {
             let needed = first_use(self.trace, rule).unwrap_or(0);
             let mut event = needed.min(effect.unwrap_or(needed)).saturating_sub(1);
             let mut index = telling.parts.partition_point(|other| other.event <= event).max(1);
-            while index > 1 && telling.parts[index - 1].quiz.is_some() {
+            while index > 1 && telling.parts[index - 1].question.is_some() {
                 index -= 1;
                 event = telling.parts[index - 1].event;
             }

@@ -188,7 +188,7 @@ impl Teller<'_> {
             part.cues(self.layout_of(written.cues));
             telling.parts.retain(|earlier| earlier.id != written.id);
             if let Some(previous) = telling.parts.last_mut() {
-                previous.quiz = None;
+                previous.question = None;
                 part.event = part.event.max(previous.event);
             }
             telling.parts.push(part);
@@ -213,7 +213,8 @@ impl Teller<'_> {
             let mut restored = part.clone();
             restored.event = event;
             // A question stays directly before its answer.
-            restored.quiz = telling.parts[..position].last_mut().and_then(|it| it.quiz.take());
+            restored.question =
+                telling.parts[..position].last_mut().and_then(|it| it.question.take());
             telling.parts.insert(position, restored);
         }
     }

@@ -132,7 +132,7 @@ fn place_for(telling: &Telling, event: u32) -> usize {
     let first = parts.partition_point(|part| part.event <= event).max(1);
     let has_room = |index: &usize| {
         let before = &parts[index - 1];
-        before.quiz.is_none() && before.event < parts[*index].event
+        before.question.is_none() && before.event < parts[*index].event
     };
     (first..parts.len()).find(has_room).unwrap_or(parts.len())
 }

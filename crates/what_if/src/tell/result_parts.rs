@@ -62,7 +62,7 @@ impl Teller<'_> {
                 fault.say("No other event follows, so the run ends here.");
             }
             self.append(fault, outcome);
-        } else if written.is_none_or(|part| part.quiz.is_none()) {
+        } else if written.is_none_or(|part| part.question.is_none()) {
             let part = self.part_about(numbered(OUTCOME, count_results(telling)), outcome);
             self.insert(telling, index, part);
         }

@@ -35,7 +35,7 @@ pub use label::{label, labels};
 pub use order::Order;
 pub use outcome::Outcome;
 pub use outcome::{Harm, Holdup, Measure, Row};
-pub use part::ToldQuiz;
+pub use part::ToldQuestion;
 pub use part::{Question, ToldPart};
 pub use run::Run;
 pub(crate) use story::link_params;
@@ -170,11 +170,13 @@ impl Telling {
             text: part.pieces().map(|(piece, _)| piece).collect(),
             at: (part.event != ELSEWHERE).then_some(part.event),
             place: index as u32,
-            predict: part.quiz.as_ref().filter(|_| part.event != ELSEWHERE).map(|quiz| {
+            question: part.question.as_ref().filter(|_| part.event != ELSEWHERE).map(|question| {
                 trace::Question {
-                    question: quiz.question.to_string(),
-                    options: quiz.options.to_vec(),
-                    answer: self.answering(index).map(|next| (quiz.answer, self.parts[next].event)),
+                    question: question.question.to_string(),
+                    options: question.options.to_vec(),
+                    answer: self
+                        .answering(index)
+                        .map(|next| (question.answer, self.parts[next].event)),
                     elsewhere: Vec::new(),
                     explanation: None,
                 }
@@ -191,7 +193,7 @@ impl Telling {
         self.parts.truncate(index);
         self.fits = false;
         if let Some(last) = self.parts.last_mut() {
-            last.quiz = None;
+            last.question = None;
         }
     }
 
@@ -206,7 +208,7 @@ impl Telling {
             let answered = self.parts[index].answered.take();
             // At one event, the scene would show the answer together with the question.
             if self.parts[index - 1].event < self.parts[index].event {
-                self.parts[index - 1].quiz = answered;
+                self.parts[index - 1].question = answered;
             }
         }
     }

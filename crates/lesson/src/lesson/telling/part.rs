@@ -2,7 +2,7 @@
 
 use super::label::label;
 use crate::draw::Color;
-use crate::lesson::storyboard::{Part, Quiz};
+use crate::lesson::storyboard::{ChapterQuestion, Part};
 use crate::link::Link;
 use std::borrow::Cow;
 
@@ -17,7 +17,7 @@ pub struct ToldPart {
     pub cues: &'static [&'static str],
     pub is_lasting: bool,
     /// The question that this part asks.
-    pub quiz: Option<ToldQuiz>,
+    pub question: Option<ToldQuestion>,
     pub detail: Cow<'static, str>,
     pub runs: Vec<(&'static str, &'static str)>,
     /// The colors of the marked words that the storyboard does not list.
@@ -27,7 +27,7 @@ pub struct ToldPart {
     /// The keys of the **What if** card's rows whose results it tells.
     pub rows: Vec<String>,
     /// The question that this part answers, until the part before it takes it.
-    pub(super) answered: Option<ToldQuiz>,
+    pub(super) answered: Option<ToldQuestion>,
 }
 
 /// A question without its answer, which depends on the run.
@@ -37,9 +37,9 @@ pub struct Question {
     pub options: &'static [&'static str],
 }
 
-/// A [`Quiz`] that owns its reason.
+/// A [`ChapterQuestion`] that owns its reason.
 #[derive(Clone, Debug, PartialEq)]
-pub struct ToldQuiz {
+pub struct ToldQuestion {
     pub question: &'static str,
     pub options: &'static [&'static str],
     pub answer: usize,
@@ -48,7 +48,7 @@ pub struct ToldQuiz {
 
 impl From<&Part> for ToldPart {
     fn from(part: &Part) -> ToldPart {
-        let quiz = |Quiz { question, options, answer, reason }| ToldQuiz {
+        let asked = |ChapterQuestion { question, options, answer, reason }| ToldQuestion {
             question,
             options,
             answer,
@@ -59,7 +59,7 @@ impl From<&Part> for ToldPart {
             focus: part.focus,
             cues: part.cues,
             is_lasting: part.is_lasting,
-            quiz: part.quiz.map(quiz),
+            question: part.question.map(asked),
             detail: part.detail.into(),
             runs: part.runs.to_vec(),
             ..ToldPart::new(part.id, part.event, part.title)
@@ -130,7 +130,8 @@ impl ToldPart {
     ) -> &mut Self {
         let Question { text: question, options } = question;
         let answer = options.iter().position(|it| *it == option).expect("one of the options");
-        self.answered = Some(ToldQuiz { question, options, answer, reason: reason.into().into() });
+        self.answered =
+            Some(ToldQuestion { question, options, answer, reason: reason.into().into() });
         self
     }
 
@@ -146,7 +147,7 @@ impl ToldPart {
 
     /// Returns this part for a storyboard. Its memory is never freed.
     pub(super) fn into_static(self) -> Part {
-        let quiz = |ToldQuiz { question, options, answer, reason }| Quiz {
+        let asked = |ToldQuestion { question, options, answer, reason }| ChapterQuestion {
             question,
             options,
             answer,
@@ -160,7 +161,7 @@ impl ToldPart {
             focus: self.focus,
             cues: self.cues,
             is_lasting: self.is_lasting,
-            quiz: self.quiz.map(quiz),
+            question: self.question.map(asked),
             detail: label(self.detail),
             runs: self.runs.leak(),
         }

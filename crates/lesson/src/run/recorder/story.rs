@@ -156,7 +156,7 @@ impl Story {
         let phrase = find(name, self.phrases.parts);
         let (title, absent) = phrase.map_or((name, absent), |it| (it.title, it.text));
         let text = absent.to_string();
-        self.parts.push(StoryPart { name, title, text, at: None, place: 0, predict: None });
+        self.parts.push(StoryPart { name, title, text, at: None, place: 0, question: None });
     }
 
     fn apply(&mut self, told: Vec<Telling>, event: u32) {
@@ -164,7 +164,7 @@ impl Story {
             self.outcomes.extend(outcome.map(|outcome| (beat, outcome)));
             let part = &mut self.parts[beat];
             if part.at.is_some() {
-                let again = StoryPart { text, at: Some(event), predict: None, ..*part };
+                let again = StoryPart { text, at: Some(event), question: None, ..*part };
                 self.parts.push(again);
             } else {
                 (part.at, part.text) = (Some(event), text);
@@ -180,7 +180,7 @@ impl Story {
         if part.at < question.answer.map(|(_, event)| event) {
             let runs = self.phrases.elsewhere.iter().filter(|run| run.part == part.name);
             question.elsewhere = runs.map(|run| (run.answer, run.run)).collect();
-            part.predict = Some(question);
+            part.question = Some(question);
         }
     }
 
@@ -216,7 +216,7 @@ impl Story {
             sentences.push("No guarantee was broken in this run.".to_string());
         }
         let (text, at) = (sentences.join(" "), Some(last));
-        self.parts.push(StoryPart { name: ENDING, title, text, at, place: 0, predict: None });
+        self.parts.push(StoryPart { name: ENDING, title, text, at, place: 0, question: None });
     }
 
     /// Returns the parts that occurred in event order, followed by those that did not.

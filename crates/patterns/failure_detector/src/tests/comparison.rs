@@ -6,7 +6,7 @@ use lesson::run::Trace;
 use testing::{experiment, metric};
 
 fn answer(trace: &Trace) -> Option<&'static str> {
-    let question = trace.parts.iter().find(|part| part.name == "unlike")?.predict.as_ref()?;
+    let question = trace.parts.iter().find(|part| part.name == "unlike")?.question.as_ref()?;
     Some(question.options[question.answer?.0])
 }
 

@@ -149,10 +149,10 @@ fn the_part_after_each_question_shows_its_answer() {
         ("A result marked as partial", "screen", "Partial total"),
     ];
     let pairs = STORY.storyboard().chapters.iter().flat_map(|chapter| chapter.parts.windows(2));
-    let quizzes: Vec<_> = pairs.filter_map(|two| Some((two[0].quiz?, two[1].id))).collect();
-    assert_eq!(quizzes.len(), expected.len());
-    for ((quiz, next), (answer, key, claim)) in quizzes.into_iter().zip(expected) {
-        assert_eq!(quiz.options[quiz.answer], answer);
+    let questions: Vec<_> = pairs.filter_map(|two| Some((two[0].question?, two[1].id))).collect();
+    assert_eq!(questions.len(), expected.len());
+    for ((question, next), (answer, key, claim)) in questions.into_iter().zip(expected) {
+        assert_eq!(question.options[question.answer], answer);
         assert!(item_text(&part_scene(next, Room::Wide), key).contains(claim), "{next}");
     }
 }

@@ -71,7 +71,7 @@ fn each_experiment_tells_its_own_point_and_asks_one_question() {
         let trace = run_experiment(id);
         let told: Vec<&str> = narrated(&trace).into_iter().map(|(id, _)| id).collect();
         assert_eq!(told.join(" "), format!("query split {parts} result ending"));
-        let questions: Vec<_> = trace.parts.iter().filter_map(|it| it.predict.as_ref()).collect();
+        let questions: Vec<_> = trace.parts.iter().filter_map(|it| it.question.as_ref()).collect();
         let [question] = questions[..] else { panic!("{id}: {questions:?}") };
         assert!(question.options[question.answer.unwrap().0].starts_with(answer), "{id}");
         assert!(narration(&trace, "ending").contains(ending), "{id}");

@@ -44,7 +44,8 @@ fn the_default_story_is_the_scenario() {
 fn questions_are_answered_by_the_run() {
     let answers = |query: &str| -> Vec<(&str, Option<usize>)> {
         let trace = run(query);
-        let asked = trace.parts.iter().filter_map(|part| Some((part.name, part.predict.as_ref()?)));
+        let asked =
+            trace.parts.iter().filter_map(|part| Some((part.name, part.question.as_ref()?)));
         asked.map(|(id, question)| (id, question.answer.map(|(answer, _)| answer))).collect()
     };
     let all = |split, lost, sells| {
@@ -64,7 +65,7 @@ fn the_hedge_question_ignores_other_missing_sources() {
     assert_eq!(results(query)[0].1.absent.len(), 1);
     let trace = run(query);
     let hedge = trace.parts.iter().find(|part| part.name == "hedge").expect("the part occurs");
-    let answer = hedge.predict.as_ref().and_then(|question| question.answer);
+    let answer = hedge.question.as_ref().and_then(|question| question.answer);
     assert_eq!(answer.map(|(option, _)| option), Some(0));
 }
 
@@ -89,7 +90,7 @@ fn the_result_caption_states_the_sequential_latency() {
     let sequential = run("latency=constant&execution=sequential");
     for trace in [&parallel, &sequential] {
         let split = trace.parts.iter().find(|part| part.name == "split").expect("the part occurs");
-        let answer = split.predict.as_ref().and_then(|question| question.answer);
+        let answer = split.question.as_ref().and_then(|question| question.answer);
         assert_eq!(answer.map(|(_, event)| event), part_event(trace, "result"));
     }
     let time =

@@ -161,8 +161,9 @@ fn the_parts_about_the_timeline_give_it_the_full_width() {
 #[test]
 fn each_question_is_answered_by_its_run_and_not_before() {
     let correct_answer = |chapter: usize| {
-        let quiz = STORY.storyboard().chapters[chapter].parts.iter().find_map(|part| part.quiz);
-        quiz.map(|quiz| quiz.options[quiz.answer]).expect("a question")
+        let question =
+            STORY.storyboard().chapters[chapter].parts.iter().find_map(|part| part.question);
+        question.map(|question| question.options[question.answer]).expect("a question")
     };
     let asked = part("first-trader", Room::Wide);
     assert!(asked.item("bubble-2").is_none() && !is_red(&asked, "node-B"));

@@ -49,7 +49,7 @@ fn shown(trace: &Trace, room: Room) -> Vec<(String, bool)> {
 
 fn answer<'t>(trace: &'t Trace, part: &str) -> &'t str {
     let part = trace.parts.iter().find(|it| it.name == part).expect(part);
-    let question = part.predict.as_ref().expect("a question");
+    let question = part.question.as_ref().expect("a question");
     question.options[question.answer.expect("an answer").0]
 }
 
@@ -150,7 +150,7 @@ fn the_chapters_and_the_other_experiments_do_not_tell_these_parts() {
     for query in chapters.chain(others) {
         for part in &run(query).parts {
             let is_own = ["race", "reordered", "untold", "unheard-grant"].contains(&part.name);
-            assert!(!is_own && (part.name != "asks" || part.predict.is_none()), "{query}");
+            assert!(!is_own && (part.name != "asks" || part.question.is_none()), "{query}");
         }
     }
 }

@@ -158,7 +158,11 @@ fn chapter_2_drops_the_parts_and_questions_that_its_quorums_make_false() {
     for (query, parts, questions) in [("", 10, 2), ("q2=3", 9, 2), ("q1=1", 9, 0)] {
         let told = story.tell((1, None), &run(query)).parts;
         assert_eq!(told.len(), parts, "{query}");
-        assert_eq!(told.iter().filter(|part| part.quiz.is_some()).count(), questions, "{query}");
+        assert_eq!(
+            told.iter().filter(|part| part.question.is_some()).count(),
+            questions,
+            "{query}"
+        );
     }
 }
 

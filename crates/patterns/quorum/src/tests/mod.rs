@@ -328,7 +328,7 @@ fn the_default_story_is_the_scenario() {
     let answers: Vec<Option<usize>> = trace
         .parts
         .iter()
-        .filter_map(|told| told.predict.as_ref())
+        .filter_map(|told| told.question.as_ref())
         .map(|prediction| prediction.answer.map(|(option, _)| option))
         .collect();
     assert!(answers.len() >= 3, "at least three predictions");

@@ -94,7 +94,7 @@ fn a_stored_link_without_delays_keeps_its_run_and_calls_its_fresh_read_luck() {
     assert_eq!(answers(&stored.trace), [true]);
     let (index, telling) = stored.chapter().expect("a chapter");
     assert!(index == 1 && telling.fits);
-    assert!(telling.parts.iter().all(|part| part.origin.is_some() && part.quiz.is_none()));
+    assert!(telling.parts.iter().all(|part| part.origin.is_some() && part.question.is_none()));
     let compared = part(&stored, "quorums-overlap");
     assert!(compared.text.contains("by luck"));
     assert_eq!(answers(&open(compared.runs[0].1).trace), [false]);

@@ -152,7 +152,7 @@ fn the_default_story_is_the_scenario() {
     assert!(trace.records.len() <= 40);
     let asked = trace.parts.iter().filter(|told| told.at.is_some());
     let answers: Vec<Option<usize>> = asked
-        .filter_map(|told| told.predict.as_ref())
+        .filter_map(|told| told.question.as_ref())
         .map(|question| question.answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(0); 3]);

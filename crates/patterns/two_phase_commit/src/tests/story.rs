@@ -138,7 +138,7 @@ fn a_node_that_decides_alone_is_narrated_without_asking_who_responds() {
     assert_eq!(trace.record(aborts).node, Some(N1));
     assert!(!trace.record(aborts).breaks.is_empty(), "the coordinator has committed");
     for part in trace.parts.iter().filter(|part| part.at.is_some()) {
-        let question = part.predict.as_ref();
+        let question = part.question.as_ref();
         assert!(question.is_none_or(|it| it.answer.is_some()), "{} has no answer", part.name);
     }
 }
@@ -157,7 +157,7 @@ fn the_response_to_a_node_in_doubt_is_named() {
     ] {
         let trace = run(query);
         let part = trace.parts.iter().find(|part| part.name == "doubt").expect("a part");
-        let question = part.predict.as_ref().expect(query);
+        let question = part.question.as_ref().expect(query);
         let answer = question.answer.map(|(answer, _)| question.options[answer]);
         assert_eq!(answer, Some(right), "{query}");
     }

@@ -209,7 +209,7 @@ fn backups_are_offered_only_after_a_wait_for_the_coordinator() {
 #[test]
 fn only_the_chapters_own_amount_is_in_a_title_or_a_question() {
     let telling = told(1, &format!("protocol=none&amount=700&{PROBLEM}"));
-    let questions = telling.parts.iter().filter_map(|part| Some(part.quiz.as_ref()?.question));
+    let questions = telling.parts.iter().filter_map(|part| Some(part.question.as_ref()?.question));
     let labels: Vec<&str> = questions.chain(telling.parts.iter().map(|it| it.title)).collect();
     assert_eq!(labels.len(), 5);
     assert!(labels.iter().all(|label| !label.contains('$')), "{labels:?}");

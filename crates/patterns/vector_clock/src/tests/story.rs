@@ -50,7 +50,7 @@ fn predictions_are_settled_by_the_run() {
         ("merge=add", [2, 2, 0]),
     ] {
         let trace = run(query);
-        let predictions = trace.parts.iter().filter_map(|part| part.predict.as_ref());
+        let predictions = trace.parts.iter().filter_map(|part| part.question.as_ref());
         let answers: Vec<usize> = predictions
             .filter_map(|prediction| prediction.answer.map(|(option, _)| option))
             .collect();
@@ -62,7 +62,7 @@ fn predictions_are_settled_by_the_run() {
 /// correct option and the event that settled it, or `None` if the run does not settle the question.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<(usize, u32)>)> {
     let narrated = trace.parts.iter().filter(|part| part.at.is_some());
-    narrated.filter_map(|part| Some((part.name, part.predict.as_ref()?.answer))).collect()
+    narrated.filter_map(|part| Some((part.name, part.question.as_ref()?.answer))).collect()
 }
 
 #[test]
@@ -239,7 +239,7 @@ fn the_reply_question_is_settled_where_the_reply_overtakes_its_parent() {
     let answer = |query: &str| {
         let trace = run(query);
         let told = trace.parts.iter().find(|part| part.name == "overtakes").expect("listed");
-        let prediction = told.predict.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
+        let prediction = told.question.as_ref().unwrap_or_else(|| panic!("{query}: nothing asked"));
         prediction.answer.map(|(option, _)| option)
     };
     let story = "servers=3&gossip=off&skip=all";

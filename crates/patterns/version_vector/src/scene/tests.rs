@@ -154,8 +154,8 @@ fn the_write_that_replaces_the_siblings_starts_from_their_merged_stock() {
 #[test]
 fn the_right_answers_are_what_the_runs_do() {
     let answers =
-        STORY.storyboard().chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.quiz);
-    let answers: Vec<&str> = answers.map(|quiz| quiz.options[quiz.answer]).collect();
+        STORY.storyboard().chapters.iter().flat_map(|it| it.parts).filter_map(|part| part.question);
+    let answers: Vec<&str> = answers.map(|question| question.options[question.answer]).collect();
     assert_eq!(answers[0], format!("{} items", stocks(&part("last-write", Room::Wide))[1]));
     let kept = text_of(child(&part("compared", Room::Wide), WAREHOUSES[1], "state"));
     assert_eq!((answers[1], kept.as_str()), ("Both versions", "2 siblings"));

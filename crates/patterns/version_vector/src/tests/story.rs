@@ -83,7 +83,7 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
 /// correct option.
 fn questions_asked(trace: &Trace) -> Vec<(&'static str, Option<usize>)> {
     let parts = trace.parts.iter().filter(|part| part.at.is_some());
-    let questions = parts.filter_map(|part| Some((part.name, part.predict.as_ref()?)));
+    let questions = parts.filter_map(|part| Some((part.name, part.question.as_ref()?)));
     questions.map(|(part, it)| (part, it.answer.map(|(option, _)| option))).collect()
 }
 

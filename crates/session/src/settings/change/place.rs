@@ -141,7 +141,7 @@ impl Session {
             let last = self.trace.last();
             return self.with_cursor(last);
         }
-        let answers = parts.iter().filter_map(|part| Some(part.predict.as_ref()?.answer?.1));
+        let answers = parts.iter().filter_map(|part| Some(part.question.as_ref()?.answer?.1));
         let answers = answers.filter(|at| *at > start && earlier.is_asking());
         let later = parts[index + 1..].iter().filter_map(|part| part.at);
         let later = later.filter(|at| *at > start || self.place.is_in_chapter());

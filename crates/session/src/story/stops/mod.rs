@@ -50,7 +50,7 @@ fn read(trace: &Trace, line: &'static str, place: u32) -> Result<StoryPart, &'st
     };
     let name = label(format!("stop-{}", place + 1));
     let text = with_figures(trace, text).ok_or("the run has no such metric")?;
-    Ok(StoryPart { name, title, text, at: Some(event), place, predict: None })
+    Ok(StoryPart { name, title, text, at: Some(event), place, question: None })
 }
 
 /// Replaces each `{name}` by that metric, or by the cost with that label.
@@ -71,6 +71,6 @@ fn with_figures(trace: &Trace, text: &str) -> Option<String> {
 fn drop_unanswered_questions(stops: &mut [StoryPart]) {
     for index in 0..stops.len() {
         let next = stops.get(index + 1).and_then(|next| next.at);
-        stops[index].predict.take_if(|it| it.answer.is_none_or(|(_, event)| Some(event) > next));
+        stops[index].question.take_if(|it| it.answer.is_none_or(|(_, event)| Some(event) > next));
     }
 }

@@ -163,7 +163,7 @@ impl Input<'_> {
     }
 
     fn part(&mut self) -> &'static str {
-        let asking = self.source.trace.parts.iter().filter(|part| part.predict.is_some());
+        let asking = self.source.trace.parts.iter().filter(|part| part.question.is_some());
         let names: Vec<&str> = asking.map(|part| part.name).chain(["none"]).collect();
         self.any(&names)
     }

@@ -39,7 +39,7 @@ fn assert_own_ids(session: &Session) {
     let predictions = session.predictions();
     for question in predictions.judged.iter().chain(&predictions.now) {
         if let Some(Guess::Chose(option)) = question.guess {
-            assert!(option < question.puzzle.options.len(), "{question:?}");
+            assert!(option < question.question.options.len(), "{question:?}");
         }
     }
 }

@@ -126,7 +126,7 @@ fn had_read(trace: &Trace) -> Option<bool> {
 }
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
-    let part = trace.parts.iter().find(|it| it.name == "write" && it.predict.is_some())?;
+    let part = trace.parts.iter().find(|it| it.name == "write" && it.question.is_some())?;
     Some(trace.stage().statuses(part.at?).contains(&Status::Down))
 }
 

@@ -49,8 +49,11 @@ fn follow_header(session: &Session) {
 fn links_beside(session: &Session) -> Vec<Link> {
     let trace = &session.trace;
     let rules = trace.algorithm.lines().filter_map(|line| line.rule);
-    let answers =
-        trace.parts.iter().flat_map(|part| &part.question).flat_map(|question| &question.elsewhere);
+    let answers = trace
+        .parts
+        .iter()
+        .flat_map(|part| &part.question)
+        .flat_map(|question| &question.alternate_answers);
     let mut links: Vec<_> =
         rules.map(|it| offered_links::without_rule(trace.pattern, it)).collect();
     links.extend(answers.map(|(_, query)| offered_links::run(trace.pattern, query)));

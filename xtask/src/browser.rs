@@ -80,7 +80,7 @@ pub static CHROMIUM: Browser = Browser {
         debian: "chromium chromium-driver",
         fedora: "chromium chromedriver",
         arch: "chromium",
-        elsewhere: "Google Chrome, and put the chromedriver of the same version on PATH \
+        alternate_answers: "Google Chrome, and put the chromedriver of the same version on PATH \
                     (https://googlechromelabs.github.io/chrome-for-testing/)",
     },
     options: "goog:chromeOptions",
@@ -105,7 +105,7 @@ pub static FIREFOX: Browser = Browser {
         debian: "firefox-esr",
         fedora: "firefox",
         arch: "firefox",
-        elsewhere: "Firefox (https://www.firefox.com)",
+        alternate_answers: "Firefox (https://www.firefox.com)",
     },
     options: "moz:firefoxOptions",
 };

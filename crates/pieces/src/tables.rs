@@ -74,8 +74,8 @@ impl Tables {
     }
 
     /// Adds the runs in which a question of the adaptive story has another right answer.
-    pub const fn elsewhere(mut self, runs: &'static [AlternateAnswer]) -> Tables {
-        self.phrases.elsewhere = runs;
+    pub const fn alternate_answers(mut self, runs: &'static [AlternateAnswer]) -> Tables {
+        self.phrases.alternate_answers = runs;
         self
     }
 

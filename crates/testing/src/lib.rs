@@ -246,13 +246,13 @@ pub fn badges(trace: &Trace) -> Vec<String> {
     trace.stage().cards(trace.last()).into_iter().map(|card| card.badge).collect()
 }
 
-/// Checks the runs in `Phrases::elsewhere`. In each of them, a story question has a different right
-/// answer than in the default run. Each run must produce the answer that it declares, and its link
-/// must open at the event where the question is asked.
+/// Checks the runs in `Phrases::alternate_answers`. In each of them, a story question has a
+/// different right answer than in the default run. Each run must produce the answer that it
+/// declares, and its link must open at the event where the question is asked.
 #[track_caller]
 pub fn check_alternative_answers<L: Tested>() {
     let mut problems = Vec::new();
-    for other in L::phrases().elsewhere {
+    for other in L::phrases().alternate_answers {
         let trace = run::<L>(other.run);
         let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.question.as_ref());

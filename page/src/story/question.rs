@@ -70,7 +70,7 @@ pub fn graded_answer(panel: &Panel, judged: &GradedAnswer) -> Html {
     let Question { question, guess, answer, .. } = judged.question;
     let Some((right, event)) = answer else { return html! {} };
     let chosen = chosen(guess);
-    let run = judged.elsewhere().zip(chosen).map(|(run, chosen)| {
+    let run = judged.alternate_run().zip(chosen).map(|(run, chosen)| {
         let link = offered_links::run(panel.session.trace.pattern, run);
         html! {
             <a class="button" data-test="elsewhere" href={href(&link)}>

@@ -15,7 +15,7 @@ pub(super) struct Packages {
     pub fedora: &'static str,
     pub arch: &'static str,
     /// The instruction for any other system. It follows the word "install".
-    pub elsewhere: &'static str,
+    pub alternate_answers: &'static str,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -47,13 +47,13 @@ impl System {
     }
 
     fn advice(self, browser: &Browser) -> String {
-        let Packages { debian, fedora, arch, elsewhere } = browser.packages;
+        let Packages { debian, fedora, arch, alternate_answers } = browser.packages;
         let action = match self {
             System::Ubuntu => format!("run `sudo snap install {}`", browser.snap.name),
             System::Debian => format!("run `sudo apt-get install {debian}`"),
             System::Fedora => format!("run `sudo dnf install {fedora}`"),
             System::Arch => format!("run `sudo pacman -S {arch}`"),
-            System::Other => format!("install {elsewhere}"),
+            System::Other => format!("install {alternate_answers}"),
         };
         format!("{} is missing: {action}, or set {}.", browser.name, browser.variables())
     }

@@ -43,7 +43,7 @@ pub struct Phrases {
     /// [`Property`](sim::Property) values must use the exported name instead of the id.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
-    pub elsewhere: &'static [AlternateAnswer],
+    pub alternate_answers: &'static [AlternateAnswer],
 }
 
 /// Returns the phrase in `all` with this id.
@@ -116,7 +116,7 @@ pub(crate) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> 
 impl Phrases {
     /// Creates the phrases of a pattern that only declares the exported names of its guarantees.
     pub const fn exported(exported: &'static [(&'static str, &'static str)]) -> Phrases {
-        Phrases { guarantees: &[], parts: &[], exported, elsewhere: &[] }
+        Phrases { guarantees: &[], parts: &[], exported, alternate_answers: &[] }
     }
 
     /// Returns the id and the exported name of a guarantee. `name` may be either of the two. For a

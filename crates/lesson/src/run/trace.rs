@@ -202,7 +202,7 @@ pub struct Question {
     /// revealed it. The recorder drops a question that is still unanswered at the end.
     pub answer: Option<(usize, u32)>,
     /// Runs in which this question has a different answer. Each is (correct option, link query).
-    pub elsewhere: Vec<(usize, &'static str)>,
+    pub alternate_answers: Vec<(usize, &'static str)>,
     /// The reason for the answer. A chapter's question has it in its `Telling` instead.
     pub explanation: Option<String>,
 }

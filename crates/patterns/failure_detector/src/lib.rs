@@ -58,7 +58,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash", "member-crash"])
     .parts(story::adaptive::tables::PARTS)
-    .elsewhere(story::adaptive::tables::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::tables::ALTERNATE_ANSWERS);
 
 impl Lesson for FailureDetector {
     pieces::forward! { tables: TABLES }

@@ -84,7 +84,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .checks(checks::model_checks::CHECKS)
     .quantities(checks::measures::QUANTITIES)
     .parts(story::adaptive::wording::PARTS)
-    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::ALTERNATE_ANSWERS);
 
 impl Lesson for Federation {
     pieces::forward! { tables: TABLES }

@@ -63,7 +63,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash", "crash-between"])
     .parts(story::adaptive::wording::PARTS)
-    .elsewhere(story::adaptive::questions::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS);
 
 impl Lesson for Lease {
     pieces::forward! { tables: TABLES }

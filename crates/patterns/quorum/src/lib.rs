@@ -59,7 +59,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash"])
     .parts(story::adaptive::wording::PARTS)
-    .elsewhere(story::adaptive::questions::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::questions::ALTERNATE_ANSWERS);
 
 impl Lesson for Quorum {
     pieces::forward! { tables: TABLES }

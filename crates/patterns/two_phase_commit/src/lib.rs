@@ -65,7 +65,7 @@ const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
     .quantities(checks::measures::QUANTITIES)
     .crash_parts(&["crash"])
     .parts(story::adaptive::wording::PARTS)
-    .elsewhere(story::adaptive::ALTERNATE_ANSWERS);
+    .alternate_answers(story::adaptive::ALTERNATE_ANSWERS);
 
 impl Lesson for TwoPhaseCommit {
     pieces::forward! { tables: TABLES }

@@ -18,9 +18,9 @@ impl GradedAnswer<'_> {
     /// If the reader's answer is wrong, returns another run in which that answer would be right.
     /// The run is given as a link's query, without the pattern's name. It comes from the pattern's
     /// `ALTERNATE_ANSWERS` table.
-    pub fn elsewhere(&self) -> Option<&'static str> {
+    pub fn alternate_run(&self) -> Option<&'static str> {
         let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
-        let runs = &self.question.question.elsewhere;
+        let runs = &self.question.question.alternate_answers;
         let own = runs.iter().find(|(answer, _)| *answer == chosen);
         own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
     }
@@ -191,7 +191,7 @@ mod tests {
             let reason = judged.reason.as_deref().unwrap_or_default();
             assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
-            assert_eq!(judged.elsewhere().is_some(), elsewhere);
+            assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
             assert_eq!(end.page().earlier.len(), 1, "{chosen}");

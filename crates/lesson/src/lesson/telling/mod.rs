@@ -177,7 +177,7 @@ impl Telling {
                     answer: self
                         .answering(index)
                         .map(|next| (question.answer, self.parts[next].event)),
-                    elsewhere: Vec::new(),
+                    alternate_answers: Vec::new(),
                     explanation: None,
                 }
             }),

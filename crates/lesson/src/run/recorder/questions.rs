@@ -97,7 +97,7 @@ impl Tally {
             question: self.text,
             options: self.options,
             answer: Some((answer.option, answer.event)),
-            elsewhere: Vec::new(),
+            alternate_answers: Vec::new(),
             explanation: Some(answer.reason),
         })
     }

@@ -178,8 +178,8 @@ impl Story {
         let Some(mut question) = tally.into_question() else { return };
         // An answer at the end of a run may fall on the question's own event.
         if part.at < question.answer.map(|(_, event)| event) {
-            let runs = self.phrases.elsewhere.iter().filter(|run| run.part == part.name);
-            question.elsewhere = runs.map(|run| (run.answer, run.run)).collect();
+            let runs = self.phrases.alternate_answers.iter().filter(|run| run.part == part.name);
+            question.alternate_answers = runs.map(|run| (run.answer, run.run)).collect();
             part.question = Some(question);
         }
     }

@@ -128,8 +128,8 @@ fn run_metrics(
     while let Ok(step) = simulation.step() {
         times.push(step.time);
     }
-    let (world, messages) = (simulation.world(), simulation.flights());
-    let run = Run { world, flights: messages, times: &times, costs: Costs::default() };
+    let (world, messages) = (simulation.world(), simulation.envelopes());
+    let run = Run { world, envelopes: messages, times: &times, costs: Costs::default() };
     let metrics = detector.metrics(&run);
     move |name| metrics.iter().find(|metric| metric.name == name).expect("a figure").value
 }

@@ -278,7 +278,7 @@ fn action_for(key: &str, shift: bool) -> Option<Action> {
         ("Home", _) => Some(Action::Home),
         ("End", _) => Some(Action::End),
         ("n" | "N", _) => Some(Action::Next(Kind::Node)),
-        ("m" | "M", _) => Some(Action::Next(Kind::Letter)),
+        ("m" | "M", _) => Some(Action::Next(Kind::Message)),
         ("e" | "E", _) => Some(Action::SelectHere),
         ("c" | "C", _) => Some(Action::CompareHere),
         ("l" | "L", _) => Some(Action::ToggleClocks),

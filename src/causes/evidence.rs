@@ -62,7 +62,7 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
     let kind = format!("{owner}.{}", intervention.verb());
     let argument = match &intervention {
         AnyIntervention::Message(name, _) => {
-            let Some(message) = trace.letters.iter().find(|it| it.name == *name) else {
+            let Some(message) = trace.messages.iter().find(|it| it.name == *name) else {
                 let unsent =
                     Evidence { receiver: Some(name.to), ..Evidence::at("unsent", 0, name.from) };
                 return matches!(planned.source, Source::Link(_)).then_some(unsent);

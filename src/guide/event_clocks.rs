@@ -49,7 +49,7 @@ pub fn scene(trace: &Trace, event: u32) -> Option<Scene> {
 fn row(trace: &Trace, event: u32) -> Option<Row> {
     let record = trace.record(event);
     let column = trace.clock_nodes().iter().position(|node| Some(*node) == record.node)?;
-    let sent_by = record.message.map(|id| trace.letters[id as usize].sent_by);
+    let sent_by = record.message.map(|id| trace.messages[id as usize].sent_by);
     let verb = match sent_by {
         Some(_) => "receives",
         None if record.sent.is_empty() => "acts",

@@ -155,7 +155,7 @@ fn diagram(execution: &Execution) -> String {
 fn listing(execution: &Execution) -> String {
     let trace = &execution.trace;
     let mut senders = vec![Vec::new(); trace.records.len()];
-    for message in &trace.letters {
+    for message in &trace.messages {
         if let lesson::run::trace::Ending::Arrived(event) = message.ending {
             senders[event as usize].push(message.sent_by);
         }
@@ -163,7 +163,7 @@ fn listing(execution: &Execution) -> String {
     let (hosts, events) =
         (pluralize(trace.cast.len() as u64, "host"), pluralize(trace.last(), "event"));
     let mut text =
-        format!("{hosts}, {events}, {}\n", pluralize(trace.letters.len() as u64, "arrow"));
+        format!("{hosts}, {events}, {}\n", pluralize(trace.messages.len() as u64, "arrow"));
     for (at, record) in trace.records.iter().enumerate().skip(1) {
         let host = record.node.map_or("all", |node| trace.name(node));
         let when = &execution.told[at].when;

@@ -13,6 +13,6 @@ fn the_example_table_and_json_log_have_two_hosts_and_two_messages() {
             panic!("the {language} example is not recognized");
         };
         let trace = &log.executions[0].trace;
-        assert_eq!((trace.cast.len(), trace.letters.len()), (2, 2), "{language}");
+        assert_eq!((trace.cast.len(), trace.messages.len()), (2, 2), "{language}");
     }
 }

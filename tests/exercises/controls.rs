@@ -47,7 +47,7 @@ fn plan(solved: &Session) -> Vec<(Time, AnyIntervention)> {
             AnyIntervention::parse(&solved.declared.commands, &trace.cast, text).expect(text);
         let effect = match &intervention {
             AnyIntervention::Message(name, _) => {
-                trace.letters.iter().find(|it| it.name == *name).map(|it| it.sent)
+                trace.messages.iter().find(|it| it.name == *name).map(|it| it.sent)
             }
             AnyIntervention::CrashAfter(Aim::Node(node), _) => {
                 let crash = trace.stretches.iter().find(|it| it.kind == StretchKind::Down(*node));
@@ -108,11 +108,11 @@ fn offered(
             AnyIntervention::command(*node, verb, args.collect::<Option<Vec<Arg>>>()?)
         }
         (_, AnyIntervention::Message(name, MessageFault::Delay(span))) => {
-            let (id, message) = (0..).zip(&session.trace.letters).find(|it| it.1.name == *name)?;
+            let (id, message) = (0..).zip(&session.trace.messages).find(|it| it.1.name == *name)?;
             let ms = nearest(controls::delay_stops(), span.0 as i64 / 1_000);
             let delay =
                 AnyIntervention::Message(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
-            return has(Target::Letter(id)).then_some((message.sent, delay));
+            return has(Target::Message(id)).then_some((message.sent, delay));
         }
         _ => return None,
     };

@@ -36,7 +36,7 @@ fn the_stage_tells_of_one_and_names_what_is_looked_at() {
         for (selected, names) in [
             (None, &["Station S100"][..]),
             (Some(Target::Node(NodeId(7))), &["Station H", "Station S100"]),
-            (Some(Target::Letter(letter)), &["Station S100", "Station E", "Station F"]),
+            (Some(Target::Message(letter)), &["Station S100", "Station E", "Station F"]),
         ] {
             let options = TopologyOptions { width, height, selected, ..Default::default() };
             let at = (0..=trace.last()).find(|at| trace.record(*at).node == Some(NodeId(100)));
@@ -55,8 +55,8 @@ fn the_stage_tells_of_one_and_names_what_is_looked_at() {
             assert_eq!(told[0].target, Some(Target::Node(one)));
             let near = texts(&scene.shapes, "near-name");
             match selected {
-                Some(Target::Letter(id)) => {
-                    let name = trace.letters[id as usize].name;
+                Some(Target::Message(id)) => {
+                    let name = trace.messages[id as usize].name;
                     for end in [name.from, name.to] {
                         assert!(near.iter().any(|text| text == trace.name(end)), "{near:?}");
                     }
@@ -116,8 +116,8 @@ fn the_rest_is_a_band() {
     assert_eq!(marks(&drawn(at(20, "receives"), Some(&[3, 4, 5])), at(20, "receives")), 1);
     assert_eq!(marks(&few, at(4, "receives")), 1);
     for letter in groups(&few, "letter") {
-        let Some(Target::Letter(id)) = letter.target else { panic!("no letter") };
-        let name = trace.letters[id as usize].name;
+        let Some(Target::Message(id)) = letter.target else { panic!("no letter") };
+        let name = trace.messages[id as usize].name;
         let shown = |node: NodeId| (3..=5).contains(&node.0);
         assert!(shown(name.from) || shown(name.to), "{name:?}");
     }

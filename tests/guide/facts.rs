@@ -55,7 +55,7 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
         }
         "sends" => {
             let (label, to) = rest.split_once(" to ").unwrap_or((rest, ""));
-            let messages = record.sent.iter().map(|sent| &trace.letters[*sent as usize]);
+            let messages = record.sent.iter().map(|sent| &trace.messages[*sent as usize]);
             let mut outgoing =
                 messages.map(|it| (it.label.clone(), trace.cast[it.name.to.index()].code.clone()));
             let all: Vec<_> = outgoing.by_ref().collect();
@@ -65,7 +65,7 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             ensure(all.iter().any(one), || format!("it sends {all:?}"))
         }
         "gets" | "loses" => {
-            let received = record.message.map(|it| trace.letters[it as usize].label.as_str());
+            let received = record.message.map(|it| trace.messages[it as usize].label.as_str());
             ensure(received.is_some_and(|label| label.starts_with(rest)), || {
                 format!("{received:?}")
             })

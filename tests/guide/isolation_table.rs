@@ -11,7 +11,7 @@ const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "snapshot", "se
 /// Returns the labels of the messages that `clerk` has received so far.
 fn replies<'s>(session: &'s Session, clerk: &str) -> Vec<&'s str> {
     let trace = &session.trace;
-    let sent = trace.letters.iter().filter(|it| Some(it.name.to) == trace.node(clerk));
+    let sent = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node(clerk));
     let arrived =
         sent.filter(|it| matches!(it.ending, Ending::Arrived(at) if at <= session.cursor));
     arrived.map(|it| it.label.as_str()).collect()

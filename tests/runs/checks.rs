@@ -44,7 +44,7 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
         actual.push(format!("{from} → {to}: {} arrives", delivered.label));
     };
     for record in &trace.records[..=event as usize] {
-        let delivered = record.message.map(|message| &trace.letters[message as usize]);
+        let delivered = record.message.map(|message| &trace.messages[message as usize]);
         match (record.kind, delivered) {
             // For the checker, a message that reaches a crashed node has arrived.
             (RecordKind::Deliver, Some(delivered)) => push_arrival(delivered, &mut actual),

@@ -48,8 +48,8 @@ fn random_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
         }
     }
     // Include the arrival of a message whose send may be outside the cut.
-    if let (0, false) = (below(rng, 3), trace.letters.is_empty()) {
-        let message = pick(rng, &trace.letters);
+    if let (0, false) = (below(rng, 3), trace.messages.is_empty()) {
+        let message = pick(rng, &trace.messages);
         if let Ending::Arrived(event) = message.ending {
             let before = message.sent_by.saturating_sub(1);
             cut = cut.with(message.name.from, before).with(message.name.to, event);
@@ -136,10 +136,10 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
 #[test]
 fn messages_are_sorted_by_send_event() {
     for (link, trace) in &runs(40) {
-        let sorted = trace.letters.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
+        let sorted = trace.messages.windows(2).all(|pair| pair[0].sent_by <= pair[1].sent_by);
         assert!(sorted, "{link}");
         for at in 0..=trace.last() {
-            let in_flight = (0..).zip(&trace.letters).filter(|(_, message)| {
+            let in_flight = (0..).zip(&trace.messages).filter(|(_, message)| {
                 let open = match message.ending {
                     Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
                     Ending::Open(_) => true,

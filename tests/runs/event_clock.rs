@@ -46,9 +46,9 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
 /// Returns the send event of the delivered message. For a duplicate, that is the send of the
 /// original.
 fn send_event(trace: &Trace, record: &Record) -> Option<u32> {
-    let message = &trace.letters[record.message? as usize];
+    let message = &trace.messages[record.message? as usize];
     assert!(matches!(message.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
-    let original = message.copy_of.map_or(message, |id| &trace.letters[id as usize]);
+    let original = message.copy_of.map_or(message, |id| &trace.messages[id as usize]);
     Some(original.sent_by)
 }
 

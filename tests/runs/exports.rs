@@ -126,8 +126,8 @@ fn direct_causes(trace: &Trace, entries: &[LogEntry<'_>]) -> Vec<Vec<usize>> {
         let mut causes: Vec<usize> = last.insert(entry.host, at).into_iter().collect();
         let record = trace.record(event_number(entry));
         if record.kind == RecordKind::Deliver {
-            let arrived = &trace.letters[record.message.expect("what arrives") as usize];
-            let first = arrived.copy_of.map_or(arrived, |first| &trace.letters[first as usize]);
+            let arrived = &trace.messages[record.message.expect("what arrives") as usize];
+            let first = arrived.copy_of.map_or(arrived, |first| &trace.messages[first as usize]);
             causes.push(index_of(first.sent_by, hosts[first.name.from.index()]));
         }
         all.push(causes);
@@ -181,7 +181,7 @@ fn shiviz_accepts_every_log_and_its_clocks_match_the_messages() {
             |message: &&lesson::run::trace::Message| matches!(message.ending, Ending::Lost(..));
         assert_eq!(
             text.matches("is never received: ").count(),
-            trace.letters.iter().filter(lost).count(),
+            trace.messages.iter().filter(lost).count(),
             "{link}: what is lost is told where it was sent"
         );
     });
@@ -285,7 +285,7 @@ fn mermaid_lists_every_message_and_every_other_event_once() {
         let ended =
             |message: &&lesson::run::trace::Message| !matches!(message.ending, Ending::Open(_));
         let arrows = listed.iter().filter(|line| !line.starts_with("    Note ")).count();
-        assert_eq!(arrows, trace.letters.iter().filter(ended).count(), "{link}");
+        assert_eq!(arrows, trace.messages.iter().filter(ended).count(), "{link}");
         let others = trace
             .records
             .iter()

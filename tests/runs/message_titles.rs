@@ -65,7 +65,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
                 .chain(reasons)
                 .chain(trace.bars.iter().map(|bar| bar.what.words.as_str()))
                 .chain(chips.map(|(label, _)| label.as_str()))
-                .chain(trace.letters.iter().map(|message| trace.message_title(message)));
+                .chain(trace.messages.iter().map(|message| trace.message_title(message)));
             for text in texts {
                 assert!(!text.split(|c: char| !c.is_alphanumeric()).any(is_code), "{text}");
             }

@@ -52,7 +52,7 @@ fn faults_of(trace: &Trace) -> Vec<(u32, &'static [&'static str])> {
         StretchKind::Cut(_) => Some((it.from, &["cut", "split", "partition"][..])),
         _ => None,
     });
-    let drops = trace.letters.iter().filter_map(|it| match it.ending {
+    let drops = trace.messages.iter().filter_map(|it| match it.ending {
         Ending::Lost(event, Loss::Dropped) => Some((event, &["lost", "loses"][..])),
         _ => None,
     });
@@ -123,7 +123,7 @@ fn one_added_crash_cut_or_drop_is_told_in_every_chapter() {
         let (catalog, mut tried, mut untold) = (test_catalog::catalog(), 0, Vec::new());
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = Session::open(&catalog, chapter.link(lesson.about().name)).unwrap();
-            let letters = start.trace.letters.iter();
+            let letters = start.trace.messages.iter();
             let sent: Vec<&Message> = letters.filter(|it| it.name.from != it.name.to).collect();
             let step = sent.len().div_ceil(effort::by_level(3, 4, 10)).max(1);
             for message in sent.into_iter().step_by(step) {

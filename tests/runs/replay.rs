@@ -95,7 +95,7 @@ fn run_live<L: Lesson>(
             protocol: &lesson,
             world: simulation.world(),
             step: &step,
-            flights: simulation.flights(),
+            envelopes: simulation.envelopes(),
         };
         let mut due = Vec::new();
         waiting.retain(|cue| {

@@ -46,8 +46,8 @@ fn random_run(lesson: &dyn AnyLesson, number: u64) -> Link {
     let base = settings(lesson, rules, rng).with_param("loss", Some(loss));
     let sample = lesson.run_within(&base, EVENTS / 5);
     let mut link = with_random_interventions(lesson, &base, &sample, 4, rng);
-    if !sample.letters.is_empty() && below(rng, 2) == 0 {
-        let name = pick(rng, &sample.letters).name;
+    if !sample.messages.is_empty() && below(rng, 2) == 0 {
+        let name = pick(rng, &sample.messages).name;
         let [from, to] = [name.from, name.to].map(|id| &sample.cast[id.index()].code);
         link.interventions.push(format!(
             "0.delay.{from}-{to}.{}.{}s",
@@ -179,8 +179,8 @@ fn stalled_run(lesson: &dyn AnyLesson, number: u64) -> Link {
     let base = settings(lesson, Rules::AllOn, rng);
     let sample = lesson.run_within(&base, EVENTS / 5);
     let mut link = with_random_interventions(lesson, &base, &sample, 2, rng);
-    if !sample.letters.is_empty() {
-        let message = pick(rng, &sample.letters);
+    if !sample.messages.is_empty() {
+        let message = pick(rng, &sample.messages);
         let [from, to] =
             [message.name.from, message.name.to].map(|id| &sample.cast[id.index()].code);
         let hold = format!("0.hold.{from}-{to}.{}", message.name.ordinal);
@@ -235,13 +235,13 @@ fn a_run_outlasts_a_delayed_message_in_every_pattern() {
         let base = link(lesson, "");
         let trace = lesson.run(&base);
         let delay_us = 2 * end_us(&trace);
-        for message in effort::sample(10, trace.letters.iter().collect::<Vec<_>>()) {
+        for message in effort::sample(10, trace.messages.iter().collect::<Vec<_>>()) {
             let name = message.name;
             let [from, to] = [name.from, name.to].map(|id| &trace.cast[id.index()].code);
             let mut link = base.clone();
             link.interventions.push(format!("0.delay.{from}-{to}.{}.{delay_us}us", name.ordinal));
             let delayed = lesson.run(&link);
-            let message = delayed.letters.iter().find(|it| it.name == name).expect("it was sent");
+            let message = delayed.messages.iter().find(|it| it.name == name).expect("it was sent");
             assert!(matches!(message.ending, Ending::Arrived(_) | Ending::Lost(..)), "{link}");
         }
     }

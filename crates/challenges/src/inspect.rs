@@ -197,8 +197,8 @@ fn blamed_event(
 
 /// Returns the event that first sent the message that arrives at `event`.
 fn sending_event(trace: &Trace, event: u32) -> Option<u32> {
-    let letter = &trace.letters[trace.record(event).message? as usize];
-    Some(letter.copy_of.map_or(letter, |original| &trace.letters[original as usize]).sent_by)
+    let message = &trace.messages[trace.record(event).message? as usize];
+    Some(message.copy_of.map_or(message, |original| &trace.messages[original as usize]).sent_by)
 }
 
 /// Returns each answer in `violation`, in the order of sending.
@@ -243,7 +243,7 @@ pub(crate) fn describe(
 ) -> HandlerStep {
     let (challenge, diagnosis) = (protocol.challenge, call.diagnosis(protocol));
     let sent = trace.record(event).sent.iter();
-    let sent = sent.filter(|id| trace.letters[**id as usize].copy_of.is_none()).count();
+    let sent = sent.filter(|id| trace.messages[**id as usize].copy_of.is_none()).count();
     let (what, from) = match &call.trigger {
         Trigger::Start => ("start".to_string(), None),
         Trigger::Timer(name) => (name.to_string(), None),

@@ -14,7 +14,10 @@ pub struct HostClocks {
 impl HostClocks {
     pub fn new(trace: &Trace) -> Self {
         let count = trace.cast.len();
-        Self { hosts: vec![vec![0; count]; count], messages: vec![Vec::new(); trace.letters.len()] }
+        Self {
+            hosts: vec![vec![0; count]; count],
+            messages: vec![Vec::new(); trace.messages.len()],
+        }
     }
 
     /// Counts an event at `host` that receives the messages `arrived`, and returns the new clock.
@@ -40,7 +43,7 @@ impl HostClocks {
     /// clock of its original.
     pub fn stamp_sent(&mut self, trace: &Trace, record: &Record) {
         for id in &record.sent {
-            let message = &trace.letters[*id as usize];
+            let message = &trace.messages[*id as usize];
             let original = message.copy_of.map(|original| &self.messages[original as usize]);
             let known = original.filter(|clock| !clock.is_empty());
             self.messages[*id as usize] =
@@ -52,7 +55,7 @@ impl HostClocks {
 /// Returns the indexes of the hosts at which an event is logged: the event's node, or else the
 /// sender of its message, or else all hosts. The loss of a message is not logged.
 pub fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
-    let sender = record.message.map(|id| trace.letters[id as usize].name.from);
+    let sender = record.message.map(|id| trace.messages[id as usize].name.from);
     match record.node.or(sender) {
         _ if record.kind == RecordKind::Lost => 0..0,
         Some(node) => node.index()..node.index() + 1,

@@ -275,7 +275,7 @@ impl<'t> Document<'t> {
             clock: clock(trace, index),
             lines: executed_lines(trace, record.lines),
         });
-        let messages = trace.letters.iter().map(|message| {
+        let messages = trace.messages.iter().map(|message| {
             let (arrived_by, lost_by, lost_why) = match message.ending {
                 Ending::Arrived(event) => (Some(event), None, None),
                 Ending::Lost(event, loss) => (None, Some(event), Some(loss_word(loss))),

@@ -94,7 +94,7 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     // `Writer::event` draws a lost message only if the loss is an event of its own. Collect the
     // messages that were lost during some other event.
     let mut dropped_at = vec![Vec::new(); trace.records.len()];
-    for message in &trace.letters {
+    for message in &trace.messages {
         if let Ending::Lost(event, _) = message.ending
             && trace.record(event).kind != RecordKind::Lost
         {
@@ -129,7 +129,7 @@ impl Writer<'_> {
         let record = trace.record(index);
         let ends_message = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
         match record.message.filter(|_| ends_message) {
-            Some(id) => self.arrow(&trace.letters[id as usize]),
+            Some(id) => self.arrow(&trace.messages[id as usize]),
             None => self.note(record.node, &format!("{}: {}", record.time.exact(), record.text)),
         }
         for note in &record.notes {
@@ -148,7 +148,7 @@ impl Writer<'_> {
     fn imported_events(&mut self) {
         let trace = self.trace;
         let mut arrivals = vec![Vec::new(); trace.records.len()];
-        for message in &trace.letters {
+        for message in &trace.messages {
             if let Ending::Arrived(event) | Ending::Lost(event, _) = message.ending {
                 arrivals[event as usize].push(message);
             }

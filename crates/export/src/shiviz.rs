@@ -57,7 +57,7 @@ fn describe(trace: &Trace, record: &Record, host: usize) -> String {
         text.push(' ');
         text.push_str(&note.text);
     }
-    let sent = record.sent.iter().map(|id| &trace.letters[*id as usize]);
+    let sent = record.sent.iter().map(|id| &trace.messages[*id as usize]);
     for message in sent.filter(|message| is_here(message.name.from)) {
         if let Ending::Lost(_, loss) = message.ending {
             let (to, why) = (trace.name(message.name.to), loss_word(loss));

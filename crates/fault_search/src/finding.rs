@@ -89,7 +89,7 @@ fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
     }
     let trace = lesson.run(&run.link());
     let moved = run.with_faults_at_sending(|name| {
-        let message = trace.letters.iter().find(|it| it.name == name)?;
+        let message = trace.messages.iter().find(|it| it.name == name)?;
         Some(message.sent.min(breach.time))
     });
     let trace = lesson.run(&moved.link());

@@ -106,7 +106,7 @@ fn predecessors_without_arrow(trace: &Trace, at: u32) -> impl Iterator<Item = u3
     let all = record.cause.into_iter().chain(trace.merged(at).iter().map(|(_, earlier)| *earlier));
     all.filter(move |earlier| {
         let earlier = trace.record(*earlier);
-        let arrives = |id: &u32| trace.letters[*id as usize].ending == Ending::Arrived(at);
+        let arrives = |id: &u32| trace.messages[*id as usize].ending == Ending::Arrived(at);
         earlier.node.zip(record.node).is_some_and(|(from, to)| from != to)
             && !earlier.sent.iter().any(arrives)
     })
@@ -120,7 +120,7 @@ fn for_each_event(
     mut emit: impl FnMut(u32, &str, &str) -> usize,
 ) -> Result<(), String> {
     let trace = &execution.trace;
-    let (nodes, messages) = (trace.cast.len(), trace.letters.len());
+    let (nodes, messages) = (trace.cast.len(), trace.messages.len());
     if nodes > HOSTS_MAX || nodes * messages > LENGTH_MAX {
         return Err(format!(
             "A log of {nodes} hosts and {messages} messages is too large for vector clocks. Save \
@@ -133,7 +133,7 @@ fn for_each_event(
     let mut clocks = HostClocks::new(trace);
     // The messages that arrive at each event.
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
-    for (id, message) in (0..).zip(&trace.letters) {
+    for (id, message) in (0..).zip(&trace.messages) {
         if let Ending::Arrived(event) = message.ending {
             arrived[event as usize].push(id);
         }

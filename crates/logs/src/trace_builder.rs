@@ -104,7 +104,7 @@ impl TraceBuilder<'_> {
         let imported = ImportedRun {
             cast: cast.collect(),
             records,
-            letters: messages,
+            messages,
             stretches: Vec::new(),
             merges,
             keepers: nodes.collect(),

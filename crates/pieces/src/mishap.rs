@@ -7,7 +7,7 @@ use sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
 /// Returns the message that this step loses or disturbs, with a predicate such as "is duplicated".
 /// A fault for a message that has yet to be sent has none.
 pub fn mishap<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<(&'m Envelope<P>, String)> {
-    let envelope = now.flights.get(now.step.flight? as usize)?;
+    let envelope = now.envelopes.get(now.step.envelope? as usize)?;
     let predicate = match (now.step.applied.outcome, now.step.fate) {
         (Outcome::Lost(_), _) => loss(envelope.journey).to_string(),
         (Outcome::Done, Some((_, fault))) => message_fault(fault),

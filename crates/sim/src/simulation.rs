@@ -75,7 +75,7 @@ pub struct Step<P: Protocol> {
     /// The message fault that the step applied, if any.
     pub fate: Option<(MessageName, MessageFault)>,
     /// The index of the message that arrived, was lost or was the target of the message fault.
-    pub flight: Option<u32>,
+    pub envelope: Option<u32>,
     /// The step that caused this one. It sent the message, armed the timer, requested the fsync or
     /// triggered the intervention.
     pub cause: Option<u32>,
@@ -249,7 +249,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Returns every message sent so far.
-    pub fn flights(&self) -> &[Envelope<P>] {
+    pub fn envelopes(&self) -> &[Envelope<P>] {
         &self.envelopes
     }
 
@@ -259,7 +259,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Consumes the simulation and returns its messages.
-    pub fn into_flights(self) -> Vec<Envelope<P>> {
+    pub fn into_envelopes(self) -> Vec<Envelope<P>> {
         self.envelopes
     }
 
@@ -394,7 +394,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 let applied = Applied::without_effects(outcome);
                 let mut step = self.finish(None, None, cause, Some(number), applied);
                 step.fate = Some((name, fate));
-                step.flight = self.find(name);
+                step.envelope = self.find(name);
                 step.sent = sent;
                 return step;
             }
@@ -463,7 +463,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             time: self.now,
             event,
             fate: None,
-            flight: message_id,
+            envelope: message_id,
             cause,
             intervention,
             applied,

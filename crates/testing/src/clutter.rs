@@ -186,7 +186,7 @@ pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     let mut problems = Vec::new();
     for capsule in scene.visible_capsules().filter(|it| it.flight.progress != Progress::Waiting) {
         if let Ending::Arrived(end) | Ending::Lost(end, _) =
-            trace.letters[capsule.flight.id as usize].ending
+            trace.messages[capsule.flight.id as usize].ending
             && end <= since
         {
             problems.push(format!("message “{}” is left over", capsule.content.label));
@@ -209,7 +209,7 @@ pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
 pub fn early_effects(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     let mut problems = Vec::new();
     for capsule in scene.visible_capsules() {
-        let ending = &moment.trace.letters[capsule.flight.id as usize].ending;
+        let ending = &moment.trace.messages[capsule.flight.id as usize].ending;
         let has_arrived = matches!(ending, Ending::Arrived(end) if *end <= moment.event);
         let end = Rect::around(capsule.track.at(1.0), 0.0, 0.0);
         let tip = capsule.tip_bounds().unwrap_or_else(|| capsule.body());

@@ -124,11 +124,11 @@ pub fn notes<L: Lesson>(query: &str) -> Vec<(Time, NodeId, L::Note)> {
     all
 }
 
-/// Returns the name and payload of every message of a run, in the order of [`Trace::letters`].
+/// Returns the name and payload of every message of a run, in the order of [`Trace::messages`].
 pub fn messages<L: Lesson>(query: &str) -> Vec<(MessageName, L::Message)> {
     let mut all = Vec::new();
     moments::<L>(query, |now| {
-        all.extend(now.flights[all.len()..].iter().map(|it| (it.name, it.message.clone())));
+        all.extend(now.envelopes[all.len()..].iter().map(|it| (it.name, it.message.clone())));
     });
     all
 }

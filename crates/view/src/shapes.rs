@@ -353,8 +353,8 @@ pub enum Target {
     Node(NodeId),
     /// An event, by its number.
     Event(u32),
-    /// A message: an index into [`Trace::letters`](lesson::run::Trace::letters).
-    Letter(u32),
+    /// A message: an index into [`Trace::messages`](lesson::run::Trace::messages).
+    Message(u32),
 }
 
 /// A drag handle: the thing that follows the pointer when a group is dragged.

@@ -147,7 +147,7 @@ fn check_diagrams(first: usize) {
             for (axis, from, to, lane_height, selected) in [
                 (Axis::Time, 0.0, 1.0, 42.0, None),
                 (Axis::Steps, 0.0, 1.0, 26.0, Some(Target::Event(cursor / 2))),
-                (Axis::Time, 0.2, 0.4, 42.0, Some(Target::Letter(0))),
+                (Axis::Time, 0.2, 0.4, 42.0, Some(Target::Message(0))),
                 (Axis::Steps, 0.5, 0.52, 12.0, None),
             ] {
                 let options = SpacetimeOptions {
@@ -180,8 +180,8 @@ fn a_whole_run_shows_every_event_and_every_message_once() {
         };
         let events: Vec<_> = (0..=trace.last()).map(|at| Some(Target::Event(at))).collect();
         assert_eq!(targets("event"), events, "{link}");
-        let messages = 0..trace.letters.len() as u32;
-        let messages: Vec<_> = messages.map(|id| Some(Target::Letter(id))).collect();
+        let messages = 0..trace.messages.len() as u32;
+        let messages: Vec<_> = messages.map(|id| Some(Target::Message(id))).collect();
         assert_eq!(targets("letter"), messages, "{link}");
         assert_eq!(targets("playhead").len(), 1, "{link}");
     }
@@ -282,11 +282,11 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                         let shown = shown || group.class.contains(" small");
                         assert!(shown, "{link} at {cursor}: {group:?}");
                     }
-                    Some(Target::Letter(_)) => messages += 1,
+                    Some(Target::Message(_)) => messages += 1,
                     _ => {}
                 }
             }
-            let ended = trace.letters.iter().filter(|message| match message.ending {
+            let ended = trace.messages.iter().filter(|message| match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => event == cursor,
                 Ending::Open(_) => false,
             });
@@ -308,7 +308,7 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
         let options = SpacetimeOptions { axis: Axis::Steps, ..Default::default() };
         let scene = spacetime(trace, cursor, &options);
         for (id, message) in trace.in_flight(cursor) {
-            let target = Some(Target::Letter(id));
+            let target = Some(Target::Message(id));
             let all = groups(&scene.shapes);
             let arrow: Vec<&&Group> = all.iter().filter(|group| group.target == target).collect();
             let has = |class: &str| {
@@ -338,8 +338,8 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                 for group in groups(&scene.shapes) {
                     let (later, ended) = match group.target {
                         Some(Target::Event(at)) => (at > revealed, true),
-                        Some(Target::Letter(id)) => {
-                            let message = &trace.letters[id as usize];
+                        Some(Target::Message(id)) => {
+                            let message = &trace.messages[id as usize];
                             let ended = match message.ending {
                                 Ending::Arrived(at) | Ending::Lost(at, _) => at <= revealed,
                                 Ending::Open(_) => false,
@@ -430,8 +430,8 @@ fn a_message_label_reveals_its_outcome() {
     let link = Link::parse("quorum?skip=all&do=0.drop.A-B.1~6ms.write.A.penicillin");
     let trace = crate::patterns::catalog().get("quorum").expect("a pattern").run(&link);
     let is_lost = |ending| matches!(ending, Ending::Lost(..));
-    assert_eq!(trace.letters.iter().filter(|message| is_lost(message.ending)).count(), 1);
-    for message in &trace.letters {
+    assert_eq!(trace.messages.iter().filter(|message| is_lost(message.ending)).count(), 1);
+    for message in &trace.messages {
         let label = super::labels::message_label(&trace, message);
         assert!(label.contains(ENDED), "{label}");
         assert_eq!(label.contains(LOST), is_lost(message.ending), "{label}");
@@ -441,8 +441,8 @@ fn a_message_label_reveals_its_outcome() {
 /// Whether the ring view gives away that a message will be lost after event `cursor`.
 fn reveals_loss(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
-        let Some(Target::Letter(id)) = group.target else { return false };
-        let Ending::Lost(end, _) = trace.letters[id as usize].ending else { return false };
+        let Some(Target::Message(id)) = group.target else { return false };
+        let Ending::Lost(end, _) = trace.messages[id as usize].ending else { return false };
         let label = group.label.as_deref().unwrap_or_default();
         let shown = group.class.contains("lost") || label.contains(LOST);
         let crossed = group.shapes.iter().any(|shape| class_of(shape) == "cross");

@@ -110,7 +110,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
         .filter(|_| follows_part && height > 0.0)
         .and_then(|part| messages_to_draw(trace, &options, part));
     let only = part_messages.as_ref().filter(|_| !*all_messages);
-    let first = only.and_then(|ids| Some(trace.letters[*ids.first()? as usize].sent_by));
+    let first = only.and_then(|ids| Some(trace.messages[*ids.first()? as usize].sent_by));
     let viewport = first.map_or(viewport, |first| viewport.starting_at(trace, first));
     (options.from, options.to) = (viewport.from, viewport.to);
     let set_viewport = Callback::from(move |next: Viewport| {

@@ -109,7 +109,7 @@ fn single_event(panel: &Panel, event: u32) -> Html {
     let session = &panel.session;
     let record = session.trace.record(event);
     let message = record.message.filter(|_| !session.trace.is_imported()).map(|message| {
-        let select = Action::Select(Some(Target::Letter(message)));
+        let select = Action::Select(Some(Target::Message(message)));
         html! {
             <button class="button small" onclick={panel.on(select)}>{ "Its message" }</button>
         }

@@ -66,7 +66,7 @@ fn would_interrupt(place: &Place) -> bool {
 fn tab_of(target: Target) -> Tab {
     match target {
         Target::Node(_) => Tab::State,
-        Target::Letter(_) | Target::Event(_) => Tab::Diagram,
+        Target::Message(_) | Target::Event(_) => Tab::Diagram,
     }
 }
 

@@ -48,7 +48,7 @@ pub fn inspector(panel: &Panel) -> Html {
             <div class="node-state">{ rows(panel, node, card, old) }</div>
             <div>
                 { comparison(panel, node) }
-                if let Some(Target::Letter(message)) = session.selected {
+                if let Some(Target::Message(message)) = session.selected {
                     { message_card(panel, message) }
                 }
             </div>

@@ -13,13 +13,13 @@ use yew::prelude::*;
 /// The details of the message with index `at` in the trace.
 pub fn message_card(panel: &Panel, at: u32) -> Html {
     let trace = &panel.session.trace;
-    let Some(message) = trace.letters.get(at as usize) else {
+    let Some(message) = trace.messages.get(at as usize) else {
         return html! {};
     };
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
     let choices = message_choices(&panel.session, at, message);
     let name = message_name(&panel.session, message);
-    let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Letter(at)));
+    let Highlight { enter, leave, .. } = panel.highlight(Some(Target::Message(at)));
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
             <h3>{ text::prose(trace.message_title(message)) }</h3>

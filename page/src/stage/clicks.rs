@@ -80,7 +80,7 @@ pub fn use_listeners(
     // A message would move on before the click ends, so a press already selects it.
     let otherwise = handlers.down();
     let down = move |event: PointerEvent| {
-        let message = read_target(&event).filter(|it| matches!(it, Target::Letter(_)));
+        let message = read_target(&event).filter(|it| matches!(it, Target::Message(_)));
         was_message.set(message.is_some());
         match message {
             Some(message) => select.emit(message),

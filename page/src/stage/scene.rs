@@ -72,7 +72,7 @@ impl Fitted {
     pub fn bounds(&self, target: Target) -> Option<Rect> {
         match target {
             Target::Node(node) => self.scene.node(node).map(|item| item.bounds),
-            Target::Letter(id) => {
+            Target::Message(id) => {
                 self.scene.visible_capsules().find(|it| it.flight.id == id).map(Capsule::bounds)
             }
             Target::Event(_) => None,
@@ -164,14 +164,14 @@ pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
     });
     let messages = scene.visible_capsules().map(|capsule| {
         let (transit, now) = (capsule.flight, trace.record(cursor).time);
-        let message = &trace.letters[transit.id as usize];
+        let message = &trace.messages[transit.id as usize];
         let label = if transit.is_in_transit() {
             labels::message_label_so_far(trace, message, now, transit.progress == Progress::Waiting)
         } else {
             labels::message_label(trace, message)
         };
         let kind = if transit.progress == Progress::Held { "letter held" } else { "letter" };
-        handle(Target::Letter(transit.id), kind, label)
+        handle(Target::Message(transit.id), kind, label)
     });
     nodes.chain(messages).collect()
 }

@@ -116,7 +116,7 @@ impl<'s> Part<'s> {
     fn of(item: &'s Item, fate: &'s Fate, handles: &'s [Handle]) -> Part<'s> {
         let target = match item.subject {
             Some(Subject::Node(node)) => Some(Target::Node(node)),
-            Some(Subject::Message(id)) => Some(Target::Letter(id)),
+            Some(Subject::Message(id)) => Some(Target::Message(id)),
             Some(Subject::PartOf(_)) | None => None,
         };
         let (mut by_key, mut by_target, mut of_children) = (None, None, Vec::new());
@@ -191,7 +191,7 @@ fn group<'s>(item: &'s Item, fate: &Fate, handle: Option<&'s Handle>) -> Element
     let subject = item.subject.filter(|_| !is_leaving);
     let target = subject.map(|subject| match subject {
         Subject::Node(node) | Subject::PartOf(node) => Target::Node(node),
-        Subject::Message(id) => Target::Letter(id),
+        Subject::Message(id) => Target::Message(id),
     });
     let interventions = handle.is_some_and(|handle| matches!(handle.of, Handled::Key(_)));
     let is_message = handle.is_some() && matches!(subject, Some(Subject::Message(_)));

@@ -262,7 +262,7 @@ pub fn read_target(event: &web_sys::Event) -> Option<Target> {
     match kind {
         "n" => u16::try_from(number).ok().map(|id| Target::Node(NodeId(id))),
         "e" => Some(Target::Event(number)),
-        "l" => Some(Target::Letter(number)),
+        "l" => Some(Target::Message(number)),
         _ => None,
     }
 }

@@ -44,7 +44,7 @@ fn interactive<'s>(element: Element<'s>, group: &Group, input_mode: InputMode) -
     // A node without a label, as in a large cluster, is not a tab stop. The N key still cycles
     // through all nodes.
     let is_named =
-        group.label.is_some() && matches!(group.target, Some(Target::Node(_) | Target::Letter(_)));
+        group.label.is_some() && matches!(group.target, Some(Target::Node(_) | Target::Message(_)));
     let is_button = input_mode == InputMode::PointerAndKeyboard && is_named;
     let for_button = |word| if is_button { Value::Word(word) } else { Value::Absent };
     element

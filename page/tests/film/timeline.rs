@@ -247,7 +247,7 @@ fn a_message_is_slow_enough_to_follow() {
     // The events from a doctor's request to its response.
     let (from, to) = (12, 20);
     let film = film(&session, Extent::Events(from, to));
-    let within = session.trace.letters.iter().filter_map(|message| match message.ending {
+    let within = session.trace.messages.iter().filter_map(|message| match message.ending {
         Ending::Arrived(end) if message.sent_by >= from && end <= to => {
             Some((message.sent_by, end))
         }

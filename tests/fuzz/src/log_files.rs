@@ -21,5 +21,5 @@ libfuzzer_sys::fuzz_target!(|bytes: &[u8]| {
     let saved = export::json(execution).expect("a document");
     let again = read([saved.as_bytes()].into_iter()).expect("the saved document opens");
     let again = &again.executions[0].trace;
-    assert_eq!((again.last(), again.letters.len()), (trace.last(), trace.letters.len()));
+    assert_eq!((again.last(), again.messages.len()), (trace.last(), trace.messages.len()));
 });

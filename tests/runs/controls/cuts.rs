@@ -28,7 +28,7 @@ fn a_message_stops_in_front_of_a_cut() {
             });
             let rings: Vec<_> = rings.collect();
             for capsule in &scene.capsules {
-                let name = game.trace.letters[capsule.flight.id as usize].name;
+                let name = game.trace.messages[capsule.flight.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
                     let shares = (0..100).map(|step| f64::from(step) / 100.0);
                     let is_ahead = shares.filter(|it| *it > capsule.fraction).any(|share| {
@@ -53,7 +53,7 @@ fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
         for room in [Room::Wide, Room::Narrow] {
             let scene = stage::scene(&trace, event, room, &Direction::default()).unwrap();
             for capsule in scene.visible_capsules().filter(|it| it.flight.is_in_transit()) {
-                let name = trace.letters[capsule.flight.id as usize].name;
+                let name = trace.messages[capsule.flight.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
                     assert!(capsule.fraction < 0.5, "{name:?} at {event} in {room:?}");
                     seen += 1;

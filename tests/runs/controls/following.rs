@@ -76,7 +76,7 @@ impl Screen {
     /// Returns the labeled messages that have left and arrived on the screen, without routine ones.
     fn messages(&self) -> impl Iterator<Item = (u32, &Message, u32)> {
         let (first, last) = (self.frames[0].event, self.session.cursor);
-        (0..).zip(&self.session.trace.letters).filter_map(move |(id, message)| {
+        (0..).zip(&self.session.trace.messages).filter_map(move |(id, message)| {
             let Ending::Arrived(arrival) = message.ending else { return None };
             let frame = self.frames.iter().find(|frame| frame.event >= message.sent_by)?;
             let is_labeled =

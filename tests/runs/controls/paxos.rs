@@ -11,7 +11,7 @@ pub(super) fn check(board: &Board<'_>) {
     let mut cars: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for record in &trace.records[..=board.event as usize] {
         if record.notes.iter().any(|note| note.fact == "painted") {
-            let reply = &trace.letters[record.message.expect("a reply") as usize];
+            let reply = &trace.messages[record.message.expect("a reply") as usize];
             let (ballot, color) = reply.label.split_once(" (").expect("a color");
             let car = ballot.split_once(" for car ").map_or("1", |(_, car)| car);
             cars.entry(car).or_default().push(color);

@@ -115,7 +115,7 @@ impl Walk {
     fn touch_scene(&mut self) {
         let Session { trace, cursor, .. } = self.session.clone();
         let node = NodeId(self.dice.between(0, trace.cast.len() as u64 - 1) as u16);
-        let latest = trace.letters.iter().rfind(|it| it.sent_by <= cursor);
+        let latest = trace.messages.iter().rfind(|it| it.sent_by <= cursor);
         match (self.dice.between(0, 3), latest) {
             (0, Some(message)) => {
                 self.act(&AnyIntervention::Message(message.name, MessageFault::Hold))

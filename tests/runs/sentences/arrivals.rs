@@ -11,7 +11,7 @@ const AWAITED: &[&str] = &["has not arrived", "waits for the"];
 
 pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
     let says = |passages: &[&str]| passages.iter().any(|passage| text.words.contains(passage));
-    if says(IN_FLIGHT) && !trace.letters.iter().any(|it| is_in_flight(it, text.at)) {
+    if says(IN_FLIGHT) && !trace.messages.iter().any(|it| is_in_flight(it, text.at)) {
         return Err("no message is in flight".to_string());
     }
     if says(AWAITED) && has_arrived(trace, text) == Some(true) {
@@ -31,7 +31,7 @@ fn is_in_flight(message: &Message, at: u32) -> bool {
 fn has_arrived(trace: &Trace, text: &Text<'_>) -> Option<bool> {
     let (before, after) = text.words.split_once(" from ")?;
     let (kind, from) = (before.rsplit(' ').next()?, node_named(trace, after)?);
-    let of_kind: Vec<&Message> = (trace.letters.iter())
+    let of_kind: Vec<&Message> = (trace.messages.iter())
         .filter(|it| (it.name.from, Some(it.name.to)) == (from, text.node))
         .filter(|it| it.label.to_lowercase().starts_with(kind))
         .collect();
@@ -44,7 +44,7 @@ fn has_arrived(trace: &Trace, text: &Text<'_>) -> Option<bool> {
     }
     let since = rounds.last().copied().unwrap_or(0);
     let mut current = of_kind.iter().filter(|it| {
-        it.copy_of.map_or(it.sent_by, |id| trace.letters[id as usize].sent_by) > since
+        it.copy_of.map_or(it.sent_by, |id| trace.messages[id as usize].sent_by) > since
     });
     Some(current.any(|it| match it.ending {
         Ending::Arrived(end) => end <= text.at && !has_restarted(trace, text, end),

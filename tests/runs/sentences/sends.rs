@@ -129,7 +129,7 @@ fn recipient(trace: &Trace, verb: &str, rest: &str) -> Option<NodeId> {
 /// A story part may tell a message when it arrives.
 fn was_sent(trace: &Trace, text: &Text<'_>, to: Option<NodeId>) -> bool {
     let record = trace.record(text.at);
-    let name = |id: &u32| trace.letters[*id as usize].name;
+    let name = |id: &u32| trace.messages[*id as usize].name;
     // The name of a replica contains that of its source, which stands for all its replicas.
     let is_to = |id: NodeId| to.is_none_or(|to| trace.name(id).contains(trace.name(to)));
     let subject = node_named(trace, text.words);

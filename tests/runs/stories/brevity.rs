@@ -190,7 +190,7 @@ fn lost_labels(session: &Session) -> Vec<String> {
     let Some(scene) = session.scene(Room::Wide) else { return Vec::new() };
     let lost = scene.visible_capsules().filter(|it| it.flight.progress == Progress::Lost);
     let describe = |capsule: &Capsule| {
-        let name = session.trace.letters[capsule.flight.id as usize].name;
+        let name = session.trace.messages[capsule.flight.id as usize].name;
         format!("{} to {}: {}", name.from.0, name.to.0, capsule.content.label)
     };
     lost.filter(|it| it.form != Form::Dot).map(describe).collect()

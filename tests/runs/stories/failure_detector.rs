@@ -70,7 +70,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let is_first = |fact, others: [&'static str; 2]| others.iter().all(|it| when(fact) < when(it));
     let periods = |from, to| (time(trace, to) - time(trace, from)).div_ceil(PERIOD);
     let silence = || {
-        let heartbeats = trace.letters.iter().filter(|it| it.label.starts_with('♥'));
+        let heartbeats = trace.messages.iter().filter(|it| it.label.starts_with('♥'));
         let (arrivals, end) = (heartbeats.filter(|it| it.name.from == node), next("suspects"));
         periods(arrivals.map(arrival).filter(|at| *at < end).max().unwrap(), end)
     };
@@ -146,8 +146,8 @@ fn has_indirect_ack(trace: &Trace, event: u32) -> bool {
     let deadline = time(trace, event) + PERIOD - PERIOD / 3;
     let is_ack = |message: &Message| message.label.starts_with("ACK");
     let trigger =
-        |message: &Message| Some(&trace.letters[trace.record(message.sent_by).message? as usize]);
-    let mut acks = trace.letters.iter().filter(|it| it.sent_by > event && is_ack(it));
+        |message: &Message| Some(&trace.messages[trace.record(message.sent_by).message? as usize]);
+    let mut acks = trace.messages.iter().filter(|it| it.sent_by > event && is_ack(it));
     acks.any(|it| {
         Some(it.name.to) == asker
             && time(trace, arrival(it)) <= deadline

@@ -48,7 +48,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 /// Returns the number of rows in the next reply of the node that `event` is at.
 fn reply_size(trace: &Trace, event: u32) -> u32 {
     let is_own = |it: &&Message| Some(it.name.from) == trace.record(event).node;
-    let mut sent = trace.letters.iter().filter(is_own).filter(|it| it.sent_by > event);
+    let mut sent = trace.messages.iter().filter(is_own).filter(|it| it.sent_by > event);
     sent.find_map(|it| it.label.split_once(" ROW")?.0.parse().ok()).unwrap()
 }
 
@@ -59,14 +59,14 @@ fn says_after(trace: &Trace, event: u32, words: &str) -> bool {
 
 /// Classifies the result at event `end` by the fate of the replica that missed an update at `lost`.
 fn next_result(trace: &Trace, lost: u32, (end, result): (u32, &str)) -> &'static str {
-    let update = &trace.letters[trace.record(lost).message.unwrap() as usize];
+    let update = &trace.messages[trace.record(lost).message.unwrap() as usize];
     let replica = update.name.to;
     let arrives = |it: &Message, before| arrival(it).is_some_and(|at| lost < at && at <= before);
-    let mut all = trace.letters.iter();
+    let mut all = trace.messages.iter();
     let rows =
         all.find(|it| it.name.from == replica && it.label.contains("ROW") && arrives(it, end));
     let has_caught_up = |rows: &Message| {
-        let mut updates = trace.letters.iter().filter(|it| it.label.starts_with("UPDATE"));
+        let mut updates = trace.messages.iter().filter(|it| it.label.starts_with("UPDATE"));
         updates.any(|it| it.name.to == replica && arrives(it, rows.sent_by))
     };
     match rows {
@@ -81,7 +81,7 @@ fn next_result(trace: &Trace, lost: u32, (end, result): (u32, &str)) -> &'static
 fn received(trace: &Trace) -> Vec<(u32, &str)> {
     let computed = notes(trace, "has-result");
     let result = |(at, _)| {
-        let sent_by = trace.letters[trace.record(at).message? as usize].sent_by;
+        let sent_by = trace.messages[trace.record(at).message? as usize].sent_by;
         Some((at, computed.iter().find(|(event, _)| *event == sent_by)?.1))
     };
     notes(trace, "receives-result").into_iter().filter_map(result).collect()

@@ -72,7 +72,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             _ => None,
         }),
         "old-token" => later().find_map(|(at, note)| {
-            let label = &trace.letters[trace.record(at).message? as usize].label;
+            let label = &trace.messages[trace.record(at).message? as usize].label;
             let token = label.strip_prefix("WRITE ")?.split_once('#')?.1;
             let verdict = if note.fact == "accepts" { "Accept it" } else { "Reject it" };
             question.contains(&format!("token {token} ")).then_some(verdict)

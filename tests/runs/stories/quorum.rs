@@ -45,7 +45,7 @@ fn replies<'t>(trace: &'t Trace, at: u32, kind: &str) -> Vec<&'t Message> {
             && matches!(it.ending, Ending::Arrived(end) if end <= at)
             && request(trace, it.sent_by) == request(trace, at)
     };
-    trace.letters.iter().filter(is_reply).collect()
+    trace.messages.iter().filter(is_reply).collect()
 }
 
 /// Returns the number of the first version in `text`, such as 2 for "HAS v2A".
@@ -61,7 +61,7 @@ fn result(trace: &Trace, answered: u32) -> u32 {
 /// Returns the versions of the writes that have ended with `fact` before event `at`.
 fn writes(trace: &Trace, fact: &str, at: u32) -> Vec<u32> {
     let ended = |sent: &u32| end(trace, *sent, fact).is_some_and(|end| end < at);
-    let label = |sent: u32| &trace.letters[trace.record(sent).sent[0] as usize].label;
+    let label = |sent: u32| &trace.messages[trace.record(sent).sent[0] as usize].label;
     events(trace, "writes").filter(ended).map(|sent| version(label(sent))).collect()
 }
 
@@ -81,7 +81,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         let id = clinics().find(|id| question.starts_with(trace.name(*id))).expect("a name");
         let read = events(trace, "reads").find(|at| *at > event).unwrap_or(trace.last());
         let at = (event..=read).find(|at| copy(id, *at) >= newest)?;
-        trace.letters[trace.record(at).message? as usize].label.split(' ').next()
+        trace.messages[trace.record(at).message? as usize].label.split(' ').next()
     };
     let shows_both = || {
         let adds: Vec<u32> = events(trace, "adds").take_while(|at| *at <= event).collect();

@@ -122,7 +122,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 fn acknowledgments(trace: &Trace, leader: NodeId, index: u32, at: u32) -> &'static str {
     let has_acknowledged = |id: &NodeId| {
         let arrived = trace.records[..=at as usize].iter().filter(|it| it.node == Some(leader));
-        let mut messages = arrived.filter_map(|it| Some(&trace.letters[it.message? as usize]));
+        let mut messages = arrived.filter_map(|it| Some(&trace.messages[it.message? as usize]));
         *id == leader && last_entry(trace, "saves", leader, at) >= index
             || messages.any(|it| {
                 it.name.from == *id

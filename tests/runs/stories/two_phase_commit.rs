@@ -31,7 +31,7 @@ fn announced<'t>(trace: &'t Trace, facts: &'t [&str]) -> impl Iterator<Item = (u
 }
 
 fn messages<'t>(trace: &'t Trace, kinds: &'t [&str]) -> impl Iterator<Item = &'t Message> {
-    trace.letters.iter().filter(|it| kinds.contains(&it.label.split(' ').next().unwrap()))
+    trace.messages.iter().filter(|it| kinds.contains(&it.label.split(' ').next().unwrap()))
 }
 
 /// Returns the records in the log of `node` after event `at`.

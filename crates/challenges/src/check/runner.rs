@@ -75,7 +75,7 @@ impl<'p> Runner<'p> {
     }
 
     pub(super) fn messages(&self) -> &[Envelope<Scripted>] {
-        self.simulation.flights()
+        self.simulation.envelopes()
     }
 
     pub(super) fn horizon(&self) -> Time {

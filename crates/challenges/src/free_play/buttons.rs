@@ -94,7 +94,7 @@ fn split(shot: &Shot<'_, Scripted>, nodes: &[NodeId]) -> Button {
 
 /// Returns the button that drops the message in flight on a connection, or else the next one.
 fn lose(label: &'static str, shot: &Shot<'_, Scripted>, (from, to): (NodeId, NodeId)) -> Button {
-    let all = &shot.trace.letters;
+    let all = &shot.trace.messages;
     let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     let (ordinal, which) = match latest.map(|it| (it.name.ordinal, it.ending)) {

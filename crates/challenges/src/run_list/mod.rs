@@ -58,7 +58,7 @@ impl RunList {
     pub fn of(trace: &Rc<Trace>) -> Option<RunList> {
         let (mut list, is_unjudged) =
             trace.with_shot::<Scripted, _>(trace.last(), |it, shot| {
-                let (protocol, contents) = (it.clone(), vec![None; trace.letters.len()]);
+                let (protocol, contents) = (it.clone(), vec![None; trace.messages.len()]);
                 let mut list =
                     RunList { trace: trace.clone(), protocol, entries: vec![], contents };
                 for (event, sent) in shot.deliveries() {
@@ -157,7 +157,7 @@ impl RunList {
             _ => None,
         });
         let sent = self.trace.record(event).sent.iter().map(|id| *id as usize);
-        for (id, it) in sent.filter(|id| self.trace.letters[*id].copy_of.is_none()).zip(messages) {
+        for (id, it) in sent.filter(|id| self.trace.messages[*id].copy_of.is_none()).zip(messages) {
             self.contents[id] = Some(it);
         }
     }
@@ -176,10 +176,10 @@ impl RunList {
             }
         }
         // For each message, the event at which its arrival was last decided.
-        let mut decided: Vec<u32> = trace.letters.iter().map(|it| it.sent_by).collect();
+        let mut decided: Vec<u32> = trace.messages.iter().map(|it| it.sent_by).collect();
         for (event, record) in (0..).zip(&trace.records) {
             let is_fault = matches!(record.kind, RecordKind::Fault | RecordKind::Fate);
-            match record.message.filter(|id| trace.letters[*id as usize].sent_by < event) {
+            match record.message.filter(|id| trace.messages[*id as usize].sent_by < event) {
                 Some(id) if is_fault && record.sent.is_empty() => decided[id as usize] = event,
                 None if is_fault && !explained.contains(&event) => {
                     self.add(event, Subject::Prepared);
@@ -187,14 +187,14 @@ impl RunList {
                 _ => {}
             }
         }
-        for (id, letter) in (0..).zip(&trace.letters) {
-            if letter.copy_of.is_some() {
-                self.add(letter.sent_by, Subject::Duplicated(id));
+        for (id, message) in (0..).zip(&trace.messages) {
+            if message.copy_of.is_some() {
+                self.add(message.sent_by, Subject::Duplicated(id));
             }
             if self.is_delayed(id) {
                 self.add(decided[id as usize], Subject::Delayed(id));
             }
-            if let Ending::Lost(event, loss) = letter.ending {
+            if let Ending::Lost(event, loss) = message.ending {
                 self.add(event, Subject::Lost(id, loss));
             }
         }
@@ -202,16 +202,16 @@ impl RunList {
 
     /// Whether a message is late for another reason than a pause of its receiver.
     fn is_delayed(&self, id: u32) -> bool {
-        let (trace, letter) = (&self.trace, &self.trace.letters[id as usize]);
-        let (due, time) = (letter.sent.after(HOP), |event| trace.record(event).time);
-        let end = match letter.ending {
+        let (trace, message) = (&self.trace, &self.trace.messages[id as usize]);
+        let (due, time) = (message.sent.after(HOP), |event| trace.record(event).time);
+        let end = match message.ending {
             Ending::Arrived(event) | Ending::Lost(event, _) => Some(time(event)),
             Ending::Open(due) => due,
         };
         let mut pauses =
-            trace.stretches.iter().filter(|it| it.kind == StretchKind::Paused(letter.name.to));
+            trace.stretches.iter().filter(|it| it.kind == StretchKind::Paused(message.name.to));
         let waits = pauses.any(|it| time(it.from) <= due && it.to.map(time) == end);
-        letter.held.is_some() || end.is_some_and(|end| end > due) && !waits
+        message.held.is_some() || end.is_some_and(|end| end > due) && !waits
     }
 
     /// Adds the first violation with each title.
@@ -250,14 +250,14 @@ impl RunList {
                     is_first || effects.any(|effect| matches!(effect.action, Action::Log(_)))
                 }
                 Subject::Lost(id, Loss::Cut | Loss::Down) => {
-                    seen.insert((trace.letters[*id as usize].name.to.0, None))
+                    seen.insert((trace.messages[*id as usize].name.to.0, None))
                 }
                 _ => true,
             };
         }
         for (event, record) in trace.records.iter().enumerate().rev() {
             if let Some(id) = record.message.filter(|_| matters[event]) {
-                matters[trace.letters[id as usize].sent_by as usize] = true;
+                matters[trace.messages[id as usize].sent_by as usize] = true;
             }
         }
         self.entries.iter_mut().for_each(|it| it.is_routine = !matters[it.event as usize]);

@@ -113,7 +113,7 @@ impl RunList {
     /// Returns a message with all its fields. Of a client's or the store's message that has not
     /// arrived, only the label is known.
     fn content(&self, id: u32) -> String {
-        let (letters, id) = (&self.trace.letters, id as usize);
+        let (letters, id) = (&self.trace.messages, id as usize);
         let original = letters[id].copy_of.map_or(id, |it| it as usize);
         let message = self.contents[id].as_ref().or(self.contents[original].as_ref());
         message.map_or_else(|| letters[id].label.clone(), |it| it.whole())
@@ -163,7 +163,7 @@ impl RunList {
 
     /// Whether another copy of the message that arrives at `event` has arrived earlier.
     fn has_arrived_before(&self, event: u32) -> bool {
-        let letters = &self.trace.letters;
+        let letters = &self.trace.messages;
         let name = self.trace.record(event).message.map(|id| letters[id as usize].name);
         let mut copies = letters.iter().filter(|it| Some(it.name) == name);
         copies.any(|it| matches!(it.ending, Ending::Arrived(at) if at < event))
@@ -171,16 +171,16 @@ impl RunList {
 
     /// Tells when the message that arrives at `event` was sent, if it is late.
     fn lateness(&self, event: u32) -> Option<Detail> {
-        let (record, letters) = (self.trace.record(event), &self.trace.letters);
-        let letter = &letters[record.message? as usize];
-        let sent = letter.copy_of.map_or(letter, |original| &letters[original as usize]).sent;
+        let (record, letters) = (self.trace.record(event), &self.trace.messages);
+        let message = &letters[record.message? as usize];
+        let sent = message.copy_of.map_or(message, |original| &letters[original as usize]).sent;
         let text = || Detail::Text(format!("It was sent at {}.", clock(sent)));
         (sent.after(HOP) < record.time).then(text)
     }
 
     fn other(&self, event: u32, node: NodeId, note: Option<&Note>) -> Wording {
         let (record, name) = (self.trace.record(event), self.name(node));
-        let route = |id: u32| self.trace.letters[id as usize].name;
+        let route = |id: u32| self.trace.messages[id as usize].name;
         let sent = record.sent.first().map(|id| (self.content(*id), self.name(route(*id).to)));
         let Some(id) = record.message else {
             let again = if matches!(note, Some(Note::Retried(_))) { " again" } else { "" };
@@ -250,16 +250,16 @@ impl RunList {
 
     /// Words a fault of a message. The title has only its type, because the verdict repeats it.
     fn struck(&self, id: u32, fate: &str) -> Wording {
-        let (letter, content) = (&self.trace.letters[id as usize], self.content(id));
-        let [from, to] = [letter.name.from, letter.name.to].map(|node| self.name(node));
+        let (message, content) = (&self.trace.messages[id as usize], self.content(id));
+        let [from, to] = [message.name.from, message.name.to].map(|node| self.name(node));
         let kind = cut(content.split(" {").next().unwrap_or_default(), 40);
         let details = Vec::from_iter((kind != content).then_some(Detail::Change(content)));
         (Style::Split, [String::new(), kind, format!(" from {from} to {to} {fate}.")], details)
     }
 
     fn delayed(&self, id: u32) -> Wording {
-        let letter = &self.trace.letters[id as usize];
-        let due = match letter.ending {
+        let message = &self.trace.messages[id as usize];
+        let due = match message.ending {
             Ending::Arrived(event) => Some(self.trace.record(event).time),
             Ending::Open(due) => due,
             Ending::Lost(..) => None,

@@ -65,12 +65,13 @@ fn split_mark(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (challenge, trace) = (ctx.challenge, ctx.shot.trace);
     let is_wrong = |id: u32| {
-        let letter = &trace.letters[id as usize];
+        let message = &trace.messages[id as usize];
         let breaks = |standing: &PropertyStatus| match standing {
-            PropertyStatus::Broken(event, _) => letter.ending == Ending::Arrived(*event),
+            PropertyStatus::Broken(event, _) => message.ending == Ending::Arrived(*event),
             _ => false,
         };
-        !challenge.is_server(letter.name.to) && trace.verdicts.iter().any(|it| breaks(&it.standing))
+        !challenge.is_server(message.name.to)
+            && trace.verdicts.iter().any(|it| breaks(&it.standing))
     };
     let flights = ctx.shot.flights();
     let shows_wrong = ctx.violation.is_some() && flights.iter().any(|(it, _)| is_wrong(it.id));
@@ -86,10 +87,10 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
             (false, _) if ctx.layout.servers == 1 => content(sent.message, 170.0),
             (false, _) => content(sent.message, 140.0),
         };
-        let letter = &trace.letters[flight.id as usize];
+        let message = &trace.messages[flight.id as usize];
         if is_wrong(flight.id) {
             content.color = Some(Color::Bad);
-        } else if letter.sent.after(HOP) < ctx.shot.now() || sent.message.is_refusal() {
+        } else if message.sent.after(HOP) < ctx.shot.now() || sent.message.is_refusal() {
             content.color = Some(Color::Warn);
         }
         if let Progress::Moving(elapsed) = &mut flight.progress {

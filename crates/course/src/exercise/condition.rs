@@ -76,7 +76,7 @@ impl Condition {
                 let causes = trace.records.iter().filter(|record| announces(record, fact));
                 causes
                     .filter_map(|it| it.message)
-                    .any(|at| trace.letters[at as usize].sent_by <= crash)
+                    .any(|at| trace.messages[at as usize].sent_by <= crash)
             }
             Kind::OneWay => {
                 let cuts = cuts(trace);

@@ -245,7 +245,7 @@ impl Generator<'_> {
 
     fn messages(&self) -> impl Iterator<Item = String> + '_ {
         let code = |node: sim::NodeId| self.trace.cast[node.index()].code.as_str();
-        let all = self.trace.letters.iter().filter(|it| it.copy_of.is_none() && !it.is_routine);
+        let all = self.trace.messages.iter().filter(|it| it.copy_of.is_none() && !it.is_routine);
         all.take(MESSAGES).map(move |message| {
             let name = message.name;
             format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)

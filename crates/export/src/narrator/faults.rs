@@ -59,7 +59,7 @@ fn crashes(trace: &Trace) -> impl Iterator<Item = Fault> {
 /// Returns each message that an intervention dropped, and the first that was lost at random.
 fn losses(trace: &Trace, shown: &[StoryPart]) -> Vec<Fault> {
     let events = |wanted: Loss| {
-        trace.letters.iter().filter_map(move |message| match message.ending {
+        trace.messages.iter().filter_map(move |message| match message.ending {
             Ending::Lost(event, loss) if loss == wanted => Some(event),
             _ => None,
         })
@@ -150,7 +150,7 @@ fn sentence(trace: &Trace, Fault { kind, event }: Fault) -> String {
     let record = trace.record(event);
     match kind {
         FaultKind::Loss => match record.message {
-            Some(id) => loss(trace, &trace.letters[id as usize]),
+            Some(id) => loss(trace, &trace.messages[id as usize]),
             None => record.text.clone(),
         },
         FaultKind::Split | FaultKind::Cut => cut(trace, event),

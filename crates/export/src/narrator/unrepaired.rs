@@ -70,7 +70,7 @@ fn cut_connections(trace: &Trace, cut: &[Connection]) -> Option<String> {
 
 fn held_messages(trace: &Trace) -> Option<String> {
     let held =
-        trace.letters.iter().filter(|it| it.held.is_some() && it.ending == Ending::Open(None));
+        trace.messages.iter().filter(|it| it.held.is_some() && it.ending == Ending::Open(None));
     let count = held.count() as u64;
     let verb = if count == 1 { "is" } else { "are" };
     (count > 0).then(|| format!("{} {verb} still held back.", pluralize(count, "message")))

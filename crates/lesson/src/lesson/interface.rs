@@ -37,7 +37,7 @@ pub struct Run<'r, L: Lesson> {
     /// The cluster at the end.
     pub world: &'r World<L>,
     /// Every message.
-    pub flights: &'r [Envelope<L>],
+    pub envelopes: &'r [Envelope<L>],
     /// The time of every event.
     pub times: &'r [Time],
     /// The run's costs.

@@ -133,7 +133,7 @@ pub struct Finished<'r, P: Protocol> {
     /// The cluster at the end.
     pub world: &'r World<P>,
     /// Every message.
-    pub flights: &'r [Envelope<P>],
+    pub envelopes: &'r [Envelope<P>],
     /// Every note in order, with its time and node.
     pub notes: &'r [(Time, NodeId, P::Note)],
     /// The time of the last event.

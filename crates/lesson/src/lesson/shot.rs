@@ -94,7 +94,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (u32, SentMessage<'s, P>)> + '_ {
         (0..=self.event).filter_map(|event| {
             let id = self.trace.record(event).message?;
-            let has_arrived = self.trace.letters[id as usize].ending == Ending::Arrived(event);
+            let has_arrived = self.trace.messages[id as usize].ending == Ending::Arrived(event);
             has_arrived.then(|| (event, self.sent(id)))
         })
     }
@@ -107,7 +107,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
         // A message that was lost because its receiver was down is shown only while the receiver is
         // still down. Otherwise a restarted node would seem to keep losing messages.
         let visible = visible.filter(|flight| {
-            let message = &self.trace.letters[flight.id as usize];
+            let message = &self.trace.messages[flight.id as usize];
             flight.is_in_transit()
                 || !matches!(message.ending, Ending::Lost(_, Loss::Down))
                 || self.status(message.name.to) == Status::Down
@@ -124,7 +124,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     }
 
     fn sent(&self, id: u32) -> SentMessage<'s, P> {
-        let Message { name, sent_by, .. } = self.trace.letters[id as usize];
+        let Message { name, sent_by, .. } = self.trace.messages[id as usize];
         SentMessage { from: name.from, to: name.to, message: &self.payloads[id as usize], sent_by }
     }
 }
@@ -133,9 +133,9 @@ fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Directi
     let losses_after = direction.losses_after.unwrap_or(event.saturating_sub(1));
     let blocks = trace.message_blocks().iter();
     let open = blocks.filter(|it| it.last.is_none_or(|last| last >= event || last > losses_after));
-    let all = open.flat_map(|block| block.ids.clone()).map(|id| (id, &trace.letters[id as usize]));
+    let all = open.flat_map(|block| block.ids.clone()).map(|id| (id, &trace.messages[id as usize]));
     let sent = all.take_while(|(_, message)| message.sent_by <= event);
-    let flights = sent.filter_map(|(id, message)| {
+    let envelopes = sent.filter_map(|(id, message)| {
         let progress = match message.ending {
             Ending::Arrived(end) if end == event => Progress::Arrived,
             Ending::Lost(end, _) if end <= event && end > losses_after => Progress::Lost,
@@ -144,7 +144,7 @@ fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Directi
         };
         Some(Flight { id, is_reply: message.look == MessageRole::Answer, progress })
     });
-    flights.collect()
+    envelopes.collect()
 }
 
 fn flight_progress(trace: &Trace, message: &Message, now: Time) -> Progress {

@@ -62,7 +62,7 @@ impl<P: Protocol> Cue<P> {
                 when(moment).then(|| (intervention.clone(), *wait))
             }
             Cue::Sent(pick, fate, _) => {
-                let mut sent = moment.step.sent.iter().map(|id| &moment.flights[*id as usize]);
+                let mut sent = moment.step.sent.iter().map(|id| &moment.envelopes[*id as usize]);
                 let picked = sent.find(|envelope| {
                     pick(envelope.name.from, envelope.name.to, &envelope.message)
                 })?;
@@ -81,7 +81,7 @@ pub struct Moment<'m, P: Protocol> {
     /// The step.
     pub step: &'m Step<P>,
     /// Every message sent so far.
-    pub flights: &'m [Envelope<P>],
+    pub envelopes: &'m [Envelope<P>],
 }
 
 impl<'m, P: Protocol> Moment<'m, P> {
@@ -115,8 +115,8 @@ impl<'m, P: Protocol> Moment<'m, P> {
 
     /// Returns the messages that this step sent, without the network's duplicates.
     pub fn sent(&self) -> impl Iterator<Item = &'m Envelope<P>> {
-        let flights = self.flights;
-        self.step.sent.iter().map(|id| &flights[*id as usize]).filter(|it| it.copy_of.is_none())
+        let envelopes = self.envelopes;
+        self.step.sent.iter().map(|id| &envelopes[*id as usize]).filter(|it| it.copy_of.is_none())
     }
 
     /// Whether the node crashed in the middle of this step, which may have prevented messages.

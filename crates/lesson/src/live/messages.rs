@@ -55,7 +55,7 @@ fn label_form(scene: &Scene, capsule: &Capsule) -> Form {
 /// Keeps a message in front of the cut on its connection. It waits there if the cut is healed in
 /// time, and is drawn as lost otherwise.
 fn stop_at_cut(capsule: &mut Capsule, scene: &Scene, trace: &Trace, event: u32) {
-    let message = &trace.letters[capsule.flight.id as usize];
+    let message = &trace.messages[capsule.flight.id as usize];
     let is_cut_at = |event: u32| {
         let lasting = trace.stretches.iter().filter(|it| it.to.is_none_or(|end| event < end));
         lasting.filter(|it| it.from <= event).any(|it| match &it.kind {

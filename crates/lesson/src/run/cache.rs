@@ -107,7 +107,7 @@ impl Trace {
         };
         *self.cache.mean_latency.get_or_init(|| {
             let (mut sum, mut count) = (0_u64, 0_u64);
-            for one in self.letters.iter().filter_map(latency).take(1_000) {
+            for one in self.messages.iter().filter_map(latency).take(1_000) {
                 sum = sum.saturating_add(one);
                 count += 1;
             }
@@ -127,7 +127,7 @@ impl Trace {
             last: messages.iter().try_fold(0, extended),
         };
         let all =
-            || (0..).step_by(BLOCK_SIZE).zip(self.letters.chunks(BLOCK_SIZE)).map(block).collect();
+            || (0..).step_by(BLOCK_SIZE).zip(self.messages.chunks(BLOCK_SIZE)).map(block).collect();
         self.cache.message_blocks.get_or_init(all)
     }
 

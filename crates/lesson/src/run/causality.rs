@@ -26,8 +26,8 @@ impl Trace {
     /// Returns the messages in flight after event `at`: sent, but not yet delivered or lost.
     pub fn in_flight(&self, at: u32) -> impl Iterator<Item = (u32, &Message)> {
         // Messages are sorted by the event that sent them.
-        let sent = self.letters.partition_point(|message| message.sent_by <= at);
-        (0..).zip(&self.letters[..sent]).filter(move |(_, message)| match message.ending {
+        let sent = self.messages.partition_point(|message| message.sent_by <= at);
+        (0..).zip(&self.messages[..sent]).filter(move |(_, message)| match message.ending {
             Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
             Ending::Open(_) => true,
         })
@@ -118,7 +118,7 @@ impl Trace {
         if record.kind != RecordKind::Fate || record.sent.is_empty() {
             return None;
         }
-        Some(self.letters.get(record.message? as usize)?.sent_by)
+        Some(self.messages.get(record.message? as usize)?.sent_by)
     }
 
     /// Returns, for each event, whether it is in the causal past of `event`. The search goes back

@@ -103,7 +103,7 @@ impl Cut {
         let inside: Vec<bool> = (0..=trace.last()).map(|at| self.contains(trace, at)).collect();
         let inside = |at: u32| inside[at as usize];
         let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
-        for (id, message) in (0..).zip(&trace.letters) {
+        for (id, message) in (0..).zip(&trace.messages) {
             let sent = inside(origin(trace, message));
             let has_ended = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => inside(event),
@@ -132,7 +132,7 @@ fn origin(trace: &Trace, message: &Message) -> u32 {
     let is_injected = trace.record(message.sent_by).kind == RecordKind::Fate;
     let original = message.copy_of.filter(|_| is_injected);
     original
-        .and_then(|id| trace.letters.get(id as usize))
+        .and_then(|id| trace.messages.get(id as usize))
         .map_or(message.sent_by, |message| message.sent_by)
 }
 
@@ -167,7 +167,8 @@ fn outside_dependents(trace: &Trace, inside: impl Fn(u32) -> bool, orphans: &[u3
 impl CutVerdict {
     /// Describes the verdict and its reason.
     pub fn sentence(&self, trace: &Trace) -> String {
-        if let Some(message) = self.orphans.first().and_then(|id| trace.letters.get(*id as usize)) {
+        if let Some(message) = self.orphans.first().and_then(|id| trace.messages.get(*id as usize))
+        {
             let more = match self.orphans.len() - 1 {
                 0 => String::new(),
                 1 => " 1 more message arrives before it is sent.".to_string(),

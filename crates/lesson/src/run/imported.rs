@@ -33,7 +33,7 @@ pub struct ImportedRun {
     /// Every event, beginning with the start event. Causes precede their effects.
     pub records: Vec<Record>,
     /// Every message, in order of sending.
-    pub letters: Vec<Message>,
+    pub messages: Vec<Message>,
     /// Crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
     /// Extra causal edges, sorted by their first element. `(7, 3)` means that event 7 depends on
@@ -62,7 +62,7 @@ impl ImportedRun {
         ImportedRun {
             cast: trace.cast.clone(),
             records: trace.records.clone(),
-            letters: trace.letters.iter().map(titled).collect(),
+            messages: trace.messages.iter().map(titled).collect(),
             stretches: trace.stretches.clone(),
             merges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
             keepers: trace.clock_nodes().to_vec(),
@@ -85,7 +85,7 @@ impl ImportedRun {
             cast: self.cast,
             links: Vec::new(),
             records: self.records,
-            letters: self.letters,
+            messages: self.messages,
             titles: Titles::none(),
             stretches: self.stretches,
             dials: ClockHistory::default(),

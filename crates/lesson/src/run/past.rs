@@ -18,7 +18,7 @@ impl Past {
         let Some(live) = trace.live() else { return Past::default() };
         let unused = live.replaced.take().and_then(Rc::into_inner);
         let mut past = unused.map(Past::taken_from).unwrap_or_default();
-        let missing = trace.letters.get(past.messages.len()..live.past_messages);
+        let missing = trace.messages.get(past.messages.len()..live.past_messages);
         past.messages.extend_from_slice(missing.unwrap_or_default());
         past
     }
@@ -32,8 +32,8 @@ impl Past {
             }
         }
         trace.records.truncate(live.past_events);
-        trace.letters.truncate(live.past_messages);
-        Past { records: trace.records, messages: trace.letters }
+        trace.messages.truncate(live.past_messages);
+        Past { records: trace.records, messages: trace.messages }
     }
 }
 

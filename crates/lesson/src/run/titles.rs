@@ -6,7 +6,7 @@ use std::cell::OnceCell;
 
 type Write = Box<dyn Fn(usize) -> Option<String>>;
 
-/// The title of each message, by its index in `Trace::letters`.
+/// The title of each message, by its index in `Trace::messages`.
 pub(crate) struct Titles {
     written: Vec<OnceCell<Option<String>>>,
     write: Write,
@@ -29,7 +29,7 @@ impl Trace {
     /// [title](crate::lesson::Lesson::message_title) that the pattern gives it, or else its label.
     pub fn message_title<'t>(&'t self, message: &'t Message) -> &'t str {
         let Titles { written, write } = &self.titles;
-        let titled = &self.letters[..written.len().min(self.letters.len())];
+        let titled = &self.messages[..written.len().min(self.messages.len())];
         let first = titled.partition_point(|other| other.sent_by < message.sent_by);
         let id = (first..titled.len()).chain(0..first).find(|id| titled[*id].name == message.name);
         let title = id.and_then(|id| written[id].get_or_init(|| write(id)).as_deref());

@@ -90,9 +90,9 @@ pub struct Record {
     /// event, the previous global event. `None` for the start and for a message loss.
     pub before: Option<u32>,
     /// The message that arrived, was lost or was the target of a message fault, as an index into
-    /// `Trace::letters`.
+    /// `Trace::messages`.
     pub message: Option<u32>,
-    /// The messages that the event sent, as indexes into `Trace::letters`.
+    /// The messages that the event sent, as indexes into `Trace::messages`.
     pub sent: Vec<u32>,
     /// The notes that nodes reported.
     pub notes: Vec<Announcement>,
@@ -142,7 +142,7 @@ pub struct Message {
     pub sent: Time,
     /// The time at which an intervention first held the message back, if one did.
     pub held: Option<Time>,
-    /// For a duplicate, the index of the original in [`Trace::letters`].
+    /// For a duplicate, the index of the original in [`Trace::messages`].
     pub copy_of: Option<u32>,
     /// The final state.
     pub ending: Ending,
@@ -271,7 +271,7 @@ pub struct Trace {
     /// Every event; the first is the start.
     pub records: Vec<Record>,
     /// Every message, in order of sending.
-    pub letters: Vec<Message>,
+    pub messages: Vec<Message>,
     /// The fault intervals, such as crashes, pauses and partitions.
     pub stretches: Vec<Stretch>,
     /// The history of the nodes' clock settings.

@@ -136,7 +136,7 @@ impl Reader<'_> {
         let imported = ImportedRun {
             cast,
             records,
-            letters: messages,
+            messages,
             stretches,
             merges,
             keepers: clock_owners,

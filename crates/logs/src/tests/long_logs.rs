@@ -36,7 +36,7 @@ fn two_files_end_at_the_same_time() {
     let b = HEAD.to_string() + &ends("b", "receives", 5, 0..30_000);
     let execution = merged(&[("a.csv", a), ("b.csv", b)]);
     assert_eq!(lane_lengths(&execution), [25_000, 25_000]);
-    assert_eq!((execution.trace.letters.len(), lost(&execution)), (25_000, vec![]));
+    assert_eq!((execution.trace.messages.len(), lost(&execution)), (25_000, vec![]));
     assert!(has_note(&execution, "“24999005ms”"), "{:?}", notes(&execution));
 }
 
@@ -54,7 +54,7 @@ fn a_message_without_an_id_is_not_lost_if_the_log_is_cut() {
     let sends = lines(0..26_000, |it| format!("{},a,sends p{it} to b", 10 * it));
     let receipts = lines(0..26_000, |it| format!("{},b,receives p{it} from a", 10 * it + 95));
     let execution = open(["time_ms,host,event\n", &sends, &receipts].concat());
-    assert_eq!((execution.trace.letters.len(), lost(&execution)), (24_995, vec![]));
+    assert_eq!((execution.trace.messages.len(), lost(&execution)), (24_995, vec![]));
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn without_times_the_clocks_give_the_cut() {
     let execution = open(a + &b);
     let lengths = lane_lengths(&execution);
     assert!(lengths[1] > 16_000 && lengths[0] >= lengths[1], "{lengths:?}");
-    assert_eq!(execution.trace.letters.len(), lengths[1]);
+    assert_eq!(execution.trace.messages.len(), lengths[1]);
 }
 
 #[test]

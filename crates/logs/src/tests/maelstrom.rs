@@ -15,7 +15,7 @@ const N1: &str = r#"2026/05/04 10:00:00 Received {n0 n1 {"msg_id":4,"n":12,"type
 #[test]
 fn node_logs_have_an_arrow_per_message() {
     for execution in [merged(&[("a.log", N0), ("b.log", N1)]), open([N1, N0].concat())] {
-        assert_eq!(execution.trace.letters.len(), 2);
+        assert_eq!(execution.trace.messages.len(), 2);
         assert!(Mark::NeverReceived.events(&execution).is_empty());
     }
     let execution = merged(&[("a.log", N0), ("b.log", N1)]);
@@ -25,7 +25,7 @@ fn node_logs_have_an_arrow_per_message() {
 #[test]
 fn equal_messages_within_one_second_are_paired_in_order() {
     let execution = merged(&[("n1.log", N1.repeat(2)), ("n0.log", N0.repeat(2))]);
-    assert_eq!(execution.trace.letters.len(), 4);
+    assert_eq!(execution.trace.messages.len(), 4);
 }
 
 #[test]

@@ -64,7 +64,7 @@ fn arrows(execution: &Execution) -> Vec<String> {
         }
         _ => panic!("{message:?}"),
     };
-    let mut all: Vec<String> = trace.letters.iter().map(arrow).collect();
+    let mut all: Vec<String> = trace.messages.iter().map(arrow).collect();
     all.sort();
     all
 }
@@ -81,7 +81,7 @@ fn assert_consistent(execution: &Execution) {
     let trace = &execution.trace;
     assert_eq!(execution.told.len(), trace.records.len());
     assert!(trace.records.is_sorted_by_key(|record| record.time));
-    assert!(trace.letters.is_sorted_by_key(|message| message.sent_by));
+    assert!(trace.messages.is_sorted_by_key(|message| message.sent_by));
     for at in 0..=trace.last() {
         assert!(trace.predecessors(at).all(|reason| reason < at), "event {at}");
     }

@@ -72,7 +72,7 @@ proptest! {
             let execution = open(bytes);
             prop_assert_eq!(&events(&execution), &expected);
             prop_assert_eq!(arrows(&execution), arrows(&open(&csv)));
-            prop_assert_eq!(execution.trace.letters.len(), messages.len());
+            prop_assert_eq!(execution.trace.messages.len(), messages.len());
         }
     }
 

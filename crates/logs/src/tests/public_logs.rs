@@ -94,7 +94,7 @@ fn public_logs_are_drawn_as_shiviz_draws_them() {
         let graphs: Vec<Graph> = graphs.filter(|graph| !graph.is_empty()).collect();
         let executions = open_all(&text);
         assert_eq!(executions.len(), graphs.len(), "{name}");
-        assert!(count.is_none_or(|count| count == executions[0].trace.letters.len()), "{name}");
+        assert!(count.is_none_or(|count| count == executions[0].trace.messages.len()), "{name}");
         for (ours, theirs) in executions.iter().zip(&graphs) {
             assert_same_graph(ours, theirs, name);
         }

@@ -68,7 +68,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
         assert_eq!(ours.records.len(), events.len(), "{link}");
         for (record, at) in ours.records.iter().zip(&events) {
             let theirs = trace.record(*at);
-            let sender = theirs.message.map(|it| trace.letters[it as usize].name.from);
+            let sender = theirs.message.map(|it| trace.messages[it as usize].name.from);
             let node = theirs.node.or(sender);
             assert_eq!((record.time, record.node), (theirs.time, node), "{link}: event {at}");
             assert!(record.text.starts_with(&theirs.text), "{link}: event {at}");
@@ -78,7 +78,7 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
                 Ending::Arrived(event) => Some(event),
                 _ => None,
             };
-            let messages = trace.letters.iter();
+            let messages = trace.messages.iter();
             messages.filter_map(|it| Some((name(it.sent_by), name(end(it.ending)?)))).collect()
         };
         let theirs = ends(&trace, &|at| at);

@@ -128,5 +128,5 @@ fn is_sent(trace: &Trace, text: &str) -> bool {
     else {
         return false;
     };
-    trace.letters.iter().any(|message| message.name == name)
+    trace.messages.iter().any(|message| message.name == name)
 }

@@ -118,7 +118,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     assert_eq!(record.node, Some(receiver), "{question}");
     match asked.part {
         "travels" => {
-            let copy = &trace.letters[record.message.expect("a copy") as usize];
+            let copy = &trace.messages[record.message.expect("a copy") as usize];
             let sender = copy.name.from;
             let [mine, theirs] = [1, 2].map(|at| {
                 numbers(question.split('[').nth(at).and_then(|it| it.split(']').next()).unwrap())
@@ -180,7 +180,7 @@ fn is_exact(trace: &Trace) -> bool {
 fn the_first_chapter_never_mentions_clocks() {
     for (servers, users) in [(2, 2), (2, 3), (2, 4), (3, 5), (6, 8)] {
         let (trace, telling) = tell(0, servers, users, "last-writer-wins");
-        assert!(trace.letters.iter().all(|copy| !trace.message_title(copy).contains('[')));
+        assert!(trace.messages.iter().all(|copy| !trace.message_title(copy).contains('[')));
         assert!(telling.fits);
         for part in &telling.parts {
             let reason = part.question.as_ref().map_or("", |question| &question.reason);

@@ -63,7 +63,7 @@ fn wait_before<L: Lesson>(
         return Some((Obstacle::Paused(node), pause.from.max(cause)));
     }
     let obstacle = match record.kind {
-        RecordKind::Deliver => hindrance(run, &trace.letters[record.message? as usize], step),
+        RecordKind::Deliver => hindrance(run, &trace.messages[record.message? as usize], step),
         RecordKind::Forced => {
             let mut slow = trace.stretches.iter().filter(|it| it.kind == StretchKind::Slow(node));
             let overlaps = slow.any(|it| it.from < step && it.to.is_none_or(|end| end > cause));
@@ -98,7 +98,7 @@ fn reason_for_retry<L: Lesson>(
     let record = run.trace.record(timer);
     let running = record.cause?..timer;
     let mut other = None;
-    for message in run.trace.letters.iter().filter(|it| running.contains(&it.sent_by)) {
+    for message in run.trace.messages.iter().filter(|it| running.contains(&it.sent_by)) {
         let ends = [message.name.from, message.name.to].map(Some);
         if message.sent < since || !ends.contains(&record.node) {
             continue;

@@ -46,7 +46,7 @@ pub fn messages<'r, L: Lesson>(
     event: u32,
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
 ) -> Vec<(&'r Message, &'r L::Message)> {
-    let all = run.trace.letters.iter().zip(run.end.payloads);
+    let all = run.trace.messages.iter().zip(run.end.payloads);
     all.filter(|(message, payload)| message.sent_by <= event && is_wanted(message, payload))
         .collect()
 }

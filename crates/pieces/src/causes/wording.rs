@@ -135,7 +135,7 @@ fn classify(trace: &Trace, obstacle: Obstacle, event: u32) -> (Kind, NodeId, Opt
 /// Whether a message on this connection has been held back by `event`.
 fn has_held_message(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     let now = trace.record(event).time;
-    let mut sent = trace.letters.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
+    let mut sent = trace.messages.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
     sent.any(|message| message.held.is_some_and(|since| since <= now))
 }
 

@@ -74,15 +74,15 @@ impl MessageFaults {
         if let (Some((name, fault)), Some(entry)) = (now.step.fate, journal.action())
             && now.step.applied.outcome == Outcome::Done
         {
-            match now.step.flight {
-                Some(id) => hits.push((entry, &now.flights[id as usize].message, fault)),
+            match now.step.envelope {
+                Some(id) => hits.push((entry, &now.envelopes[id as usize].message, fault)),
                 None => {
                     journal.pend(entry, waiting(name));
                     self.0.push((name, entry, fault));
                 }
             }
         }
-        for sent in now.step.sent.iter().map(|id| &now.flights[*id as usize]) {
+        for sent in now.step.sent.iter().map(|id| &now.envelopes[*id as usize]) {
             let due = self.0.extract_if(.., |(name, ..)| *name == sent.name);
             hits.extend(due.map(|(_, entry, fault)| (entry, &sent.message, fault)));
         }

@@ -82,7 +82,7 @@ fn announcement(trace: &Trace, event: u32) -> Option<Rc<str>> {
 /// Returns the caption of an event in which a message arrives or is lost, unless that is routine.
 fn message_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
     let record = trace.record(event);
-    let is_routine = trace.letters[record.message? as usize].is_routine;
+    let is_routine = trace.messages[record.message? as usize].is_routine;
     (!is_routine || record.kind == RecordKind::Lost).then(|| record.text.as_str().into())
 }
 
@@ -169,7 +169,7 @@ impl Session {
             _ => return None,
         };
         // An open menu would hold the clock.
-        let has_menu = matches!(next.selected, Some(Target::Node(_) | Target::Letter(_)));
+        let has_menu = matches!(next.selected, Some(Target::Node(_) | Target::Message(_)));
         Some(if has_menu { next.with_selection(None) } else { next })
     }
 

@@ -27,7 +27,7 @@ impl Session {
             return Vec::new();
         };
         let sent = |at: u32| {
-            let messages = trace.record(at).sent.iter().map(|id| &trace.letters[*id as usize]);
+            let messages = trace.record(at).sent.iter().map(|id| &trace.messages[*id as usize]);
             messages.filter(|message| message.copy_of.is_none()).count()
         };
         // The crash is scheduled 1 µs before this event, and takes effect after a given number of
@@ -89,7 +89,7 @@ mod tests {
                 let record = session.trace.record(event);
                 let points = session.crash_points(event);
                 assert_eq!(points.is_empty(), !record.kind.is_a_step(), "event {event}");
-                let letters = record.sent.iter().map(|id| &session.trace.letters[*id as usize]);
+                let letters = record.sent.iter().map(|id| &session.trace.messages[*id as usize]);
                 let sent = letters.filter(|message| message.copy_of.is_none()).count();
                 for (at, point) in points.iter().enumerate() {
                     let after =

@@ -61,8 +61,8 @@ impl Session {
                 "Drag a knob along its lane: no arrow may come out of the future."
             }
             _ if self.exercise.is_some() => self.gestures().first().copied().unwrap_or_default(),
-            (Some(Target::Letter(at)), _) => {
-                let ending = self.trace.letters.get(at as usize).map(|message| message.ending);
+            (Some(Target::Message(at)), _) => {
+                let ending = self.trace.messages.get(at as usize).map(|message| message.ending);
                 match ending {
                     Some(Ending::Arrived(_)) => {
                         "Drag its arrow's head to deliver it later; click it to hold or drop it."
@@ -110,7 +110,7 @@ mod tests {
             ("quorum?at=26&select=event.9", None, "shift-click another"),
             ("quorum?at=26&select=event.9", Some(event(9)), "shift-click another"),
             ("quorum?at=26&select=event.9", Some(event(12)), "Shift-click it"),
-            ("quorum?at=26&select=event.9", Some(Action::Hover(Some(Target::Letter(0)))), "head"),
+            ("quorum?at=26&select=event.9", Some(Action::Hover(Some(Target::Message(0)))), "head"),
             ("quorum?select=B", None, "crash"),
             ("quorum?select=B", Some(event(3)), "Click an event"),
             ("quorum?at=26", Some(Action::ToggleCut), "knob"),

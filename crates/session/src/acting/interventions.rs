@@ -150,7 +150,7 @@ impl Session {
     /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(crate) fn with_arrival(&self, message: u32, time: Time) -> Link {
-        let span = time.since(self.trace.letters[message as usize].sent);
+        let span = time.since(self.trace.messages[message as usize].sent);
         self.with_intervention(self.delay_intervention(message, span))
     }
 
@@ -165,7 +165,7 @@ impl Session {
 
     /// Prepares the delay of a message. Returns its index in `link.interventions` and its text.
     fn delay_intervention(&self, message: u32, span: Span) -> (usize, String) {
-        let message = &self.trace.letters[message as usize];
+        let message = &self.trace.messages[message as usize];
         let delay = MessageFault::Delay(Span(span.0.max(1)));
         let index = self.position_of(&|_, intervention| {
             matches!(intervention, AnyIntervention::Message(name, MessageFault::Delay(_)) if *name == message.name)
@@ -184,7 +184,7 @@ impl Session {
             let (_, intervention) =
                 AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
             let AnyIntervention::Message(name, _) = intervention else { return None };
-            let message = self.trace.letters.iter().find(|message| message.name == name)?;
+            let message = self.trace.messages.iter().find(|message| message.name == name)?;
             let title = self.trace.message_title(message).replace(['“', '”'], "");
             let (_, route_and_fault) = planned.text.split_once(" from ")?;
             Some(format!("“{title}” from {route_and_fault}"))

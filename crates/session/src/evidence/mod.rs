@@ -69,7 +69,7 @@ pub fn of_run(trace: &Trace, params: &Params, values: &Values) -> Vec<Evidence> 
     for (event, record) in (0..).zip(&trace.records) {
         all.extend(record.notes.iter().map(|note| Evidence::at(note.fact, event, note.node)));
     }
-    for message in &trace.letters {
+    for message in &trace.messages {
         let mut add = |kind, event| all.push(Evidence::message(trace, kind, event, message));
         add("sent", message.sent_by);
         match message.ending {

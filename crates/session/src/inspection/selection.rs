@@ -54,8 +54,8 @@ impl Session {
     /// Selects the next node or the next message in flight, and wraps around after the last.
     pub(crate) fn select_next(self, kind: Kind) -> Session {
         let all: Vec<Target> = match kind {
-            Kind::Letter => {
-                self.trace.in_flight(self.cursor).map(|(id, _)| Target::Letter(id)).collect()
+            Kind::Message => {
+                self.trace.in_flight(self.cursor).map(|(id, _)| Target::Message(id)).collect()
             }
             Kind::Node => (0..).map(NodeId).take(self.trace.cast.len()).map(Target::Node).collect(),
         };
@@ -82,7 +82,7 @@ impl Session {
     /// highlights its node and its message.
     fn belongs(&self, target: Target, focus: Target) -> bool {
         let is_endpoint = |id: u32, event: u32| {
-            let message = self.trace.letters.get(id as usize);
+            let message = self.trace.messages.get(id as usize);
             message.is_some_and(|message| {
                 let end = match message.ending {
                     Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
@@ -93,11 +93,11 @@ impl Session {
         };
         match (focus, target) {
             _ if focus == target => true,
-            (Target::Letter(id), Target::Event(event)) => is_endpoint(id, event),
+            (Target::Message(id), Target::Event(event)) => is_endpoint(id, event),
             (Target::Event(event), Target::Node(node)) => {
                 self.trace.record(event).node == Some(node)
             }
-            (Target::Event(event), Target::Letter(id)) => {
+            (Target::Event(event), Target::Message(id)) => {
                 self.trace.record(event).message == Some(id)
             }
             _ => false,

@@ -11,12 +11,12 @@ use view::Target;
 /// Formats `target` for a link. The text is empty if the run has no such node or message.
 pub fn text(trace: &Trace, target: Target) -> String {
     match target {
-        Target::Node(_) | Target::Letter(_) if !exists(trace, target) => String::new(),
+        Target::Node(_) | Target::Message(_) if !exists(trace, target) => String::new(),
         Target::Node(node) => trace.cast[node.index()].code.clone(),
         Target::Event(event) => format!("event.{event}"),
-        Target::Letter(at) => {
-            let message = &trace.letters[at as usize];
-            let earlier = trace.letters[..at as usize].iter();
+        Target::Message(at) => {
+            let message = &trace.messages[at as usize];
+            let earlier = trace.messages[..at as usize].iter();
             let copies = earlier.filter(|other| other.name == message.name).count();
             let name = message_name(trace, message);
             match copies {
@@ -51,7 +51,7 @@ pub fn read(trace: &Trace, text: &str) -> Option<Target> {
     let is_named = |message: &Message| {
         message.name.from == from && message.name.to == to && message.name.ordinal == ordinal
     };
-    let mut all = (0..).zip(&trace.letters);
+    let mut all = (0..).zip(&trace.messages);
     let mut same = all.by_ref().filter(|(_, message)| is_named(message));
-    same.nth(copy.checked_sub(1)?).map(|(at, _)| Target::Letter(at))
+    same.nth(copy.checked_sub(1)?).map(|(at, _)| Target::Message(at))
 }

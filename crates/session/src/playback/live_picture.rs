@@ -216,7 +216,7 @@ impl LivePicture {
         let cuts = trace.stage().cuts(session.cursor);
         for capsule in &mut scene.capsules {
             let Some(flight) = self.flights.get_mut(&capsule.flight.id) else { continue };
-            let message = &trace.letters[capsule.flight.id as usize];
+            let message = &trace.messages[capsule.flight.id as usize];
             let is_moving = matches!(capsule.flight.progress, Progress::Moving(_));
             let is_followed = is_paced && flight.is_news;
             flight.due = trace.end_time(message).filter(|_| is_followed && is_moving);
@@ -244,7 +244,7 @@ impl LivePicture {
             let fitting = || fitting_form(scene, |other| message_type(trace, other) == kind);
             *self.forms.entry(kind.to_string()).or_insert_with(fitting)
         };
-        let is_new = trace.letters[id as usize].sent_by >= self.first_new_event;
+        let is_new = trace.messages[id as usize].sent_by >= self.first_new_event;
         let crossing_ms = CROSSING_MS * capsule.track.length() / Room::Wide.area().width;
         Flight {
             content: capsule.content.clone(),
@@ -318,7 +318,7 @@ fn sends_news(trace: &Trace, event: u32) -> bool {
 
 /// Whether the message `id` is background traffic, such as a heartbeat.
 fn is_routine_message(trace: &Trace, id: u32) -> bool {
-    let message = &trace.letters[id as usize];
+    let message = &trace.messages[id as usize];
     message.is_routine || is_periodic(trace, message.sent_by)
 }
 

@@ -30,7 +30,7 @@ impl Session {
         if self.live.is_some() {
             return self;
         }
-        let has_menu = matches!(self.selected, Some(Target::Node(_) | Target::Letter(_)));
+        let has_menu = matches!(self.selected, Some(Target::Node(_) | Target::Message(_)));
         match action {
             Action::Select(_) | Action::Next(_) | Action::Escape => {
                 let runs = before.playing || before.is_held;

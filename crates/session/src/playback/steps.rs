@@ -234,7 +234,7 @@ impl<'s> Steps<'s> {
         let trace = self.run.trace;
         let record = trace.record(event);
         let [sent] = record.sent[..] else { return false };
-        let Ending::Arrived(arrival) = trace.letters[sent as usize].ending else { return false };
+        let Ending::Arrived(arrival) = trace.messages[sent as usize].ending else { return false };
         let shows = |event: u32| self.stands_alone(event) || self.is_visible(event);
         record.notes.is_empty()
             && arrival <= self.last.min(event + FLIGHT_EVENTS_MAX)

@@ -12,7 +12,7 @@ use view::Target;
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The messages in flight.
-    Letter,
+    Message,
     /// The nodes.
     Node,
 }

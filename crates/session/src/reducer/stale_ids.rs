@@ -13,7 +13,7 @@ pub(crate) fn exists(trace: &Trace, target: Target) -> bool {
     match target {
         Target::Node(node) => node.index() < trace.cast.len(),
         Target::Event(event) => event <= trace.last(),
-        Target::Letter(message) => (message as usize) < trace.letters.len(),
+        Target::Message(message) => (message as usize) < trace.messages.len(),
     }
 }
 
@@ -42,7 +42,7 @@ impl Session {
         match action {
             Action::Select(Some(target)) | Action::Hover(Some(target)) => lacks(*target),
             Action::Compare(Some(event)) => lacks(Target::Event(*event)),
-            Action::Arrive(message, _) => lacks(Target::Letter(*message)),
+            Action::Arrive(message, _) => lacks(Target::Message(*message)),
             Action::Beside(node, other) => {
                 !self.has_node(*node) || other.is_some_and(|other| !self.has_node(other))
             }

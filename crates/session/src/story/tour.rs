@@ -106,7 +106,7 @@ impl Session {
         let start = self.place.further_run().map_or(0, |run| run.start.min(self.cursor));
         let (from, to) = (from.unwrap_or(start), to.unwrap_or(self.trace.last()));
         let arrival = (from..=to).rev().find_map(|event| self.trace.record(event).message);
-        let sent = arrival.map_or(from, |id| self.trace.letters[id as usize].sent_by);
+        let sent = arrival.map_or(from, |id| self.trace.messages[id as usize].sent_by);
         Some((from.min(sent), to))
     }
 

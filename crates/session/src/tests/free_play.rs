@@ -68,12 +68,12 @@ fn a_trace_that_reuses_an_earlier_one_equals_a_fresh_trace() {
         session = session.update(&catalog, act(action));
         let fresh = catalog.run(&session.link).expect("a known pattern");
         let contents = |trace: &Trace| {
-            let titles: Vec<_> = trace.letters.iter().map(|it| trace.message_title(it)).collect();
-            format!("{:?} {:?} {titles:?}", trace.records, trace.letters)
+            let titles: Vec<_> = trace.messages.iter().map(|it| trace.message_title(it)).collect();
+            format!("{:?} {:?} {titles:?}", trace.records, trace.messages)
         };
         assert_eq!(contents(&session.trace), contents(&fresh), "after {action}");
     }
-    assert!(session.trace.letters.len() > 20);
+    assert!(session.trace.messages.len() > 20);
 }
 
 #[test]

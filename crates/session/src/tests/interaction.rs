@@ -17,7 +17,7 @@ fn releasing_a_message_moves_to_its_arrival() {
     let record = session.trace.record(session.cursor);
     assert_eq!(record.kind, lesson::run::trace::RecordKind::Deliver);
     let name = target_text::read(&session.trace, "A-B.1").expect("the message");
-    assert_eq!(record.message.map(Target::Letter), Some(name));
+    assert_eq!(record.message.map(Target::Message), Some(name));
     let back = session.update(&catalog, Action::RemoveIntervention(2));
     assert_eq!(back.link.interventions.len(), 2);
 }
@@ -27,13 +27,13 @@ fn dragging_an_arrow_again_replaces_its_delay() {
     let catalog = catalog();
     let mut session = open("quorum?skip=all&do=6ms.write.A.penicillin");
     let arrival = |session: &Session| {
-        let Some(Target::Letter(message)) = target_text::read(&session.trace, "A-B.1") else {
+        let Some(Target::Message(message)) = target_text::read(&session.trace, "A-B.1") else {
             panic!("the message is there");
         };
-        let time = session.trace.end_time(&session.trace.letters[message as usize]);
+        let time = session.trace.end_time(&session.trace.messages[message as usize]);
         (message, time.expect("it arrives"))
     };
-    let sent = session.trace.letters[arrival(&session).0 as usize].sent;
+    let sent = session.trace.messages[arrival(&session).0 as usize].sent;
     for (requested, got) in
         [(Time(50_000), Time(50_000)), (Time(7_500), Time(7_500)), (Time(0), sent.after(Span(1)))]
     {
@@ -216,8 +216,8 @@ fn keys_go_through_nodes_and_messages() {
     let flying: Vec<u32> = session.trace.in_flight(1).map(|(id, _)| id).collect();
     assert!(flying.len() > 1);
     for message in flying.iter().chain(&flying) {
-        now = now.update(&catalog(), Action::Next(Kind::Letter));
-        assert_eq!(now.selected, Some(Target::Letter(*message)));
+        now = now.update(&catalog(), Action::Next(Kind::Message));
+        assert_eq!(now.selected, Some(Target::Message(*message)));
     }
 }
 

@@ -104,10 +104,10 @@ fn view_changes_update_the_link_without_a_rerun() {
 #[test]
 fn message_names_round_trip() {
     let session = open("quorum?dup=50%");
-    for at in 0..session.trace.letters.len() as u32 {
-        let text = target_text::text(&session.trace, Target::Letter(at));
+    for at in 0..session.trace.messages.len() as u32 {
+        let text = target_text::text(&session.trace, Target::Message(at));
         let read = target_text::read(&session.trace, &text);
-        assert_eq!(read, Some(Target::Letter(at)), "{text}");
+        assert_eq!(read, Some(Target::Message(at)), "{text}");
     }
 }
 

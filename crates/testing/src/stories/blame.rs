@@ -102,7 +102,7 @@ impl Blame {
 
     /// Whether the run has such an obstacle by `event`.
     pub fn exists(&self, trace: &Trace, link: &Link, event: u32) -> bool {
-        let mut sent = trace.letters.iter().filter(|it| it.sent_by <= event);
+        let mut sent = trace.messages.iter().filter(|it| it.sent_by <= event);
         trace.stretches.iter().any(|it| it.from <= event && self.means(trace, it))
             || sent.any(|it| self.hits(trace, link, it))
             || self.is_reported(trace, event)
@@ -117,7 +117,7 @@ impl Blame {
                 stretch.from <= course.last && stretch.to.is_none_or(|end| end > course.first);
             is_during && node_of(stretch).is_some_and(|node| course.nodes.contains(&node))
         });
-        let mut own = trace.letters.iter().filter(|it| {
+        let mut own = trace.messages.iter().filter(|it| {
             let ends = [it.name.from, it.name.to];
             it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
         });
@@ -200,7 +200,7 @@ fn is_delayed(trace: &Trace, link: &Link, message: &Message) -> bool {
     message.held.is_some()
         || link.interventions.iter().any(|it| it.contains(&intervention))
         || trace.interventions.iter().any(|it| !it.skipped && it.text.starts_with(&line))
-        || struck.any(|id| trace.letters[id as usize].name == name)
+        || struck.any(|id| trace.messages[id as usize].name == name)
 }
 
 fn has_phrase(clause: &str, phrase: &str) -> bool {

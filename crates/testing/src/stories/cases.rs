@@ -68,7 +68,7 @@ impl Subject {
             }
         }
         let mut message_faults: Vec<Vec<String>> = Vec::new();
-        for Message { name, .. } in &trace.letters {
+        for Message { name, .. } in &trace.messages {
             let [from, to] = [name.from, name.to].map(|node| &trace.cast[node.index()].code);
             let message = format!("{from}-{to}.{}", name.ordinal);
             message_faults.push(vec![format!("0.drop.{message}")]);

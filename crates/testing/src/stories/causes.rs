@@ -156,10 +156,10 @@ fn course(trace: &Trace, key: &str, last: u32) -> Course {
     while let Some(event) = next {
         let record = trace.record(event);
         nodes.extend(record.node);
-        if let Some(message) = record.message.map(|id| &trace.letters[id as usize]) {
+        if let Some(message) = record.message.map(|id| &trace.messages[id as usize]) {
             nodes.extend([message.name.from, message.name.to]);
         }
-        nodes.extend(record.sent.iter().map(|id| trace.letters[*id as usize].name.to));
+        nodes.extend(record.sent.iter().map(|id| trace.messages[*id as usize].name.to));
         if record.kind == RecordKind::Command {
             first = if order.is_some() { first } else { event };
             break;

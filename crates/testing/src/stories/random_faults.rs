@@ -38,8 +38,8 @@ impl Subject {
         let before = self.at_later_part(&case.session, rng);
         let trace = &before.trace;
         let coming: Vec<_> =
-            trace.letters.iter().filter(|it| it.sent > before.intervention_time()).collect();
-        let message = pick(rng, &coming).copied().or(trace.letters.last())?.name;
+            trace.messages.iter().filter(|it| it.sent > before.intervention_time()).collect();
+        let message = pick(rng, &coming).copied().or(trace.messages.last())?.name;
         let [from, to] = [message.from, message.to].map(|node| &trace.cast[node.index()].code);
         let node = &pick(rng, &trace.cast)?.code;
         let span = pick(rng, &["50ms", "500ms", "2s"])?;

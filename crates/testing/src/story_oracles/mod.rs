@@ -80,7 +80,7 @@ impl Tally {
     }
 
     fn compare(&mut self, suite: &Suite, link: &Link, trace: &Trace) {
-        self.unseen.retain(|name| trace.letters.iter().all(|message| name_of(message) != *name));
+        self.unseen.retain(|name| trace.messages.iter().all(|message| name_of(message) != *name));
         for part in trace.parts.iter().filter(|part| !part.text.is_empty()) {
             let Some(index) = suite.oracles.iter().position(|(name, _)| *name == part.name) else {
                 if suite.needs_all_oracles && part.at.is_none() {

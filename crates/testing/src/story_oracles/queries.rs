@@ -31,13 +31,13 @@ pub fn name_of(message: &Message) -> &str {
 
 /// Returns the send event of the first message that satisfies `predicate`.
 pub fn first_sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option<u32> {
-    trace.letters.iter().find(|message| predicate(message)).map(|message| message.sent_by)
+    trace.messages.iter().find(|message| predicate(message)).map(|message| message.sent_by)
 }
 
 /// Returns every delivered message with its delivery event, in order of arrival.
 pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
     let all = (0..).zip(&trace.records);
-    let all = all.filter_map(|(at, it)| Some((at, &trace.letters[it.message? as usize])));
+    let all = all.filter_map(|(at, it)| Some((at, &trace.messages[it.message? as usize])));
     all.filter(|(at, message)| message.ending == Ending::Arrived(*at))
 }
 

@@ -147,11 +147,11 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
 /// never be sent.
 fn random_message(trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |id: sim::NodeId| trace.cast[id.index()].code.as_str();
-    if trace.letters.is_empty() || below(rng, 5) == 0 {
+    if trace.messages.is_empty() || below(rng, 5) == 0 {
         let (a, b) = (pick(rng, &trace.cast), pick(rng, &trace.cast));
         return format!("{}-{}.{}", a.code, b.code, below(rng, 9) + 1);
     }
-    let name = pick(rng, &trace.letters).name;
+    let name = pick(rng, &trace.messages).name;
     format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
 }
 
@@ -220,7 +220,7 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
     check((1..=EVENTS_MAX).contains(&events), "a run has between 1 and EVENTS_MAX events", 0)?;
     // The step that crosses the limit may still broadcast, with each message duplicated.
     let messages_max = 4 * EVENTS_MAX as usize + 1_000;
-    check(trace.letters.len() <= messages_max, "messages are bounded", trace.letters.len())?;
+    check(trace.messages.len() <= messages_max, "messages are bounded", trace.messages.len())?;
     check(
         trace.interventions.len() <= INTERVENTIONS_MAX + 1_000,
         "interventions are bounded",
@@ -234,12 +234,12 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
         check(earlier(&record.before), "what was before at a node is earlier", at)?;
         check(!record.text.is_empty(), "every event has a sentence", at)?;
         for id in &record.sent {
-            let sent = trace.letters.get(*id as usize);
+            let sent = trace.messages.get(*id as usize);
             let is_linked = sent.is_some_and(|sent| sent.sent_by as usize == at);
             check(is_linked, "what an event sent says so itself", at)?;
         }
     }
-    for (at, sent) in trace.letters.iter().enumerate() {
+    for (at, sent) in trace.messages.iter().enumerate() {
         match sent.ending {
             Ending::Arrived(event) => {
                 let record = trace.records.get(event as usize);

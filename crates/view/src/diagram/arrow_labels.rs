@@ -103,7 +103,7 @@ fn label(message: &Message, text: &str, bounds: BoundingBox) -> Shape {
 }
 
 fn arrow<'t>(plot: &Plot<'t>, id: u32) -> Arrow<'t> {
-    let message = &plot.trace.letters[id as usize];
+    let message = &plot.trace.messages[id as usize];
     // A crowded diagram ignores the sending event, so that each title appears only once.
     let event = if plot.is_crowded() { 0 } else { message.sent_by };
     let route = route(plot, message);

@@ -41,7 +41,7 @@ pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
 
 /// Draws the arrow of message `id`, or returns `None` if it is outside the window.
 pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
-    let message = &plot.trace.letters[id as usize];
+    let message = &plot.trace.messages[id as usize];
     let route = route(plot, message);
     let sent = message.sent_by <= plot.last_past;
     let ended = match message.ending {
@@ -91,7 +91,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     if plot.focus.is_orphan(id) {
         shapes.extend(route.paths.last().and_then(|path| orphan_mark(plot, path)));
     }
-    let target = Target::Letter(id);
+    let target = Target::Message(id);
     Some(Group {
         class: class(plot, id, message).into(),
         target: Some(target),
@@ -129,7 +129,7 @@ fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
     }
     plot.focus.mark_message(&mut class, id, message);
     let relation = plot.message_relation(message);
-    plot.push_state_classes(&mut class, Target::Letter(id), message.sent_by, relation);
+    plot.push_state_classes(&mut class, Target::Message(id), message.sent_by, relation);
     class
 }
 
@@ -149,7 +149,7 @@ fn orphan_mark(plot: &Plot<'_>, path: &[Point]) -> Option<Shape> {
 
 /// Draws the preview of message `id` arriving at `time`, while its arrowhead is dragged.
 pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
-    let message = plot.trace.letters.get(id as usize)?;
+    let message = plot.trace.messages.get(id as usize)?;
     let time = time.max(message.sent);
     let scale = &plot.scale;
     let start = Point::new(routes::span(plot, message).0, plot.lane_y(message.name.from));
@@ -297,7 +297,7 @@ impl<'p> Pen<'p> {
         let hit_area = Shape::Circle { at: middle, r: HIT_RADIUS, class: "catch".into() };
         self.shapes.push(Shape::Group(Group {
             class: "grip".into(),
-            target: Some(Target::Letter(id)),
+            target: Some(Target::Message(id)),
             grip: Some(Grip::Head(id)),
             shapes: vec![hit_area, head],
             ..Group::default()

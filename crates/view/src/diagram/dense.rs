@@ -113,7 +113,7 @@ pub(super) fn draw_dense(
     shapes: &mut Vec<Shape>,
 ) {
     let trace = plot.trace;
-    let messages = visible.messages.iter().map(|id| &trace.letters[*id as usize]);
+    let messages = visible.messages.iter().map(|id| &trace.messages[*id as usize]);
     shapes.extend(density(plot, messages.filter(|message| arrows::is_end_revealed(plot, message))));
     let singles = individual_messages(plot, visible);
     let arrow = |id: &u32| arrows::arrow(plot, *id, ArrowDetail::Full);
@@ -141,13 +141,13 @@ fn individual_messages(plot: &Plot<'_>, visible: &Visible) -> Vec<u32> {
             || is_emphasized(plot, message.sent_by)
     };
     let is_important = |id: u32, message: &Message| {
-        plot.focus.is_highlighted(Target::Letter(id))
+        plot.focus.is_highlighted(Target::Message(id))
             || plot.focus.is_in_chain(message)
             || plot.focus.is_orphan(id)
     };
     let (mut important, mut others) = (Vec::new(), Vec::new());
     for id in &visible.messages {
-        let message = &trace.letters[*id as usize];
+        let message = &trace.messages[*id as usize];
         if is_important(*id, message) {
             important.push(*id);
         } else if is_current(*id, message) {

@@ -63,9 +63,9 @@ impl Visible {
         events.extend(above);
         let is_shown = |id: u32, message: &Message| {
             fold::is_message_shown(plot, message) && part::has_message(plot, id)
-                || plot.focus.is_highlighted(Target::Letter(id))
+                || plot.focus.is_highlighted(Target::Message(id))
         };
-        let messages = routes::near_window(plot).map(|id| (id, &trace.letters[id as usize]));
+        let messages = routes::near_window(plot).map(|id| (id, &trace.messages[id as usize]));
         let messages = messages.filter(|(id, message)| {
             message.sent_by <= plot.last_revealed
                 && is_shown(*id, message)
@@ -110,7 +110,7 @@ pub(super) fn draw_full(
     }
     draw_labels(plot, visible, placer, shapes, |_| true);
     for id in &visible.messages {
-        let message = &plot.trace.letters[*id as usize];
+        let message = &plot.trace.messages[*id as usize];
         let Some((at, text, width)) = arrows::note(plot, message) else {
             continue;
         };

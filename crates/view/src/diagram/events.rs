@@ -99,7 +99,7 @@ pub fn event(
 /// event, or else the first one that the event sent.
 fn message_role(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
-    let sent = plot.trace.letters.get(message as usize)?;
+    let sent = plot.trace.messages.get(message as usize)?;
     Some(sent.look)
 }
 

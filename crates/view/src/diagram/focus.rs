@@ -119,11 +119,11 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
         Target::Event(at) => {
             let record = trace.record(at);
             let (node, message) =
-                (record.node.map(Target::Node), record.message.map(Target::Letter));
+                (record.node.map(Target::Node), record.message.map(Target::Message));
             node.into_iter().chain(message).collect()
         }
-        Target::Letter(id) => {
-            let Some(message) = trace.letters.get(id as usize) else { return Vec::new() };
+        Target::Message(id) => {
+            let Some(message) = trace.messages.get(id as usize) else { return Vec::new() };
             let end = match message.ending {
                 Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
                 Ending::Open(_) => None,
@@ -138,7 +138,7 @@ pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
     let trace = plot.trace;
     let mut stroke = PathData::default();
     for pair in plot.focus.chain.windows(2) {
-        let arrived = trace.record(pair[1]).message.and_then(|id| trace.letters.get(id as usize));
+        let arrived = trace.record(pair[1]).message.and_then(|id| trace.messages.get(id as usize));
         let paths = match arrived.filter(|message| plot.focus.is_in_chain(message)) {
             Some(message) => {
                 let route = routes::route(plot, message);

@@ -121,7 +121,7 @@ pub fn most_relevant_nodes(
             _ => 1,
         };
         let sent = record.sent.iter().chain(&record.message);
-        let messages = sent.filter_map(|id| trace.letters.get(*id as usize));
+        let messages = sent.filter_map(|id| trace.messages.get(*id as usize));
         for (from, to) in messages.map(|message| (message.name.from, message.name.to)) {
             match focus {
                 Some(focus) if focus == from => scores[to.index()] += 1_000_000_000,
@@ -152,7 +152,7 @@ pub fn active_nodes(
     let mut active: SortedSet<NodeId> = focus.into_iter().collect();
     for record in (from..=to).map(|event| trace.record(event)) {
         let messages = record.sent.iter().chain(&record.message);
-        let names = messages.map(|id| trace.letters[*id as usize].name);
+        let names = messages.map(|id| trace.messages[*id as usize].name);
         for node in names.flat_map(|name| [name.from, name.to]).chain(record.node) {
             active.insert(node);
         }
@@ -322,7 +322,7 @@ mod tests {
     fn a_lost_message_ends_between_its_lanes_when_others_are_folded() {
         let trace = catalog().run(&Link::parse("quorum?n=9&do=0.drop.A-I.1")).expect("a pattern");
         let (from, to) = (NodeId(0), NodeId(8));
-        let lost = trace.letters.iter().find(|it| (it.name.from, it.name.to) == (from, to));
+        let lost = trace.messages.iter().find(|it| (it.name.from, it.name.to) == (from, to));
         let options = SpacetimeOptions { lanes: Some([from, to].into()), ..Default::default() };
         let plot = Plot::new(&trace, trace.last(), &options);
         let end = plot.arrow_end_y(lost.expect("A writes to I"));

@@ -64,7 +64,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
     let (other, scale) = (&*ghost.trace, &plot.scale);
     let (mut arrows, mut losses) = (PathData::default(), PathData::default());
     let events = visible(plot, ghost);
-    let sent = other.letters.partition_point(|message| message.sent_by < events.end);
+    let sent = other.messages.partition_point(|message| message.sent_by < events.end);
     let nodes = plot.trace.cast.len();
     let drawn = |message: &&Message| {
         let (from, to) = (message.name.from.index(), message.name.to.index());
@@ -75,7 +75,7 @@ fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
             && fold::is_message_shown(plot, message)
             && !has_same_message(plot.trace, other, message)
     };
-    for message in other.letters[..sent].iter().filter(drawn).take(ARROWS_MAX) {
+    for message in other.messages[..sent].iter().filter(drawn).take(ARROWS_MAX) {
         let (end, lost) = match message.ending {
             Ending::Arrived(event) => (event, false),
             Ending::Lost(event, _) => (event, true),
@@ -148,8 +148,8 @@ fn has_same_message(trace: &Trace, other: &Trace, message: &Message) -> bool {
         Ending::Lost(event, why) => Some((run.record(event).time, Some(why))),
         Ending::Open(_) => None,
     };
-    let first = trace.letters.partition_point(|own| own.sent < message.sent);
-    let candidates = trace.letters[first..].iter().take_while(|own| own.sent == message.sent);
+    let first = trace.messages.partition_point(|own| own.sent < message.sent);
+    let candidates = trace.messages[first..].iter().take_while(|own| own.sent == message.sent);
     let ends = end(other, message);
     let mut candidates = candidates
         .take(CANDIDATES_MAX)

@@ -167,7 +167,7 @@ impl<'t> Plot<'t> {
         let x = self.scale.x_event(self.trace, at);
         let ends = matches!(record.kind, RecordKind::Deliver | RecordKind::Lost);
         let message =
-            record.message.filter(|_| ends).and_then(|id| self.trace.letters.get(id as usize));
+            record.message.filter(|_| ends).and_then(|id| self.trace.messages.get(id as usize));
         let y = match (message, record.node) {
             (Some(message), _) => self.arrow_end_y(message),
             (None, Some(node)) => self.lane_y(node),

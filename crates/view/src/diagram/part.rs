@@ -26,7 +26,7 @@ pub fn messages_to_draw(
     }
     let kept = main_messages(trace, from, to);
     let is_left_out = |id: u32| {
-        let message = &trace.letters[id as usize];
+        let message = &trace.messages[id as usize];
         let is_drawn =
             message.sent_by <= plot.last_revealed && routes::is_in_window(&plot, message);
         is_drawn && message.sent_by != to && !kept.contains(&id)
@@ -44,7 +44,7 @@ fn main_messages(trace: &Trace, from: u32, to: u32) -> SortedSet<u32> {
     let ids: SortedSet<u32> = sent.chain(ended).collect();
     // The sort key of a message's exchange: whether it is routine, and its age.
     let rank = |id: &u32| {
-        let request = request_of(trace, &trace.letters[*id as usize]);
+        let request = request_of(trace, &trace.messages[*id as usize]);
         (request.is_routine, to - request.sent_by)
     };
     let mut ids: Vec<u32> = ids.iter().copied().collect();
@@ -68,19 +68,19 @@ fn request_of<'t>(trace: &'t Trace, message: &'t Message) -> &'t Message {
         record = trace.record(cause);
     }
     let received = record.message.filter(|_| message.look == MessageRole::Answer);
-    let received = received.map(|id| &trace.letters[id as usize]);
+    let received = received.map(|id| &trace.messages[id as usize]);
     received.filter(|request| request.name.from == message.name.to).unwrap_or(message)
 }
 
 /// Whether message `id` is drawn. Messages of the current event and highlighted ones always are.
 pub(super) fn has_message(plot: &Plot<'_>, id: u32) -> bool {
-    let message = &plot.trace.letters[id as usize];
+    let message = &plot.trace.messages[id as usize];
     let ends_now =
         matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at == plot.cursor);
     plot.only.is_none_or(|only| only.contains(&id))
         || message.sent_by == plot.cursor
         || ends_now
-        || plot.focus.is_highlighted(Target::Letter(id))
+        || plot.focus.is_highlighted(Target::Message(id))
 }
 
 /// Whether event `at` is drawn. It is left out if it does nothing but send or receive messages that
@@ -111,7 +111,7 @@ mod tests {
         };
         let kept = draw(15.0).expect("some are left out");
         assert!((8..=KEPT_MAX).contains(&kept.len()), "{kept:?}");
-        assert!(kept.iter().all(|id| !trace.letters[*id as usize].is_routine));
+        assert!(kept.iter().all(|id| !trace.messages[*id as usize].is_routine));
         assert!(draw(42.0).is_none(), "a tall diagram shows every message");
     }
 }

@@ -140,7 +140,7 @@ mod tests {
         let interventions = format!("1ms.hold.A-B.1{}", reads.collect::<String>());
         let link = Link::parse(&format!("quorum?skip=all&do={interventions}"));
         let trace = catalog().run(&link).expect("a known pattern");
-        assert!(trace.letters.len() > 1_500 && trace.letters.iter().any(|it| it.held.is_some()));
+        assert!(trace.messages.len() > 1_500 && trace.messages.iter().any(|it| it.held.is_some()));
         for axis in [Axis::Time, Axis::Steps] {
             for from in (0..50).map(|step| f64::from(step) / 50.0) {
                 let options =
@@ -148,7 +148,7 @@ mod tests {
                 let plot = Plot::new(&trace, 0, &options);
                 let visited: Vec<u32> = near_window(&plot).collect();
                 assert!(visited.len() <= 256, "{} from {from}", visited.len());
-                for (id, message) in (0..).zip(&trace.letters) {
+                for (id, message) in (0..).zip(&trace.messages) {
                     let (begin, end) = span(&plot, message);
                     let is_outside = begin > plot.scale.right || end < plot.scale.left;
                     assert!(is_outside || visited.contains(&id), "{id} from {from}");

@@ -22,7 +22,7 @@ pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
 
 /// Returns the word with which the label of a message begins in exports.
 pub fn message_type(trace: &Trace, id: u32) -> &str {
-    let label = &trace.letters[id as usize].label;
+    let label = &trace.messages[id as usize].label;
     label.split(|letter: char| !letter.is_alphabetic()).next().unwrap_or(label)
 }
 

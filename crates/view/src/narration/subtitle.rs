@@ -96,8 +96,8 @@ fn is_scheduled_crash(trace: &Trace, event: u32) -> bool {
 fn value(placeholder: &str, trace: &Trace, events: &[u32]) -> String {
     let event = events[0];
     let record = trace.record(event);
-    let message = record.message.map(|id| &trace.letters[id as usize]);
-    let sent = record.sent.first().map(|id| &trace.letters[*id as usize]);
+    let message = record.message.map(|id| &trace.messages[id as usize]);
+    let sent = record.sent.first().map(|id| &trace.messages[*id as usize]);
     let title = |message: &Message| trace.message_title(message).to_string();
     let text = match placeholder {
         "node" | "nodes" => Some(list(&node_names(trace, events))),

@@ -43,8 +43,8 @@ impl Stage<'_> {
             match target {
                 Target::Node(node) => named_nodes.push(node),
                 Target::Event(at) => named_nodes.extend(self.trace.record(at).node),
-                Target::Letter(id) => {
-                    let message = self.trace.letters.get(id as usize);
+                Target::Message(id) => {
+                    let message = self.trace.messages.get(id as usize);
                     named_nodes
                         .extend(message.into_iter().flat_map(|it| [it.name.from, it.name.to]));
                 }

@@ -359,7 +359,7 @@ fn tag_width(cast: &[Actor], badges: &[f64]) -> f64 {
 pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let stage = Point::new(options.width, options.height);
     let largest = if options.compact { Form::Tag } else { Form::Card };
-    let loops = trace.letters.iter().any(|message| message.name.from == message.name.to);
+    let loops = trace.messages.iter().any(|message| message.name.from == message.name.to);
     let row = cards::row(trace);
     let compact = row.and_then(|row| row.compact_card_size());
     // A stage with little height uses compact cards, to leave room beside them.

@@ -65,7 +65,7 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
         .collect();
     // Scan all messages instead of using the event's `message`, because an intervention can end a
     // message that the event does not refer to.
-    for (id, message) in (0..).zip(&trace.letters) {
+    for (id, message) in (0..).zip(&trace.messages) {
         let state = match message.ending {
             Ending::Arrived(event) if event == stage.cursor => State::Arrived,
             Ending::Lost(event, _) if event == stage.cursor => State::Lost,
@@ -184,7 +184,7 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
     if message.is_routine {
         class.push_str(" routine");
     }
-    let target = Target::Letter(marker.id);
+    let target = Target::Message(marker.id);
     stage.mark(&mut class, target);
     let r = mark_radius(&stage.ring);
     let mut shapes = Vec::new();

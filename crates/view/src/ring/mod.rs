@@ -122,7 +122,7 @@ impl Stage<'_> {
                 let record = self.trace.record(at);
                 let (node, message) = (record.node, record.message);
                 let shown = node.map(Target::Node) == Some(target)
-                    || message.map(Target::Letter) == Some(target);
+                    || message.map(Target::Message) == Some(target);
                 shown.then_some(target)
             }
             other => other,

@@ -140,7 +140,7 @@ impl Camera<'_> {
             let mut capsules = scenes.iter().flat_map(|scene| &scene.capsules);
             capsules.any(|capsule| Some(capsule.flight.id) == id)
         };
-        let name = |id: u32| self.trace.letters[id as usize].name;
+        let name = |id: u32| self.trace.messages[id as usize].name;
         let sent = record.sent.first().copied();
         Drawn {
             node: has_node(record.node),
@@ -184,7 +184,7 @@ impl Camera<'_> {
         let (trace, record) = (self.trace, self.trace.record(event));
         let key = |node: NodeId| scene.node(node).map(|item| item.key.clone());
         if let Some(id) = record.message {
-            let name = trace.letters[id as usize].name;
+            let name = trace.messages[id as usize].name;
             return Vec::from_iter(key(name.from).or_else(|| key(name.to)));
         }
         if trace.fault_kind(event) != Some(FaultKind::Cut) && !is_void(trace, event) {

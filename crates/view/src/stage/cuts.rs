@@ -80,7 +80,7 @@ pub(super) fn advance_losses(scene: &mut Scene, trace: &Trace) {
 }
 
 pub(super) fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -> Option<f64> {
-    let message = trace.letters.get(capsule.flight.id as usize)?;
+    let message = trace.messages.get(capsule.flight.id as usize)?;
     let cross = cross_position(&capsule.track, items)?;
     let connection = (message.name.from, message.name.to);
     let is_stopped = match message.ending {

@@ -47,7 +47,7 @@ fn keep_before_cuts(scene: &mut Scene, earlier: &[Capsule], trace: &Trace, event
     let cuts = trace.stage().cuts(event);
     for capsule in &mut scene.capsules {
         let Some(old) = earlier.iter().find(|it| it.flight == capsule.flight) else { continue };
-        let name = trace.letters[capsule.flight.id as usize].name;
+        let name = trace.messages[capsule.flight.id as usize].name;
         let is_blocked =
             cuts.contains(&(name.from, name.to)) || capsule.flight.progress == Progress::Lost;
         let cross = cross_position(&old.track, &scene.items).unwrap_or(MIDDLE);

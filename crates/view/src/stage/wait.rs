@@ -69,7 +69,7 @@ pub fn add_landings(scene: &mut Scene, effects: &[Rc<Effect>]) {
 pub fn with_past(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
     let mut scene = from.clone();
     for new in to.visible_capsules().filter(|new| counterpart(from, new).is_none()) {
-        let Some(message) = trace.letters.get(new.flight.id as usize) else { continue };
+        let Some(message) = trace.messages.get(new.flight.id as usize) else { continue };
         let has_ended =
             matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at <= event);
         let has_left = message.sent_by <= event;
@@ -89,7 +89,7 @@ pub fn with_past(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
 pub fn with_arrivals(from: &Scene, to: &Scene, trace: &Trace, event: u32) -> Scene {
     let mut scene = to.clone();
     for old in from.visible_capsules().filter(|old| old.flight.is_in_transit()) {
-        let ending = trace.letters.get(old.flight.id as usize).map(|message| message.ending);
+        let ending = trace.messages.get(old.flight.id as usize).map(|message| message.ending);
         let is_drawn = to.capsules.iter().any(|new| new.flight.id == old.flight.id);
         if !is_drawn && matches!(ending, Some(Ending::Arrived(at)) if at <= event) {
             let mut arrived = Capsule { fraction: 1.0, opacity: 0.0, ..old.clone() };

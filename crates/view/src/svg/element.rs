@@ -51,7 +51,7 @@ fn encode_target(target: Target) -> String {
     match target {
         Target::Node(node) => format!("n{}", node.0),
         Target::Event(event) => format!("e{event}"),
-        Target::Letter(message) => format!("l{message}"),
+        Target::Message(message) => format!("l{message}"),
     }
 }
 

@@ -51,7 +51,7 @@ fn a_drawing_with_everything_at_once_is_sound() {
                     to,
                     lane_height,
                     selected: Some(Target::Event(cursor)),
-                    hovered: Some(Target::Letter(cursor)),
+                    hovered: Some(Target::Message(cursor)),
                     compared: Some(trace.last()),
                     cut: Some(skewed.clone()),
                     ghost: other.clone().map(|trace| Ghost { trace, from: cursor / 2 }),
@@ -87,10 +87,10 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
         let chained = scene.shapes.iter().any(|shape| class_of(shape) == "chain-path");
         assert_eq!(chained, trace.relation(a, b) == Relation::Before, "{link}: {a}, {b}");
         let Some(chain) = trace.chain(a, b) else { continue };
-        for (id, message) in (0..).zip(&trace.letters) {
+        for (id, message) in (0..).zip(&trace.messages) {
             let Ending::Arrived(end) = message.ending else { continue };
             let in_chain = chain.windows(2).any(|pair| pair == [message.sent_by, end]);
-            let group = group_of(&scene, "letter", Target::Letter(id)).expect("drawn");
+            let group = group_of(&scene, "letter", Target::Message(id)).expect("drawn");
             assert_eq!(has(&group, "chain"), in_chain, "{link}: {chain:?} and {message:?}");
         }
     }
@@ -128,8 +128,8 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
             let again = cut.with(node, frontier_at(&trace, &options, node, x)).judge(&trace);
             assert_eq!(again.orphans, verdict.orphans, "{link}: {node:?}");
         }
-        for (id, message) in (0..).zip(&trace.letters) {
-            let Some(group) = group_of(&scene, "letter", Target::Letter(id)) else { continue };
+        for (id, message) in (0..).zip(&trace.messages) {
+            let Some(group) = group_of(&scene, "letter", Target::Message(id)) else { continue };
             assert_eq!(has(&group, "channel"), verdict.in_channels.contains(&id), "{message:?}");
             assert_eq!(has(&group, "orphan"), verdict.orphans.contains(&id), "{message:?}");
             let marked = groups(&group.shapes).iter().any(|inner| has(inner, "orphan-mark"));
@@ -165,7 +165,7 @@ fn every_delivered_message_has_a_draggable_head() {
     for (link, trace) in short_runs() {
         let scene = spacetime(&trace, trace.last() / 2, &SpacetimeOptions::default());
         let all = groups(&scene.shapes);
-        for (id, message) in (0..).zip(&trace.letters) {
+        for (id, message) in (0..).zip(&trace.messages) {
             let arrived = matches!(message.ending, Ending::Arrived(_));
             let grips = all.iter().filter(|group| group.grip == Some(Grip::Head(id))).count();
             assert_eq!(grips, usize::from(arrived), "{link}: {message:?}");
@@ -176,7 +176,7 @@ fn every_delivered_message_has_a_draggable_head() {
 #[test]
 fn a_dragged_message_is_shown_where_it_would_arrive() {
     for (link, trace) in short_runs() {
-        let id = (0..).zip(&trace.letters);
+        let id = (0..).zip(&trace.messages);
         let mut arrived = id.filter(|(_, message)| matches!(message.ending, Ending::Arrived(_)));
         let Some((id, message)) = arrived.next() else { continue };
         let time = message.sent.after(sim::time::Span::ms(3));
@@ -186,7 +186,7 @@ fn a_dragged_message_is_shown_where_it_would_arrive() {
         let preview = find(&scene, "dragged").expect("drawn");
         let expected = crate::labels::rounded(time).to_string();
         assert_eq!(texts(preview), [expected.as_str()], "{link}");
-        let old = group_of(&scene, "letter", Target::Letter(id)).expect("drawn");
+        let old = group_of(&scene, "letter", Target::Message(id)).expect("drawn");
         assert!(has(&old, "leaving"), "{link}");
     }
 }
@@ -201,17 +201,17 @@ fn hovering_highlights_linked_items() {
         let linked = |scene: &Scene, class: &str, target| {
             group_of(scene, class, target).is_some_and(|group| has(&group, "linked"))
         };
-        let all = trace.letters.len() as u64;
+        let all = trace.messages.len() as u64;
         for (id, message) in
-            effort::sample(effort::by_level(10, all, all), (0..).zip(&trace.letters))
+            effort::sample(effort::by_level(10, all, all), (0..).zip(&trace.messages))
         {
             let Ending::Arrived(end) = message.ending else { continue };
-            let scene = drawn(Some(Target::Letter(id)));
+            let scene = drawn(Some(Target::Message(id)));
             for event in [message.sent_by, end] {
                 assert!(linked(&scene, "event", Target::Event(event)), "{link}: {message:?}");
             }
             let scene = drawn(Some(Target::Event(end)));
-            assert!(linked(&scene, "letter", Target::Letter(id)), "{link}: {message:?}");
+            assert!(linked(&scene, "letter", Target::Message(id)), "{link}: {message:?}");
             assert!(linked(&scene, "lane", Target::Node(message.name.to)), "{link}: {message:?}");
         }
         let differs = Some(trace.last() / 2);

@@ -31,7 +31,7 @@ pub(super) fn end_of_requests(trace: &Trace, baseline: &Trace, decided: u32) -> 
         let record = trace.record(event);
         let follows = record.cause.is_some_and(|cause| steps.binary_search(&cause).is_ok());
         if record.kind == RecordKind::Command || (follows && record.kind != RecordKind::Timer) {
-            let mut sent = record.sent.iter().map(|id| &trace.letters[*id as usize]);
+            let mut sent = record.sent.iter().map(|id| &trace.messages[*id as usize]);
             if sent.any(|message| matches!(message.ending, Ending::Open(_))) {
                 return None;
             }

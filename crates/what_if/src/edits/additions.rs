@@ -53,7 +53,7 @@ impl Addition {
     /// Returns the message that it hits, if that is ever sent.
     pub fn message<'t>(&self, trace: &'t Trace) -> Option<&'t Message> {
         let AnyIntervention::Message(name, _) = self.intervention else { return None };
-        trace.letters.iter().find(|message| message.name == name)
+        trace.messages.iter().find(|message| message.name == name)
     }
 
     /// Returns the interval of the fault that it begins.
@@ -67,7 +67,7 @@ impl Addition {
             (self.injected..=trace.last()).find(|it| is_wanted(*it))
         };
         if let AnyIntervention::Message(name, MessageFault::Hold) = self.intervention {
-            let is_hit = |id: u32| trace.letters[id as usize].name == name;
+            let is_hit = |id: u32| trace.messages[id as usize].name == name;
             let (Ending::Arrived(end) | Ending::Lost(end, _)) = self.message(trace)?.ending else {
                 return None;
             };

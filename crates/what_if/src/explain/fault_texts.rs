@@ -79,7 +79,7 @@ impl FaultTexts<'_> {
             AnyIntervention::Pause(Node(node)) => Disturbance::Pause(node),
             AnyIntervention::Command(Node(node), verb, _) => Disturbance::Command(node, verb),
             AnyIntervention::Message(name, kind) => {
-                let index = self.trace.letters.iter().position(|it| it.name == name)?;
+                let index = self.trace.messages.iter().position(|it| it.name == name)?;
                 Disturbance::Message(index, kind)
             }
             _ => Disturbance::Split(fault.smaller_side(self.trace)?),
@@ -185,7 +185,7 @@ impl FaultTexts<'_> {
         let is_unmoved = keeps_state(self.trace, node, event);
         let has_sequel = self.trace.records.iter().any(|it| it.cause == Some(event));
         let sent = self.trace.record(event).sent.first();
-        let reaction = match sent.map(|id| self.quoted(&self.trace.letters[*id as usize])) {
+        let reaction = match sent.map(|id| self.quoted(&self.trace.messages[*id as usize])) {
             Some(reply) if is_unmoved => format!("It sends {reply}, but its state stays the same."),
             Some(reply) => format!("It reacts by sending {reply}."),
             None if has_sequel => "It handles this copy too.".to_string(),

@@ -36,7 +36,8 @@ pub(crate) fn hits<'t>(
     let Some(stretch) = fault.stretch(trace) else {
         return Vec::from_iter(message_hit(fault, trace));
     };
-    let mut all: Vec<_> = trace.letters.iter().filter_map(|it| meets(trace, stretch, it)).collect();
+    let mut all: Vec<_> =
+        trace.messages.iter().filter_map(|it| meets(trace, stretch, it)).collect();
     for event in stretch.from + 1..stretch.to.unwrap_or(trace.last() + 1) {
         all.extend(step_hit(trace, stretch, event).map(|hit| (event, hit)));
     }
@@ -54,7 +55,7 @@ impl Hit<'_> {
     /// Whether the run without the fault loses this message or command too.
     pub fn is_usual(self, baseline: &Trace) -> bool {
         match self {
-            Hit::Lost(message) | Hit::Queued(message) => baseline.letters.iter().any(|usual| {
+            Hit::Lost(message) | Hit::Queued(message) => baseline.messages.iter().any(|usual| {
                 let is_same = usual.name == message.name && usual.sent == message.sent;
                 is_same && matches!(usual.ending, Ending::Lost(..))
             }),
@@ -69,7 +70,7 @@ impl Hit<'_> {
 /// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
 pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> Option<&'t Message> {
     let stretch = fault.stretch(trace)?;
-    let message = trace.letters.iter().find(|it| arrival(it) == Some(event))?;
+    let message = trace.messages.iter().find(|it| arrival(it) == Some(event))?;
     let sender = message.name.from;
     let stops_sender =
         matches!(stretch.kind, StretchKind::Down(id) | StretchKind::Paused(id) if id == sender);
@@ -109,7 +110,7 @@ fn message_hit<'t>(fault: &Addition, trace: &'t Trace) -> Option<(u32, Hit<'t>)>
     let message = fault.message(trace)?;
     match (kind, message.ending) {
         (MessageFault::Duplicate, _) => {
-            let arrivals = trace.letters.iter().filter(|it| it.name == name).filter_map(arrival);
+            let arrivals = trace.messages.iter().filter(|it| it.name == name).filter_map(arrival);
             let last = arrivals.clone().max()?;
             (arrivals.count() > 1).then_some((last, Hit::Repeated(message)))
         }

@@ -25,7 +25,7 @@ pub struct NoChange<'t> {
 
 /// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
 fn is_forestalled(trace: &Trace, cut: &Stretch, connections: &[(NodeId, NodeId)]) -> bool {
-    let sent = trace.letters.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
+    let sent = trace.messages.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
     let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
     crossing.any(|message| match message.ending {
         Ending::Lost(event, _) => event > cut.from,
@@ -82,10 +82,10 @@ impl NoChange<'_> {
     fn traffic(&self) -> String {
         let trace = self.texts.trace;
         let is_kept = |usual: &Message| {
-            let own = trace.letters.iter().find(|it| it.name == usual.name);
+            let own = trace.messages.iter().find(|it| it.name == usual.name);
             own.is_some_and(|own| trace.end_time(own) == self.baseline.end_time(usual))
         };
-        let Some(first) = self.baseline.letters.iter().find(|it| !is_kept(it)) else {
+        let Some(first) = self.baseline.messages.iter().find(|it| !is_kept(it)) else {
             return "Your fault neither stops nor delays any message.".to_string();
         };
         let it = FaultTexts { trace: self.baseline, ..self.texts }.message(first);
@@ -133,7 +133,7 @@ impl NoChange<'_> {
     /// Says what a stopped node would have sent.
     fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
         let count_in = |run: &Trace| {
-            let own = run.letters.iter().filter(|it| it.name.from == node);
+            let own = run.messages.iter().filter(|it| it.name.from == node);
             own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
         };
         match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
@@ -158,7 +158,7 @@ impl NoChange<'_> {
             return Some("The message that you chose is never sent.".to_string());
         };
         let it = self.texts.message(message);
-        let mut copies = self.texts.trace.letters.iter().filter(|it| it.name == message.name);
+        let mut copies = self.texts.trace.messages.iter().filter(|it| it.name == message.name);
         let has_arrived = copies.any(|copy| arrival(copy).is_some());
         Some(match kind {
             MessageFault::Duplicate | MessageFault::Hold if has_arrived => {

@@ -12,7 +12,7 @@ use sim::time::NodeId;
 pub(super) fn substitute(texts: FaultTexts, baseline: &Trace, missed: &Message) -> Option<String> {
     let deadline = arrival(missed).unwrap_or(u32::MAX);
     let is_sooner = |it: &&Message| arrival(it).is_some_and(|event| event < deadline);
-    let originals = texts.trace.letters.iter().filter(|it| it.copy_of.is_none());
+    let originals = texts.trace.messages.iter().filter(|it| it.copy_of.is_none());
     let arrived: Vec<&Message> = originals.filter(is_sooner).collect();
     repetition(texts.trace, baseline, missed, &arrived)
         .or_else(|| other_replies(texts.trace, baseline, missed, &arrived))
@@ -32,7 +32,7 @@ fn repetition(
         (it.name.from, it.name.to) == (missed.name.from, missed.name.to)
             && run.message_title(it) == trace.message_title(missed)
     };
-    let count_in = |run: &Trace| run.letters.iter().filter(|it| is_alike(run, it)).count();
+    let count_in = |run: &Trace| run.messages.iter().filter(|it| is_alike(run, it)).count();
     let follows_a_timer = |it: &Message| {
         let mut recent = causes(trace, it).take_while(|record| record.time > missed.sent);
         recent.any(|record| record.kind == RecordKind::Timer)
@@ -57,7 +57,7 @@ fn causes<'t>(trace: &'t Trace, message: &Message) -> impl Iterator<Item = &'t R
 /// Returns the event at which `missed` arrives in `baseline`, if that leads to no further step.
 fn quiet_arrival(baseline: &Trace, missed: &Message) -> Option<u32> {
     let is_same = |it: &&Message| it.name == missed.name && it.label == missed.label;
-    let event = arrival(baseline.letters.iter().find(is_same)?)?;
+    let event = arrival(baseline.messages.iter().find(is_same)?)?;
     let has_effect = !baseline.record(event).sent.is_empty()
         || baseline.records.iter().any(|record| record.cause == Some(event));
     (!has_effect).then_some(event)
@@ -109,9 +109,9 @@ fn other_replies(
 /// Whether `node` still sends every kind of message that it sends in `baseline`.
 fn goes_on(trace: &Trace, baseline: &Trace, node: NodeId) -> bool {
     let is_own = |it: &&Message| it.name.from == node;
-    baseline.letters.iter().filter(is_own).all(|usual| {
+    baseline.messages.iter().filter(is_own).all(|usual| {
         let title = baseline.message_title(usual);
-        trace.letters.iter().filter(is_own).any(|it| trace.message_title(it) == title)
+        trace.messages.iter().filter(is_own).any(|it| trace.message_title(it) == title)
     })
 }
 
@@ -122,7 +122,7 @@ fn request_of(trace: &Trace, reply: &Message) -> Option<(u32, String)> {
     if step.kind == RecordKind::Forced {
         step = trace.record(step.cause?);
     }
-    let request = &trace.letters[step.message? as usize];
+    let request = &trace.messages[step.message? as usize];
     (request.name.from == reply.name.to)
         .then(|| (request.sent_by, trace.message_title(request).to_string()))
 }

@@ -48,7 +48,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
             if control.can_wait() {
                 <div class="pick-options">{ select("When", waits(session.intervention_time()), &wait) }</div>
             }
-            if control.message_fault().is_some() && session.trace.letters.len() > UNFILTERED_MAX {
+            if control.message_fault().is_some() && session.trace.messages.len() > UNFILTERED_MAX {
                 <div class="pick-options">
                     { select("From", names(&session.trace), &from) }
                     { select("To", names(&session.trace), &to) }

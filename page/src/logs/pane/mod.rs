@@ -82,7 +82,7 @@ impl Pane {
         let save_props = SaveLogProps { execution, session, lanes: lanes_shown, name: file };
         let (hosts, events) =
             (pluralize(trace.cast.len() as u64, "host"), pluralize(trace.last(), "event"));
-        let has_no_messages = trace.letters.is_empty() && trace.cast.len() > 1;
+        let has_no_messages = trace.messages.is_empty() && trace.cast.len() > 1;
         html! {
             <section class="logged" key={format!("{:p}", Rc::as_ptr(&self.execution))}
                 aria-label={name.to_string()} data-test={format!("side-{at}")}>

@@ -19,7 +19,7 @@ use yew::prelude::*;
 pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
     let session = &menu.panel.session;
     let trace = &session.trace;
-    let message = trace.letters.get(id as usize)?;
+    let message = trace.messages.get(id as usize)?;
     Some(Contents {
         name: trace.message_title(message).to_string(),
         state: format!("{} → {}", trace.name(message.name.from), trace.name(message.name.to)),
@@ -32,13 +32,13 @@ pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
 }
 
 pub(super) fn can_delay(session: &Session, id: u32) -> bool {
-    let Some(message) = session.trace.letters.get(id as usize) else { return false };
+    let Some(message) = session.trace.messages.get(id as usize) else { return false };
     (session.live.is_none() || is_in_flight(session, id))
         && session.accepts(&AnyIntervention::Message(message.name, MessageFault::Delay(Span(1))))
 }
 
 pub(super) fn has_one_click_action(session: &Session, id: u32) -> bool {
-    let message = session.trace.letters.get(id as usize);
+    let message = session.trace.messages.get(id as usize);
     message.is_some_and(|message| !message_choices(session, id, message).is_empty())
 }
 

@@ -112,7 +112,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
         return html! {};
     }
     let effect = match target {
-        Target::Letter(id) if !is_in_flight(session, *id) => Effect::InPlace,
+        Target::Message(id) if !is_in_flight(session, *id) => Effect::InPlace,
         _ => *effect,
     };
     let open = Callback::from(move |form| opened.set(form));
@@ -120,7 +120,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
     let menu = Menu { panel, effect, form, open, inspect };
     let contents = match *target {
         Target::Node(node) => Some(node::contents(&menu, node, place.as_ref())),
-        Target::Letter(id) => message::contents(&menu, id),
+        Target::Message(id) => message::contents(&menu, id),
         // The diagram handles selected events.
         Target::Event(_) => None,
     };
@@ -143,7 +143,7 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
 fn forms(session: &Session, target: Target) -> Vec<Form> {
     match target {
         Target::Node(node) if session.shown_operator.is_none() => node::forms(session, node),
-        Target::Letter(id) if message::can_delay(session, id) => vec![Form::Delay],
+        Target::Message(id) if message::can_delay(session, id) => vec![Form::Delay],
         _ => Vec::new(),
     }
 }
@@ -154,7 +154,7 @@ fn only_form(session: &Session, target: Target) -> Option<Form> {
     let [only] = forms(session, target)[..] else { return None };
     let has_more = match target {
         Target::Node(node) => node::has_one_click_action(session, node),
-        Target::Letter(id) => message::has_one_click_action(session, id),
+        Target::Message(id) => message::has_one_click_action(session, id),
         Target::Event(_) => false,
     };
     (!has_more).then_some(only)

@@ -8,7 +8,7 @@ use sim::Protocol;
 /// Returns the messages between different nodes. A lost one explains what follows, so it stays
 /// until its connection is used again.
 pub(super) fn messages<'s, P: Protocol>(shot: &Shot<'s, P>) -> Vec<(Flight, SentMessage<'s, P>)> {
-    let letters = &shot.trace.letters;
+    let letters = &shot.trace.messages;
     let sent = &letters[..letters.partition_point(|it| it.sent_by <= shot.event)];
     let mut all = shot.flights();
     for (id, &Message { name, sent_by, ending, .. }) in sent.iter().enumerate() {

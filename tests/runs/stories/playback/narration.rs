@@ -159,8 +159,8 @@ fn skipped_key_events(clips: &[Session], room: Room) -> Vec<String> {
 fn named_values(trace: &Trace, row: &Row, event: u32) -> Vec<String> {
     let record = trace.record(event);
     let template = row.source.split('|').nth(3).unwrap_or_default();
-    let message = record.message.map(|id| &trace.letters[id as usize]);
-    let sent = record.sent.first().map(|id| &trace.letters[*id as usize]);
+    let message = record.message.map(|id| &trace.messages[id as usize]);
+    let sent = record.sent.first().map(|id| &trace.messages[*id as usize]);
     let code = |node| trace.name(node).rsplit(' ').next().unwrap().to_string();
     let values = [
         ("{from}", message.map(|it| code(it.name.from))),

@@ -141,8 +141,8 @@ pub(crate) fn assert_replays(failed: &Failed) {
         Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).interventions
     {
         let AnyIntervention::Message(name, _) = intervention else { continue };
-        let letter = trace.letters.iter().find(|it| it.name == name).expect("the message exists");
-        assert!(trace.record(letter.sent_by).time <= time, "{:?}", failed.link.interventions);
+        let message = trace.messages.iter().find(|it| it.name == name).expect("the message exists");
+        assert!(trace.record(message.sent_by).time <= time, "{:?}", failed.link.interventions);
     }
     let failure = challenges::failure(&trace).expect("the link fails");
     let violation = &failure.violation;

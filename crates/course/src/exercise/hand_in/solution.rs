@@ -114,7 +114,7 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
         let Some((from, to)) = ends.split_once('-') else { return false };
         let wanted = (trace.node(from), trace.node(to), ordinal.parse().ok());
-        let mut names = trace.letters.iter().map(|sent| sent.name);
+        let mut names = trace.messages.iter().map(|sent| sent.name);
         names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
     };
     let applied = trace.interventions.iter().filter(|it| it.event.is_some() && it.void.is_none());

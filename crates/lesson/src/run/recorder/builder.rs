@@ -292,7 +292,7 @@ impl TraceBuilder {
             cast: self.cast,
             links,
             records: self.records,
-            letters: messages,
+            messages,
             titles: details.titles,
             stretches: self.stretches,
             dials: self.clock_history,

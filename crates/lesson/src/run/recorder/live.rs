@@ -134,7 +134,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
         controls: Box::new(Typed::<L, P>(replay, PhantomData)),
         recorder: None,
         past_events: present.recorder.builder.records.len(),
-        past_messages: present.simulation.flights().len(),
+        past_messages: present.simulation.envelopes().len(),
         replaced: Cell::new(None),
     }));
     trace

@@ -116,8 +116,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             // The command may have waited at a paused node.
             self.journal.settle(entry);
         }
-        let (world, flights) = (self.simulation.world(), self.simulation.flights());
-        let moment = Moment { protocol: self.recorder.lesson, world, step: &step, flights };
+        let (world, envelopes) = (self.simulation.world(), self.simulation.envelopes());
+        let moment = Moment { protocol: self.recorder.lesson, world, step: &step, envelopes };
         self.observer.observe(&moment, &mut self.journal);
         for (delay, intervention) in std::mem::take(&mut self.journal.follow_ups) {
             if self.schedule.is_on(Switch::Traffic) {

@@ -105,8 +105,8 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
                 Ok(step) => step,
                 Err(end) => break end,
             };
-            let (world, flights) = (simulation.world(), simulation.flights());
-            let moment = Moment { protocol: *lesson, world, step: &step, flights };
+            let (world, envelopes) = (simulation.world(), simulation.envelopes());
+            let moment = Moment { protocol: *lesson, world, step: &step, envelopes };
             for (property, status) in monitor.evaluate(&moment) {
                 monitor.set(property, status, world);
             }
@@ -114,9 +114,9 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             cost_counter.count(*lesson, &moment);
             post_triggered(take_triggered(&mut waiting, &moment), &omitted, &step, simulation);
         };
-        let (world, flights) = (simulation.world(), simulation.flights());
+        let (world, envelopes) = (simulation.world(), simulation.envelopes());
         monitor.close(world, end, cost_counter.times.len() as u32 - 1);
-        let run = Run { world, flights, times: &cost_counter.times, costs: cost_counter.costs };
+        let run = Run { world, envelopes, times: &cost_counter.times, costs: cost_counter.costs };
         let metrics = lesson.metrics(&run);
         let mut verdicts = std::mem::take(&mut monitor.verdicts);
         if !monitor.excused.is_empty() {
@@ -193,8 +193,8 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
                 Ok(step) => step,
                 Err(end) => break end,
             };
-            let (world, flights) = (simulation.world(), simulation.flights());
-            let moment = Moment { protocol: *lesson, world, step: &step, flights };
+            let (world, envelopes) = (simulation.world(), simulation.envelopes());
+            let moment = Moment { protocol: *lesson, world, step: &step, envelopes };
             for (property, status) in retry_until_complete(|| monitor.evaluate(&moment)).await {
                 monitor.set(property, status, world);
             }
@@ -291,8 +291,8 @@ pub fn watch<L: Lesson>(link: &Link, mut visit: impl FnMut(&Moment<'_, L>)) {
     recorder.plan_link(link, &mut simulation);
     recorder.plan_script(link, &mut simulation);
     while let Ok(step) = simulation.step() {
-        let (world, flights) = (simulation.world(), simulation.flights());
-        let moment = Moment { protocol: &lesson, world, step: &step, flights };
+        let (world, envelopes) = (simulation.world(), simulation.envelopes());
+        let moment = Moment { protocol: &lesson, world, step: &step, envelopes };
         visit(&moment);
         let due = take_triggered(&mut recorder.waiting, &moment);
         recorder.schedule_triggered(due, &step, &mut simulation);

@@ -183,7 +183,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
     /// Notes the first step that [begins the story](Lesson::begins_story).
     fn find_opening(&mut self, step: &Step<L>, simulation: &Simulation<'_, L>) {
         let world = simulation.world();
-        let moment = Moment { protocol: self.lesson, world, step, flights: simulation.flights() };
+        let moment =
+            Moment { protocol: self.lesson, world, step, envelopes: simulation.envelopes() };
         if self.builder.opening.is_none() && self.lesson.begins_story(&moment) {
             self.builder.opening = Some(step.index);
         }
@@ -194,7 +195,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
     async fn record_step(&mut self, step: Step<L>, simulation: &mut Simulation<'_, L>) {
         let world = simulation.world();
         let moment =
-            Moment { protocol: self.lesson, world, step: &step, flights: simulation.flights() };
+            Moment { protocol: self.lesson, world, step: &step, envelopes: simulation.envelopes() };
         let summary = StepSummary::of(&step);
         let details = retry_until_complete(|| self.describe(&moment, &summary)).await;
         // The nodes whose bars and countdowns may have changed: all nodes at the start, and later
@@ -268,7 +269,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let finished = Finished {
             protocol: self.lesson,
             world,
-            flights: simulation.flights(),
+            envelopes: simulation.envelopes(),
             notes: &[],
             time: self.builder.records.last().map_or(Time(0), |record| record.time),
             is_complete: end.is_final(),
@@ -281,7 +282,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.builder.corrections.events.push((last, Release::V0_7));
         }
         let (times, costs) = (&self.cost_counter.times, self.cost_counter.costs);
-        let run = Run { world, flights: simulation.flights(), times, costs };
+        let run = Run { world, envelopes: simulation.envelopes(), times, costs };
         let metrics = self.lesson.metrics(&run);
         let ids = || world.nodes().map(|(id, _)| id);
         self.builder
@@ -290,9 +291,9 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         let vector_clock_nodes =
             ids().filter(|id| self.lesson.clock(world, *id).is_some()).collect();
         let joins_later = ids().map(|id| self.lesson.joins_later(id)).collect();
-        let messages = messages(simulation.flights(), past);
+        let messages = messages(simulation.envelopes(), past);
         let replay = Rc::new(self.replay);
-        let titles = titles(replay.clone(), world.clone(), simulation.into_flights());
+        let titles = titles(replay.clone(), world.clone(), simulation.into_envelopes());
         let allowed = topology::allowed(self.lesson, self.builder.cast.len());
         let (tree, estimated) = (self.lesson.tree_name(), self.lesson.estimated());
         let (pattern, charts) = (L::about().name, self.lesson.charts());

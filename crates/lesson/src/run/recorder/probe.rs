@@ -68,7 +68,7 @@ pub fn run_probe<L: Lesson>(
             break;
         }
     }
-    let sent = simulation.flights().iter().filter(|envelope| envelope.copy_of.is_none());
+    let sent = simulation.envelopes().iter().filter(|envelope| envelope.copy_of.is_none());
     let summarize = |envelope: &Envelope<L>| ProbeMessage {
         name: envelope.name,
         sent: envelope.sent,

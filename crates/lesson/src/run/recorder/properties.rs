@@ -152,7 +152,7 @@ pub(crate) fn initial_verdicts<L: Lesson>(lesson: &L) -> Vec<Verdict> {
 
 /// Whether a message in flight may still restore `property`.
 fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, property: &'static str) -> bool {
-    let mut in_flight = moment.flights.iter().filter(|envelope| envelope.journey.is_in_flight());
+    let mut in_flight = moment.envelopes.iter().filter(|envelope| envelope.journey.is_in_flight());
     in_flight.any(|envelope| {
         moment.protocol.may_restore(moment.world, property, envelope.name.to, &envelope.message)
     })

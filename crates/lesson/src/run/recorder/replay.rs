@@ -93,7 +93,7 @@ impl<L: Lesson> Replay<L> {
         let (step, after) = (moment.step, moment.world);
         if has_scene::<L>() {
             self.notes.extend(moment.notes().map(|(node, note)| (step.index, node, note.clone())));
-            let sent = &moment.flights[self.payloads.len()..];
+            let sent = &moment.envelopes[self.payloads.len()..];
             self.payloads.extend(sent.iter().map(|envelope| envelope.message.clone()));
         }
         let event = step.event.clone().filter(|_| step.may_have_changed_world());

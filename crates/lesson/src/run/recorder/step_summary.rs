@@ -61,7 +61,7 @@ impl<'m> StepSummary<'m> {
             time: step.time,
             cause: step.cause,
             intervention: step.intervention,
-            message: step.flight,
+            message: step.envelope,
             sent: &step.sent,
             outcome: step.applied.outcome,
             crashed: step.applied.crashed,

@@ -117,11 +117,11 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
     }
 
     fn size(&self) -> RunSize {
-        let (world, flights) = (self.simulation.world(), self.simulation.flights());
+        let (world, envelopes) = (self.simulation.world(), self.simulation.envelopes());
         RunSize {
             events: self.simulation.simulated_events(),
-            messages: flights.len() as u64,
-            bytes: flights.iter().map(|it| L::bytes(&it.message)).sum(),
+            messages: envelopes.len() as u64,
+            bytes: envelopes.iter().map(|it| L::bytes(&it.message)).sum(),
             state: count_values(&world.slots()),
             history: count_values(world.history()),
         }
@@ -130,8 +130,8 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
 
 impl<L: Lesson> TypedTrial<'_, L> {
     fn judge(&mut self, step: &Step<L>) {
-        let (world, flights) = (self.simulation.world(), self.simulation.flights());
-        let moment = Moment { protocol: self.lesson, world, step, flights };
+        let (world, envelopes) = (self.simulation.world(), self.simulation.envelopes());
+        let moment = Moment { protocol: self.lesson, world, step, envelopes };
         let changes = self.monitor.evaluate(&moment);
         let due = take_triggered(&mut self.waiting, &moment);
         for (property, status) in changes {
@@ -164,7 +164,7 @@ impl<L: Lesson> TypedTrial<'_, L> {
     }
 
     fn observe(&mut self, step: &Step<L>, seen: &mut Observation) {
-        let (flights, kinds) = (self.simulation.flights(), &mut self.kinds);
+        let (envelopes, kinds) = (self.simulation.envelopes(), &mut self.kinds);
         let mut kind_of = |message: &L::Message| {
             let kind = discriminant(message);
             kinds.iter().position(|it| *it == kind).unwrap_or_else(|| {
@@ -183,9 +183,10 @@ impl<L: Lesson> TypedTrial<'_, L> {
             ) => Some(*node),
             _ => None,
         };
-        let arrived = step.flight.filter(|_| seen.node.is_some()).map(|id| &flights[id as usize]);
+        let arrived =
+            step.envelope.filter(|_| seen.node.is_some()).map(|id| &envelopes[id as usize]);
         seen.arrived = arrived.map(|it| (kind_of(&it.message), step.time.since(it.sent)));
-        let sent = step.sent.iter().map(|id| &flights[*id as usize]);
+        let sent = step.sent.iter().map(|id| &envelopes[*id as usize]);
         let originals = sent.filter(|it| it.copy_of.is_none());
         seen.sent.clear();
         seen.sent.extend(originals.map(|it| Sent { name: it.name, kind: kind_of(&it.message) }));

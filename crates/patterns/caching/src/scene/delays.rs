@@ -7,7 +7,7 @@ use lesson::draw::{Color, Item, Point, Progress, Scene, Shape, Sign, Track};
 pub(crate) fn mark(view: &View<'_>, scene: &mut Scene) {
     let trace = view.shot.trace;
     for capsule in &mut scene.capsules {
-        let name = trace.letters[capsule.flight.id as usize].name;
+        let name = trace.messages[capsule.flight.id as usize].name;
         let is_moving = matches!(capsule.flight.progress, Progress::Moving(_));
         if !is_moving || !view.shot.world.history().delays.0.contains(name) {
             continue;

@@ -170,7 +170,7 @@ fn has_text(record: &Record, text: &str) -> bool {
 
 fn wait_of_last_read_ms(trace: &Trace) -> f64 {
     // The database answers in order, but the network may delay an earlier result past Ana’s.
-    let result = trace.letters.iter().filter(|it| Some(it.name.from) == trace.node("D")).nth(7);
+    let result = trace.messages.iter().filter(|it| Some(it.name.from) == trace.node("D")).nth(7);
     let arrival = trace.end_time(result.expect("a result")).expect("its arrival");
     arrival.since(with_note(trace, "reads").last().expect("a read").time).as_ms()
 }

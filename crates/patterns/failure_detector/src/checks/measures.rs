@@ -43,7 +43,7 @@ pub(crate) fn metrics(detector: &FailureDetector, run: &Run<'_, FailureDetector>
     let total_service_us = end.0 as f64 * f64::from(detector.services);
     let heartbeat = |message: &Message| matches!(message, Message::Heartbeat { .. });
     let heartbeats =
-        run.flights.iter().filter(|one| one.copy_of.is_none() && heartbeat(&one.message));
+        run.envelopes.iter().filter(|one| one.copy_of.is_none() && heartbeat(&one.message));
     let periods = total_service_us / detector.heartbeat.0 as f64;
     let sum = |count: fn(&ServiceHistory) -> u32| {
         f64::from(histories.iter().map(|service_history| count(service_history)).sum::<u32>())

@@ -244,7 +244,7 @@ fn the_verdict_counts_the_messages_of_a_quiet_period() {
     for probe in ["round-robin", "everybody"] {
         let trace = run(&format!("detector=swim&probe={probe}&members=6&periods=1&skip=all"));
         let (verdict, _) = scene_at(&trace, 0).verdict.expect("a verdict");
-        assert!(verdict.starts_with(&format!("{} ", trace.letters.len())), "{verdict}");
+        assert!(verdict.starts_with(&format!("{} ", trace.messages.len())), "{verdict}");
     }
 }
 

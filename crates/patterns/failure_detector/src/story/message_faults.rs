@@ -13,7 +13,7 @@ pub(super) fn meaning(run: &Run, index: usize, fault: MessageFault, event: u32) 
         (_, MessageFault::Deliver) => None,
         (message, MessageFault::Duplicate) => duplicated(run, message).map(String::from),
         (Message::Heartbeat { .. }, _) => {
-            missing_heartbeat(run, run.trace.letters[index].name.from, event)
+            missing_heartbeat(run, run.trace.messages[index].name.from, event)
         }
         (message, _) => missing(run, message),
     }

@@ -70,7 +70,7 @@ fn a_timed_pause_becomes_a_pause_and_a_resume() {
 fn indirect_pings_cost_nothing_until_they_bridge_a_cut() {
     let mut game = Game::open(lesson(), "");
     game.set("detector", "swim").wait(60.0);
-    assert!(game.trace.letters.iter().all(|it| !it.label.starts_with("PING-REQ")));
+    assert!(game.trace.messages.iter().all(|it| !it.label.starts_with("PING-REQ")));
     assert_eq!(game.press("cut").wait(15.0).score("suspicions"), "0");
     assert_ne!(game.set("k", "0").score("suspicions"), "0");
 }

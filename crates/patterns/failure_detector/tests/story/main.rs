@@ -153,7 +153,7 @@ fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
 /// question's event is on its way.
 fn precedes_heartbeat(asked: &Asked, fact: &str) -> bool {
     let trace = asked.trace;
-    let copies = trace.letters.iter().filter(|it| it.sent_by == asked.event);
+    let copies = trace.messages.iter().filter(|it| it.sent_by == asked.event);
     let arrivals = copies.filter_map(|it| match it.ending {
         Ending::Arrived(at) => Some(at),
         _ => None,
@@ -186,7 +186,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "Wait for the heartbeat" => !precedes_heartbeat(asked, "suspects"),
         "Ask Service 2 whether it is alive" => {
             let ends = (trace.node("M"), trace.node("S2"));
-            trace.letters.iter().any(|it| (Some(it.name.from), Some(it.name.to)) == ends)
+            trace.messages.iter().any(|it| (Some(it.name.from), Some(it.name.to)) == ends)
         }
         "Declare Service 2 dead" => precedes_heartbeat(asked, "suspects"),
         "Send an alert, but move no traffic" => {
@@ -205,7 +205,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "Declare the silent member dead" => is_decided("declares-dead"),
         "Warn the others, and wait" | "Keep it to itself" => {
             let prober = trace.record(decided).node;
-            let mut later = trace.letters.iter().filter(|it| it.sent_by >= decided);
+            let mut later = trace.messages.iter().filter(|it| it.sent_by >= decided);
             let warns = later
                 .any(|it| Some(it.name.from) == prober && trace.message_title(it).contains('“'));
             is_decided("suspects") && warns == (option != "Keep it to itself")

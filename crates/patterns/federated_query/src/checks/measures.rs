@@ -25,7 +25,7 @@ pub(crate) fn metrics(it: &Federation, run: &Run<'_, Federation>) -> Vec<Metric>
     let p99 = rank.map(|rank| sorted[rank].as_ms());
     let duration_ms = stats.first.zip(stats.last).map(|(first, last)| last.since(first).as_ms());
     let count = |count: u32| Some(f64::from(count));
-    let originals = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
+    let originals = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none());
     let reply_sizes = originals.filter_map(|envelope| match &envelope.message {
         Message::Rows { id, rows, .. } if id.query > 0 => Some(rows.bytes()),
         _ => None,

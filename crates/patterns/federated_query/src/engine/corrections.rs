@@ -31,7 +31,7 @@ pub(crate) fn is_corrected(now: &Moment<'_, Federation>) -> bool {
 
 /// Whether no result has been sent before this step.
 fn is_first_plan(now: &Moment<'_, Federation>) -> bool {
-    let mut earlier = now.flights.iter().filter(|envelope| envelope.sent_by < now.step.index);
+    let mut earlier = now.envelopes.iter().filter(|envelope| envelope.sent_by < now.step.index);
     !earlier.any(|envelope| matches!(envelope.message, Message::Answer(_)))
 }
 

@@ -109,7 +109,7 @@ fn manager_cut_off(run: &Run, side: &[NodeId]) -> String {
 
 /// Says how the federation deals with a message that is lost or late.
 fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
-    let name = run.trace.letters.get(index)?.name;
+    let name = run.trace.messages.get(index)?.name;
     let machine = if name.from == ENGINE { name.to } else { name.from };
     let has_next =
         || run.settings.replica_of(machine) > 0 && run.settings.is_enabled(Line::NextReplica);

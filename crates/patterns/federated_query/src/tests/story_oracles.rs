@@ -24,7 +24,7 @@ const ORACLES: &[Oracle] = &[
         };
         let mut answers = numbered(trace, "ANSWER");
         let alone = answers.find(|(_, number)| !asked(number));
-        alone.map(|(at, _)| trace.letters[at as usize].sent_by)
+        alone.map(|(at, _)| trace.messages[at as usize].sent_by)
     }),
     ("copied", |trace| end_if_positive(trace, "copied_bytes")),
     ("result", |trace| end_if_positive(trace, "answered")),
@@ -51,12 +51,12 @@ fn id_of(message: &Message) -> &str {
 
 /// Returns the index of each message called `name`, with its query or sub-query number.
 fn numbered<'t>(trace: &'t Trace, name: &'t str) -> impl Iterator<Item = (u32, &'t str)> {
-    let all = (0..).zip(&trace.letters).filter(move |(_, message)| name_of(message) == name);
+    let all = (0..).zip(&trace.messages).filter(move |(_, message)| name_of(message) == name);
     all.map(|(at, message)| (at, id_of(message)))
 }
 
 fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
-    match trace.letters[message as usize].ending {
+    match trace.messages[message as usize].ending {
         Ending::Arrived(event) => Some(trace.record(event).time),
         _ => None,
     }
@@ -78,23 +78,23 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
         .map(|(note, time)| (note.node, time))
         .collect();
     let updates = |replica: NodeId, primary: NodeId| {
-        (0..).zip(&trace.letters).filter_map(move |(at, message)| {
+        (0..).zip(&trace.messages).filter_map(move |(at, message)| {
             let route = (message.name.from, message.name.to);
             (name_of(message) == "UPDATE" && route == (primary, replica)).then_some(at)
         })
     };
     let answers: Vec<(u32, &str)> = numbered(trace, "ANSWER").collect();
     answers.iter().find_map(|(answer, number)| {
-        let answer_time = trace.letters[*answer as usize].sent;
+        let answer_time = trace.messages[*answer as usize].sent;
         let mut sub_queries = numbered(trace, "QUERY").filter(|(_, id)| {
             id.split_once('.').is_some_and(|(query_number, _)| query_number == *number)
         });
         sub_queries.find_map(|(query, id)| {
-            let replica = trace.letters[query as usize].name.to;
+            let replica = trace.messages[query as usize].name.to;
             let query_arrival = arrival_time(trace, query)?;
             let query_count =
                 numbered(trace, "QUERY").filter(|(_, other)| other.starts_with(id)).count();
-            let mut rows = (0..).zip(&trace.letters).filter(|(_, message)| {
+            let mut rows = (0..).zip(&trace.messages).filter(|(_, message)| {
                 let rows = matches!(name_of(message), "ROW" | "ROWS") && id_of(message) == id;
                 message.name.from == replica && rows
             });
@@ -109,7 +109,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
                 let same = code(*primary)[..2] == code(replica)[..2] && *primary != replica;
                 let times: Vec<(Time, Time)> = updates(replica, *primary)
                     .filter_map(|at| {
-                        Some((trace.letters[at as usize].sent, arrival_time(trace, at)?))
+                        Some((trace.messages[at as usize].sent, arrival_time(trace, at)?))
                     })
                     .collect();
                 let quiet = times
@@ -119,7 +119,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
                     .iter()
                     .any(|(sent_at, arrival)| *arrival < query_arrival && sent_at >= jump);
                 (same && quiet && !knows && *jump < answer_time && *jump < query_arrival)
-                    .then(|| trace.letters[*answer as usize].sent_by)
+                    .then(|| trace.messages[*answer as usize].sent_by)
             })
         })
     })

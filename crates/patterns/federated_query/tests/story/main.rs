@@ -128,7 +128,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         return is_wait(asked, option);
     }
     let message = trace.record(asked.decided).message.expect("the result");
-    let computed = trace.letters[message as usize].sent_by;
+    let computed = trace.messages[message as usize].sent_by;
     let is_partial = says(trace, computed, "partial");
     let has_new_prices = has_new_prices(trace, computed);
     match option {
@@ -171,7 +171,7 @@ fn is_wait(asked: &Asked, option: &str) -> bool {
 fn has_new_prices(trace: &Trace, event: u32) -> Option<bool> {
     let fall = trace.records.iter().find(|it| it.text.contains("fall by 8%")).expect("the fall");
     let taken = (0..=event).filter(|at| count(trace, *at, "gets-rows") > 0);
-    let mut rows = taken.filter_map(|at| trace.letters.get(trace.record(at).message? as usize));
+    let mut rows = taken.filter_map(|at| trace.messages.get(trace.record(at).message? as usize));
     let last = rows.rfind(|it| trace.name(it.name.from).starts_with("Feed B"))?;
     Some(Some(last.name.from) == trace.node("FB1") && last.sent > fall.time)
 }

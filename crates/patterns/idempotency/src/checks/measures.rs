@@ -23,7 +23,7 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
 pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec<Metric> {
     let purchases = || phones(run.world).flat_map(|(_, phone)| &phone.purchases);
     let paid: usize = phones(run.world).map(|(_, phone)| phone.paid_count()).sum();
-    let originals = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
+    let originals = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none());
     let requests = originals.filter(|it| matches!(it.message, Message::Charge(_))).count();
     let finish = time_to_confirm(run).filter(|_| paid == purchases().count());
     let window = if settings.has_retries() { settings.retry_window() } else { Span(0) };
@@ -41,7 +41,7 @@ pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
 
 /// Returns the time from the first request until the last purchase got its first “Paid”.
 fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
-    let arrivals: SortedSet<_> = (run.flights.iter())
+    let arrivals: SortedSet<_> = (run.envelopes.iter())
         .filter_map(|envelope| match (envelope.message, envelope.journey) {
             (
                 Message::Reply(to, Answer::Paid(_) | Answer::Stored(_)),
@@ -53,5 +53,5 @@ fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
     let mut confirmed = SortedSet::new();
     let firsts = arrivals.iter().filter(|(_, purchase)| confirmed.insert(*purchase));
     let last = firsts.map(|(event, _)| *event).max()?;
-    Some(run.times[last as usize].since(run.flights.first()?.sent))
+    Some(run.times[last as usize].since(run.envelopes.first()?.sent))
 }

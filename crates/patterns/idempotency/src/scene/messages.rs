@@ -23,7 +23,7 @@ impl<'s> View<'s> {
     /// Returns every message sent so far, with its index in the trace.
     pub(super) fn sent(&self) -> impl Iterator<Item = (u32, &'s trace::Message, &'s Message)> {
         let (shot, event) = (self.shot, self.shot.event);
-        let all = (0..).zip(&shot.trace.letters).zip(shot.payloads);
+        let all = (0..).zip(&shot.trace.messages).zip(shot.payloads);
         all.map(|((id, traced), message)| (id, traced, message))
             .take_while(move |it| it.1.sent_by <= event)
     }
@@ -123,7 +123,7 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
     let lane_of = |id: u32| shown.iter().position(|it| it.contains(id)).unwrap_or(last_lane);
     // In a rush, the messages of many purchases travel side by side.
     let is_rush = view.rush().is_some();
-    let sent_at = |flight: &Flight| view.shot.trace.letters[flight.id as usize].sent;
+    let sent_at = |flight: &Flight| view.shot.trace.messages[flight.id as usize].sent;
     let lane = |flight: &Flight| if is_rush { last_lane } else { lane_of(flight.id) };
     let mut flights = view.shot.flights();
     flights.retain(|(flight, sent)| flight.is_in_transit() && belongs_to_ana(sent.message));
@@ -170,7 +170,7 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
 
 /// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
 fn add_outcome(view: &View<'_>, scene: &mut Scene, lane: usize, exchange: &Exchange) {
-    let outcome = |id: &u32| match view.shot.trace.letters[*id as usize].ending {
+    let outcome = |id: &u32| match view.shot.trace.messages[*id as usize].ending {
         Ending::Arrived(event) if event <= view.shot.event => Some((*id, Progress::Arrived)),
         Ending::Lost(event, _) if event <= view.shot.event => Some((*id, Progress::Lost)),
         _ => None,

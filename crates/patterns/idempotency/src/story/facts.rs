@@ -250,7 +250,7 @@ pub(super) fn messages<'r>(
     run: &Run<'r>,
     is_wanted: &dyn Fn(Message) -> bool,
 ) -> Vec<&'r trace::Message> {
-    let all = run.trace.letters.iter().zip(run.end.payloads);
+    let all = run.trace.messages.iter().zip(run.end.payloads);
     all.filter(|(_, payload)| is_wanted(**payload)).map(|(message, _)| message).collect()
 }
 

@@ -64,7 +64,7 @@ impl Transcript {
         for event in first..=shot.event {
             let record = shot.trace.record(event);
             if let Some(id) = record.message
-                && shot.trace.letters[id as usize].ending == Ending::Arrived(event)
+                && shot.trace.messages[id as usize].ending == Ending::Arrived(event)
                 && let Some(index) = transcript.move_to_end(&shot.payloads[id as usize])
             {
                 transcript.exchanges[index].has_arrived = true;

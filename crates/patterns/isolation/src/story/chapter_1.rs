@@ -54,7 +54,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
 /// Tells why Ana rolls back, if a fault keeps the chapter from its own ending.
 fn sends_rollback(run: &Run, story: &mut Telling, ben: &Attempt) -> Option<()> {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut messages = run.trace.messages.iter().zip(run.end.payloads);
     let (rollback, _) = messages.find(|(it, content)| {
         it.name.from == ANA && matches!(content, Message::Statement(_, Statement::Rollback))
     })?;

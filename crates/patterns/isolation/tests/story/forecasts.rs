@@ -16,6 +16,6 @@ fn can_commit(sequel: &Sequel, clerk: &str) -> bool {
     let steps = ["add.?.adults.0", "add.?.kids.0", "commit.?"].map(|it| it.replace('?', clerk));
     // A planned fault of one message may still hit the first transaction.
     let later = sequel.with(&steps.each_ref().map(String::as_str).repeat(2), Span::ms(100));
-    let mut replies = later.letters.iter().filter(|it| it.sent > sequel.start());
+    let mut replies = later.messages.iter().filter(|it| it.sent > sequel.start());
     replies.any(|it| it.label == "Committed" && matches!(it.ending, Ending::Arrived(_)))
 }

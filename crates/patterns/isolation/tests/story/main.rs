@@ -97,7 +97,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         },
         "both-read" => return option == format!("{} adults", metric(trace, "adults").unwrap()),
         "between-reads" => {
-            let mut replies = trace.letters.iter().filter(|it| Some(it.name.to) == trace.node("A"));
+            let mut replies =
+                trace.messages.iter().filter(|it| Some(it.name.to) == trace.node("A"));
             return replies.find(|it| it.label.contains("kid")).unwrap().label.contains(option);
         }
         part => panic!("no oracle for the question of {part}"),
@@ -107,7 +108,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 /// Returns the first message that is sent to Ben after `event`.
 fn reply_to_ben(trace: &Trace, event: u32) -> &str {
-    let mut replies = trace.letters.iter().filter(|it| Some(it.name.to) == trace.node("B"));
+    let mut replies = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node("B"));
     &replies.find(|it| it.sent_by > event).expect("a reply").label
 }
 

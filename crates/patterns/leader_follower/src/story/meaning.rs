@@ -49,7 +49,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 }
 
 fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Option<&'static str> {
-    let receiver = run.trace.letters[index].name.to;
+    let receiver = run.trace.messages[index].name.to;
     let message = &run.end.payloads[index];
     match fault {
         MessageFault::Deliver => None,
@@ -67,7 +67,7 @@ fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Optio
 
 /// Whether this message is the copy that the default script delays.
 fn is_slow_copy(run: &Run, index: usize) -> bool {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut messages = run.trace.messages.iter().zip(run.end.payloads);
     let first = messages.position(|(message, payload)| {
         message.name.to == run.settings.last_replica()
             && matches!(payload, Message::Replicate { .. })

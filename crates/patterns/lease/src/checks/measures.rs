@@ -25,7 +25,7 @@ pub(crate) fn metrics(lease: &Lease, run: &Run<'_, Lease>) -> Vec<Metric> {
     let history = run.world.history();
     let (between, renewals) = history.holders.renewals;
     let rate = 60_000.0 * f64::from(renewals) / between.as_ms().max(0.001);
-    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
+    let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let price = run.world.nodes().find_map(|(_, node)| match node {
         Node::Store(store) => Some(store.price),
         _ => None,

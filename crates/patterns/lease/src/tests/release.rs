@@ -20,7 +20,7 @@ fn assert_no_write_after_loss(query: &str) {
         });
         lost_tokens.extend(lost);
         for id in &now.step.sent {
-            let sent = &now.flights[*id as usize];
+            let sent = &now.envelopes[*id as usize];
             if let Message::Write { token, .. } = sent.message {
                 assert!(
                     !lost_tokens.contains(&(sent.name.from, token)),

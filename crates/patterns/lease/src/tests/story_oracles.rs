@@ -56,7 +56,7 @@ fn token(message: &Message) -> Option<u32> {
 /// Finds a write in flight while a higher token was already in use.
 fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
     let acquired = acquisitions(trace);
-    let found = trace.letters.iter().filter_map(|message| {
+    let found = trace.messages.iter().filter_map(|message| {
         let end = trace.end_time(message).unwrap_or(trace.record(trace.last()).time);
         let token = token(message)?;
         let mut later = acquired.iter().filter(|(_, _, later)| *later > token);

@@ -221,7 +221,7 @@ fn lost(now: &Moment<'_, MessageQueue>, op: OpId) -> Option<String> {
     if now.protocol.commits_after() || is_kept(now.world, order) {
         return None;
     }
-    let mut carriers = now.flights.iter().rev().filter(|it| it.message.order() == Some(order));
+    let mut carriers = now.envelopes.iter().rev().filter(|it| it.message.order() == Some(order));
     let has_ended =
         |status| matches!(status, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
     carriers

@@ -64,7 +64,7 @@ fn add_messages(
     Connection::new(ends, route(None)).draw(&mut unrouted, view.shot, |it| capsule(view, it));
     for mut capsule in unrouted.capsules {
         let track = route(partition_of(view, capsule.flight.id));
-        let sender = view.shot.trace.letters[capsule.flight.id as usize].name.from;
+        let sender = view.shot.trace.messages[capsule.flight.id as usize].name.from;
         capsule.track = if sender == ends[0] { track } else { track.reversed() };
         if capsule.flight.progress == Progress::Arrived && rejection(view).is_some() {
             capsule.flight.progress = Progress::Lost;
@@ -86,8 +86,8 @@ fn partition_of(view: &View<'_>, id: u32) -> Option<usize> {
             Some(position.partition as usize)
         }
         Message::Stored(_) | Message::Result { .. } => {
-            let letter = &trace.letters[id as usize];
-            let original = letter.copy_of.map_or(letter, |id| &trace.letters[id as usize]);
+            let message = &trace.messages[id as usize];
+            let original = message.copy_of.map_or(message, |id| &trace.messages[id as usize]);
             let request = trace.record(original.sent_by).message.filter(|request| *request < id)?;
             partition_of(view, request)
         }

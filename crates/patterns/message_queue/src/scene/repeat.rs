@@ -44,7 +44,7 @@ impl Repeat {
 }
 
 fn received<'s>(shot: &Now<'s>, event: u32) -> Option<&'s Message> {
-    Some(&shot.trace.letters[shot.trace.record(event).message? as usize])
+    Some(&shot.trace.messages[shot.trace.record(event).message? as usize])
 }
 
 /// Says why the broker has handed out `order` once more.

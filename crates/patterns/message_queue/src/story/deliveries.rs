@@ -140,7 +140,7 @@ impl Journey {
 
     /// Tells the last message on the way that is lost or delayed.
     fn mishap(&self, run: &Run) -> Option<String> {
-        run.trace.letters.iter().zip(run.end.payloads).rev().find_map(|(message, content)| {
+        run.trace.messages.iter().zip(run.end.payloads).rev().find_map(|(message, content)| {
             let (from, to) = (message.name.from, message.name.to);
             let until = self.needs_until(run, from)?.min(self.needs_until(run, to)?);
             let is_later = matches!(content, Message::Order(it) if it.number > self.order.number);

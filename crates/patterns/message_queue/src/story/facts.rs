@@ -35,7 +35,7 @@ pub(super) fn appended(run: &Run, order: Order) -> Option<(u32, usize)> {
 
 /// Returns the event at which the shop's last message with `order` is lost, and the reason.
 pub(super) fn lost_call(run: &Run, order: Order) -> Option<(u32, Loss)> {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads).rev();
+    let mut messages = run.trace.messages.iter().zip(run.end.payloads).rev();
     messages.find_map(|(message, payload)| match message.ending {
         Ending::Lost(event, reason) if *payload == Message::Order(order) => Some((event, reason)),
         _ => None,
@@ -45,7 +45,7 @@ pub(super) fn lost_call(run: &Run, order: Order) -> Option<(u32, Loss)> {
 /// Returns the packer at which `event` occurs, or else the one whose message arrives then.
 pub(super) fn packer_of(run: &Run, event: u32) -> Option<PackerId> {
     let record = run.trace.record(event);
-    let sender = record.message.map(|id| run.trace.letters[id as usize].name.from);
+    let sender = record.message.map(|id| run.trace.messages[id as usize].name.from);
     let nodes = [record.node, sender];
     run.settings.packer_ids().find(|packer| nodes.contains(&Some(run.settings.node_of(*packer))))
 }

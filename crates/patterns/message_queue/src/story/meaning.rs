@@ -54,7 +54,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Split(_) => "Messages across the cut are lost, and the shop calls only once.",
         Disturbance::Message(_, MessageFault::Deliver) => return None,
         Disturbance::Message(index, _)
-            if run.settings.queue && is_down(run.trace.letters[index].name.to) =>
+            if run.settings.queue && is_down(run.trace.messages[index].name.to) =>
         {
             "Its receiver has crashed, and misses every message anyway while it is down."
         }

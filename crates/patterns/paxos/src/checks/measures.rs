@@ -21,7 +21,7 @@ pub(crate) const QUANTITIES: &[Quantity] = &[
 
 pub(crate) fn metrics(settings: &Settings, run: &Run<'_, Paxos>) -> Vec<Metric> {
     let history = run.world.history();
-    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none());
+    let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none());
     let rejects = sent.filter(|envelope| matches!(envelope.message, Message::Reject(..)));
     let tally = &history.tally.0;
     let count = |name, label, count: u32| Metric::new(name, label, Some(count.into()));

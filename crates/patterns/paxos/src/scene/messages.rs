@@ -42,7 +42,7 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
         }
         let index = capsule.flight.id as usize;
         let message = view.shot.payloads[index];
-        let name = view.shot.trace.letters[index].name;
+        let name = view.shot.trace.messages[index].name;
         if view.shot.world.history().is_delayed(name) {
             mark_as_delayed(view, capsule);
             add_delay_label(view, &capsule.track, name, &mut scene.items);
@@ -132,7 +132,7 @@ fn add_delay_label(view: &View<'_>, track: &Track, message: MessageName, items: 
 fn is_old_loss(view: &View<'_>, capsule: &Capsule) -> bool {
     let index = capsule.flight.id as usize;
     let ballot = view.shot.payloads[index].ballot();
-    let ending = view.shot.trace.letters[index].ending;
+    let ending = view.shot.trace.messages[index].ending;
     matches!(ending, Ending::Lost(event, _) if event < view.shot.event)
         && view.round(ballot.owner()).is_some_and(|round| round.ballot != ballot)
 }

@@ -21,7 +21,7 @@ pub(crate) fn has(_: &Paxos, shot: &Shot<'_, Paxos>, name: &str) -> bool {
 /// Whether the robot that acts, or whose message arrives, is past its first try.
 fn is_retry(shot: &Shot<'_, Paxos>) -> bool {
     let record = shot.trace.record(shot.event);
-    let sender = record.message.map(|id| shot.trace.letters[id as usize].name.from);
+    let sender = record.message.map(|id| shot.trace.messages[id as usize].name.from);
     record.node.into_iter().chain(sender).any(|node| match shot.world.node(node) {
         Node::Proposer(proposer) => proposer.attempts.values().any(|attempt| attempt.tries > 1),
         _ => false,

@@ -102,7 +102,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
             toms_first(trace, "asked").contains(&option.to_lowercase())
         }
         "between-phases" => {
-            let is_rejected = trace.letters.iter().any(|it| it.label.starts_with("Reject 2 "));
+            let is_rejected = trace.messages.iter().any(|it| it.label.starts_with("Reject 2 "));
             is_rejected == option.contains("rejected")
         }
         "two-colors" => {

@@ -97,7 +97,7 @@ fn slot_of(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> Optio
     let is_drawn = ctx.layout.is_wide() || side == ctx.requests.active();
     let has_arrived = delivery.progress == Progress::Arrived;
     let request = ctx.requests.latest(side).filter(|it| it.op == *op && is_drawn && has_arrived)?;
-    latest_slot(ctx, side, request, ctx.shot.trace.letters[delivery.id as usize].name.from)
+    latest_slot(ctx, side, request, ctx.shot.trace.messages[delivery.id as usize].name.from)
 }
 
 /// Whether `message` belongs to the latest write or the latest read. Others get no label.

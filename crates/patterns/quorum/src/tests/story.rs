@@ -191,7 +191,7 @@ impl Oracle {
     /// Processes the messages sent in this step. The first `Write` message of an operation marks a
     /// new write.
     fn sent(&mut self, now: &Moment<'_, Quorum>) {
-        let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+        let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
         let sent: Vec<_> = sent.filter(|it| it.copy_of.is_none()).collect();
         let to = sent.iter().filter(|it| matches!(it.message, Message::Write { .. })).count();
         for it in sent {
@@ -426,7 +426,7 @@ impl Oracle {
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lacking = now.protocol.replicas().filter(lacks).count();
         let in_flight =
-            now.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
+            now.envelopes.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
         let writes = in_flight
             .filter(|it| it.name.from == op.at && now.world.reaches(op.at, it.name.to))
             .filter(
@@ -587,7 +587,7 @@ fn the_contact_setting_selects_the_recipients() {
         let query = "r=2&w=4&read_repair=off&skip=all&do=5ms.write.A.latex~60ms.read.B&contact=";
         let mut sent = (0, 0);
         watch::<Quorum>(&link(quorum, &format!("{query}{contact}")), |now| {
-            let all = || now.flights.iter().map(|envelope| &envelope.message);
+            let all = || now.envelopes.iter().map(|envelope| &envelope.message);
             let reads = all().filter(|it| matches!(it, Message::Read { .. })).count();
             let writes = all().filter(|it| matches!(it, Message::Write { .. })).count();
             sent = (reads, writes);

@@ -191,9 +191,9 @@ fn receipt(now: &Now, op: OpId, content: &str, from: NodeId) -> String {
 
 /// Whether the network has delivered this step's message before.
 fn is_repeat(now: &Now) -> bool {
-    let Some(id) = now.step.flight else { return false };
-    let own = &now.flights[id as usize];
-    let since = &now.flights[own.copy_of.unwrap_or(id) as usize..];
+    let Some(id) = now.step.envelope else { return false };
+    let own = &now.envelopes[id as usize];
+    let since = &now.envelopes[own.copy_of.unwrap_or(id) as usize..];
     let copies = since.iter().filter(|it| it.name == own.name);
     copies.filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_))).count() > 1
 }

@@ -35,7 +35,7 @@ fn clinics(trace: &Trace) -> impl Iterator<Item = NodeId> {
 
 /// Whether a message has brought v2 to `clinic` for storing, up to `event`.
 fn has_write(trace: &Trace, clinic: NodeId, event: u32) -> bool {
-    trace.letters.iter().any(|message| {
+    trace.messages.iter().any(|message| {
         let (kind, content) = message.label.split_once(' ').unwrap_or_default();
         let is_copy = ["WRITE", "REPAIR", "REPLAY", "SYNC"].contains(&kind);
         let has_arrived = matches!(message.ending, Ending::Arrived(at) if at <= event);

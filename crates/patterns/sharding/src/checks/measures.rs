@@ -61,9 +61,9 @@ pub(crate) fn most_carts(world: &World<Sharding>) -> usize {
 /// Returns the percentage of the carts that the first join, `map`, has moved. The base is the
 /// carts that existed when the change began, and those that were created in time to move with it.
 fn moved_percent(store: &Sharding, run: &Run<'_, Sharding>, map: Map) -> f64 {
-    let published = run.flights.iter().find(|it| it.message == Message::NewMap(map));
+    let published = run.envelopes.iter().find(|it| it.message == Message::NewMap(map));
     let began = published.map_or(u32::MAX, |it| it.sent_by);
-    let added = run.flights.iter().filter_map(|it| match (&it.message, it.journey) {
+    let added = run.envelopes.iter().filter_map(|it| match (&it.message, it.journey) {
         (Message::Ask { request, .. }, DeliveryStatus::Arrived(at)) if at < began => {
             request.item.as_ref().map(|_| request.key)
         }
@@ -90,7 +90,7 @@ fn variance(store: &Sharding) -> f64 {
 fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
     let owner = store.hashing.owner(store.first_map().nodes, store.hashing.hot_cart);
     let (mut all, mut to_owner) = (0_u32, 0_u32);
-    for envelope in run.flights.iter().filter(|envelope| envelope.copy_of.is_none()) {
+    for envelope in run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()) {
         if let Message::Ask { request, version: 1 } = &envelope.message
             && request.origin == Origin::Traffic
         {

@@ -45,7 +45,7 @@ pub(super) fn why_old_map(run: &Run, to: NodeId, event: u32) -> String {
 }
 
 pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut messages = run.trace.messages.iter().zip(run.end.payloads);
     let last = messages.rfind(|(it, payload)| it.name.from == APP && visit.has(payload));
     last.map_or(visit.asked, |(request, _)| request.name.to)
 }

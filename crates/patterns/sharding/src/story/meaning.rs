@@ -79,7 +79,7 @@ fn split(run: &Run, event: u32) -> String {
 
 /// Says how the store deals with a message that is lost or late.
 fn missing_message(run: &Run, index: usize) -> Option<&'static str> {
-    let receiver = run.trace.letters.get(index)?.name.to;
+    let receiver = run.trace.messages.get(index)?.name.to;
     Some(match run.end.payloads.get(index)? {
         Message::Cart { request, .. } if request.item.is_some() => {
             "The node has already added the item. But unless this reply arrives before the app \

@@ -24,6 +24,6 @@ fn check(sequel: &Sequel) -> Result<(), String> {
 /// Returns a view of each cart, as even traffic asks for them.
 fn views(link: &Link) -> Vec<String> {
     let trace = crate::run(&format!("traffic=6&nodes={}", link.param("nodes").unwrap_or("3")));
-    let carts = trace.letters.iter().filter_map(|it| it.label.strip_prefix("Get cart "));
+    let carts = trace.messages.iter().filter_map(|it| it.label.strip_prefix("Get cart "));
     carts.filter_map(|it| it.split(' ').next()).map(|cart| format!("view.R.{cart}")).collect()
 }

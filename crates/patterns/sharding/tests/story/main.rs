@@ -145,7 +145,7 @@ fn reaction_to_tea(asked: &Asked) -> &'static str {
     let mut later = asked.trace.records[asked.event as usize..].iter();
     let arrival = later.find(|record| record.text.contains("receives the request to add “tea”"));
     match arrival.and_then(|record| record.sent.first()) {
-        Some(reply) if asked.trace.letters[*reply as usize].label.starts_with("Moved") => {
+        Some(reply) if asked.trace.messages[*reply as usize].label.starts_with("Moved") => {
             "Redirect the request"
         }
         Some(_) => "Add the tea to its copy",
@@ -155,7 +155,7 @@ fn reaction_to_tea(asked: &Asked) -> &'static str {
 
 /// Whether the requests for one cart come faster than a node can serve them, for half a second.
 fn has_hot_key(trace: &Trace) -> bool {
-    let requests = || trace.letters.iter().filter(|it| it.label.starts_with("Get cart"));
+    let requests = || trace.messages.iter().filter(|it| it.label.starts_with("Get cart"));
     let mut carts = requests().map(|request| &request.label);
     carts.any(|cart| {
         let times: Vec<_> = requests().filter(|it| it.label == *cart).map(|it| it.sent).collect();

@@ -35,7 +35,7 @@ pub(crate) fn metrics(run: &Run<'_, Raft>) -> Vec<Metric> {
     let end = run.times.last().copied().unwrap_or_default();
     let open = timings.leaderless_since().map_or(Span(0), |since| end.since(since));
     let down = Span(all.iter().map(|(span, _)| span.0).sum::<u64>() + open.0);
-    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
+    let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let latencies: Vec<Span> = history.calls.latencies().collect();
     let waited = Span(latencies.iter().map(|span| span.0).sum());
     let (commits, committed) = timings.commits;

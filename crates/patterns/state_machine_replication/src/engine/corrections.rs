@@ -62,7 +62,7 @@ pub(crate) fn corrected_in(now: &Moment<'_, Raft>) -> Release {
 /// Released versions repeated a subscription only on a timer, which a crash or an earlier
 /// acknowledgment had canceled.
 fn sends_subscription(now: &Moment<'_, Raft>) -> bool {
-    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize].message);
+    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize].message);
     sent.any(|message| matches!(message, Message::Subscribe { .. } | Message::Unsubscribe))
 }
 
@@ -70,7 +70,8 @@ fn sends_subscription(now: &Moment<'_, Raft>) -> bool {
 /// rejection it receives in this step.
 fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
     let Some((follower, leader, _)) = now.arrived() else { return false };
-    let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (leader, follower));
+    let mut sent =
+        now.envelopes.iter().filter(|it| (it.name.from, it.name.to) == (leader, follower));
     !now.protocol.uses_leases()
         && sent.any(|envelope| match envelope.message {
             Message::Append { term: old, round, .. }
@@ -82,7 +83,7 @@ fn rejects_old_round(now: &Moment<'_, Raft>, term: u32) -> bool {
 /// Whether this step delivers a follower's first reply to `round` of `term`, or to any later round.
 fn is_first_reply(now: &Moment<'_, Raft>, term: u32, round: u32) -> bool {
     let Some((follower, leader, _)) = now.arrived() else { return false };
-    let mut earlier = now.flights.iter().filter(|it| {
+    let mut earlier = now.envelopes.iter().filter(|it| {
         (it.name.from, it.name.to) == (follower, leader)
             && matches!(it.journey, DeliveryStatus::Arrived(at) if at < now.step.index)
     });

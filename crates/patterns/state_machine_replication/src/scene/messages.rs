@@ -94,7 +94,7 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Ra
         return true;
     }
     let trace = ctx.shot.trace;
-    let lost = trace.end_time(&trace.letters[flight.id as usize]);
+    let lost = trace.end_time(&trace.messages[flight.id as usize]);
     let age = lost.map_or(Span(0), |lost| ctx.shot.now().since(lost));
     match sent.message {
         Message::Append { entries, .. } if !entries.is_empty() => age <= ctx.raft.delay.times(2),
@@ -246,7 +246,7 @@ fn append_content(
             nodes.get(to.index()).map_or(0.0, |it| it.distance(nodes[sent.from.index()]));
         (distance as u32, to)
     };
-    let mut receivers = record.sent.iter().map(|id| ctx.shot.trace.letters[*id as usize].name.to);
+    let mut receivers = record.sent.iter().map(|id| ctx.shot.trace.messages[*id as usize].name.to);
     let color = term_color(last.term);
     let looks_alike = ctx.shot.has_cue(GUIDED) || ctx.is_live();
     if looks_alike || receivers.any(|other| reach(other) > reach(sent.to)) {

@@ -281,13 +281,13 @@ fn every_size_and_long_logs_are_laid_out() {
 #[test]
 fn no_event_line_or_message_title_has_a_code() {
     let codes = ["@T", " T1", "HAVE", "APPEND", "VOTE", "state:"];
-    let labels: Vec<String> = run::<Raft>("").letters.into_iter().map(|it| it.label).collect();
+    let labels: Vec<String> = run::<Raft>("").messages.into_iter().map(|it| it.label).collect();
     for code in codes {
         assert!(labels.iter().any(|label| label.contains(code)), "no exported label has {code}");
     }
     for query in ["", "snapshot=2", "replication=none"] {
         let trace = run::<Raft>(query);
-        let titles = trace.letters.iter().map(|message| trace.message_title(message));
+        let titles = trace.messages.iter().map(|message| trace.message_title(message));
         for text in trace.records.iter().map(|record| record.text.as_str()).chain(titles) {
             assert!(!codes.iter().any(|code| text.contains(code)), "{text}");
         }

@@ -141,7 +141,7 @@ fn split(run: &Run, story: &mut Telling, partition: &Partition) {
     };
     part.say(format!("Its heartbeats to the other {far} are lost."));
     let ordered = partition.alert.ordered(run);
-    for message in run.trace.letters.iter().filter(|message| message.name.from == leader) {
+    for message in run.trace.messages.iter().filter(|message| message.name.from == leader) {
         if let Ending::Lost(at, _) = message.ending
             && (part.event..ordered).contains(&at)
         {

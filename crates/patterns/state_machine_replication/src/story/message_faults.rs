@@ -11,7 +11,7 @@ use sim::fault::MessageFault;
 pub(super) fn meaning(run: &Run, index: usize, fault: MessageFault) -> Option<&'static str> {
     let raft = run.settings;
     let message = run.end.payloads.get(index)?;
-    let sent = run.trace.letters.get(index)?;
+    let sent = run.trace.messages.get(index)?;
     let ends = [sent.name.from, sent.name.to];
     match fault {
         MessageFault::Deliver => None,

@@ -87,7 +87,7 @@ fn failover(run: &Run) -> Option<(Time, NodeId)> {
     let reply = answer.map(|(at, _)| run.trace.record(at));
     let time = reply.map(|it| it.time).or(read.time)?.after(run.settings.election_most);
     let leader = replaceable_leader(run, run.trace.event_at(Time(time.0 - 1)))?;
-    let responder = reply.and_then(|it| Some(run.trace.letters[it.message? as usize].name.from));
+    let responder = reply.and_then(|it| Some(run.trace.messages[it.message? as usize].name.from));
     responder.is_none_or(|id| id == leader).then_some((time, leader))
 }
 

@@ -130,7 +130,7 @@ fn an_early_crash_of_the_leader_leads_to_a_plain_election_whose_voters_are_named
         let feed = game.wait(15.0).feed();
         let records = &game.trace.records[crash as usize..];
         let sent = records.iter().flat_map(|record| &record.sent);
-        let labels = sent.map(|id| &game.trace.letters[*id as usize].label);
+        let labels = sent.map(|id| &game.trace.messages[*id as usize].label);
         let requests: Vec<_> = labels.filter(|label| label.contains("VOTE?")).collect();
         assert_eq!(requests.len(), 4, "after {seconds} s: {requests:?}");
         assert!(feed[1].contains("leads term 2") && feed[1].contains("their votes"), "{feed:#?}");

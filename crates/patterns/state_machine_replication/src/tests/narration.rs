@@ -45,7 +45,7 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
     (text::COUNTED, |now| {
         let (who, term) = elected(now);
         let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
-        let came = now.flights.iter().filter(|envelope| {
+        let came = now.envelopes.iter().filter(|envelope| {
             let has_arrived = matches!(envelope.journey, DeliveryStatus::Arrived(_));
             has_arrived && envelope.name.to == who && envelope.message == vote
         });
@@ -200,8 +200,8 @@ fn check_sentences(query: &str, failures: &mut Vec<String>) -> u32 {
     let mut stepper = script.play();
     let (mut checked, mut promise) = (0, None);
     while let Ok(step) = stepper.simulation.step() {
-        let (world, flights) = (stepper.simulation.world(), stepper.simulation.flights());
-        let now = Now { protocol: &script.raft, world, step: &step, flights };
+        let (world, envelopes) = (stepper.simulation.world(), stepper.simulation.envelopes());
+        let now = Now { protocol: &script.raft, world, step: &step, envelopes };
         for part in &parts {
             let Some(text) = (part.when)(&now) else { continue };
             checked += 1;

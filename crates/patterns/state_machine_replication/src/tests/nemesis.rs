@@ -77,8 +77,8 @@ impl NemesisRun {
                 Ok(step) => step,
                 Err(end) => return (end, simulation.world().clone()),
             };
-            let (world, flights) = (simulation.world(), simulation.flights());
-            let now = Now { protocol: raft, world, step: &step, flights };
+            let (world, envelopes) = (simulation.world(), simulation.envelopes());
+            let now = Now { protocol: raft, world, step: &step, envelopes };
             on_step(&now);
             nemesis.react(&now);
         }
@@ -206,7 +206,7 @@ impl<'r> Nemesis<'r> {
     }
 
     fn hold(&mut self, now: &Now<'_>) {
-        for envelope in now.step.sent.iter().map(|id| &now.flights[*id as usize]) {
+        for envelope in now.step.sent.iter().map(|id| &now.envelopes[*id as usize]) {
             let name = envelope.name;
             let is_rival = matches!(envelope.message, Message::Vote { .. })
                 && self.favorite.is_some_and(|id| id != name.from);

@@ -94,10 +94,10 @@ impl Confirmations {
         let server = |id: NodeId| now.world.node(id).server().expect("a node with a log");
         if let Some((from, to, Message::Append { term, .. } | Message::Install { term, .. })) =
             now.arrived()
-            && let Some(message_id) = now.step.flight.filter(|_| *term == server(to).term)
+            && let Some(message_id) = now.step.envelope.filter(|_| *term == server(to).term)
         {
             let newest = self.newest.entry((from, to)).or_default();
-            *newest = now.flights[message_id as usize].sent_by.max(*newest);
+            *newest = now.envelopes[message_id as usize].sent_by.max(*newest);
         }
         let voters_change = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
         for (who, note) in now.notes() {

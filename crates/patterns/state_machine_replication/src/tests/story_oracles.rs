@@ -292,7 +292,7 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
         }
         let index = announced_number(note, "takes-request", &[" as entry "])?;
         let message = trace.record(at).message?;
-        let client = trace.letters[message as usize].name.from;
+        let client = trace.messages[message as usize].name.from;
         let before = last.insert(node, (index, client));
         before
             .filter(|(other, other_client)| *other + 1 == index && *other_client != client)
@@ -304,7 +304,7 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
 /// of the only leader.
 fn caught_up(trace: &Trace) -> Option<u32> {
     let missed = |id: NodeId, from: u32, to: u32| {
-        trace.letters.iter().any(|message| {
+        trace.messages.iter().any(|message| {
             let lost = matches!(message.ending, Ending::Lost(event, Loss::Down)
                 if (from..to).contains(&event));
             lost && message.name.to == id
@@ -354,7 +354,7 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
             commit.remove(&id);
         }
         if let (Some(message), Some(node)) = (record.message, record.node) {
-            let received = &trace.letters[message as usize];
+            let received = &trace.messages[message as usize];
             if let Some((term, _, match_indexes)) = leads.get_mut(&node)
                 && let Some(matched) = number_after(&received.label, &format!("HAVE T{term}: "))
             {

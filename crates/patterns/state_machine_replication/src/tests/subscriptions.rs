@@ -14,7 +14,7 @@ fn resubscribed(faults: &str) -> Trace {
 /// Returns the number of messages that the operators sent, and the number of events they consumed.
 fn sent_and_consumed(trace: &Trace) -> (usize, usize) {
     let operators = trace.node("OP");
-    let sent = trace.letters.iter().filter(|message| Some(message.name.from) == operators);
+    let sent = trace.messages.iter().filter(|message| Some(message.name.from) == operators);
     let own = trace.records.iter().filter(|record| record.node == operators);
     (
         sent.count(),

@@ -191,7 +191,7 @@ fn copies_at_shutdown(trace: &Trace) -> usize {
     let covers_alert = |text: &str| entry_in(text) >= applied_alert(trace);
     let mut stores = vec![false; trace.cast.len()];
     for record in trace.records[..=stop].iter().filter(|it| it.node == Some(leader)) {
-        if let Some(message) = record.message.map(|id| &trace.letters[id as usize]) {
+        if let Some(message) = record.message.map(|id| &trace.messages[id as usize]) {
             let title = trace.message_title(message);
             let has_arrived = record.text.contains("receives");
             stores[message.name.from.index()] |=

@@ -83,7 +83,7 @@ pub(crate) fn metrics(lesson: &TwoPhaseCommit, run: &Run<'_, TwoPhaseCommit>) ->
         total(&queued),
         longest(&queued),
         Some(open as f64),
-        Some(dollars(transit::total(lesson, run.world, run.flights))),
+        Some(dollars(transit::total(lesson, run.world, run.envelopes))),
         history.audits().last().map(|sum| dollars(*sum)),
         Some(dollars(lowest)),
         Some(dollars(initial_total(lesson) - balances)),

@@ -31,7 +31,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         ),
         Disturbance::Crash(id) => {
             let mut sent =
-                run.trace.letters.iter().filter(|it| it.name.from == id && it.sent_by < event);
+                run.trace.messages.iter().filter(|it| it.name.from == id && it.sent_by < event);
             let is_underway = sent.any(|it| matches!(it.ending, Ending::Arrived(at) if at > event));
             let rest = if is_underway { ", but what it has sent can still arrive" } else { "" };
             format!("It loses everything that is not on its disk{rest}. {}", effect(id))
@@ -78,7 +78,7 @@ fn finishes_write(run: &Run, id: NodeId, event: u32) -> bool {
 
 /// Whether the message with this `index` would find the coordinator down after the usual delay.
 fn meets_outage(run: &Run, index: usize) -> bool {
-    let message = &run.trace.letters[index];
+    let message = &run.trace.messages[index];
     let due = run.trace.record(message.sent_by).time.0 + run.settings.delay.0;
     let is_earlier = |event| run.trace.record(event).time.0 < due;
     let is_down = Outage::find(run, 0)

@@ -42,7 +42,7 @@ pub(crate) fn metrics(lesson: &VectorClocks, run: &Run<'_, VectorClocks>) -> Vec
     };
     let number = |count: i128| Some(count as f64);
     let sent: Vec<u64> = run
-        .flights
+        .envelopes
         .iter()
         .filter(|envelope| envelope.copy_of.is_none())
         .map(|envelope| envelope.message.clock_bytes())
@@ -82,7 +82,7 @@ fn early_in_copies(run: &Run<'_, VectorClocks>) -> u64 {
         return 0;
     }
     let mut arrivals = Vec::new();
-    for envelope in run.flights {
+    for envelope in run.envelopes {
         if let DeliveryStatus::Arrived(event) = envelope.journey {
             arrivals.push((event, envelope.name.to, &envelope.message.body));
         }

@@ -161,8 +161,8 @@ impl<'r> Facts<'r> {
 
     fn read_arrival(&mut self, event: u32, receiver: NodeId, found: &Comparison) -> Option<()> {
         let trace = self.run.trace;
-        let message = trace.letters.get(trace.record(event).message? as usize)?;
-        let original = message.copy_of.and_then(|id| trace.letters.get(id as usize));
+        let message = trace.messages.get(trace.record(event).message? as usize)?;
+        let original = message.copy_of.and_then(|id| trace.messages.get(id as usize));
         let sent = original.unwrap_or(message).sent_by;
         let mine = self.version(receiver, event).clone();
         let theirs = self.version(found.from, sent).clone();
@@ -257,7 +257,7 @@ impl<'r> Facts<'r> {
     pub(super) fn is_acknowledged(&self, copy: &Arrival) -> bool {
         let trace = self.run.trace;
         let sent = trace.record(copy.event).sent.iter();
-        let mut acks = sent.filter_map(|id| trace.letters.get(*id as usize));
+        let mut acks = sent.filter_map(|id| trace.messages.get(*id as usize));
         acks.any(|ack| matches!(ack.ending, Ending::Arrived(_)))
     }
 }

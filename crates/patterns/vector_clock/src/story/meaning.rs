@@ -40,7 +40,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 
 /// Whether a copy from `sender` is on its way at `event`, and arrives later.
 fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
-    run.trace.letters.iter().zip(run.end.payloads).any(|(message, payload)| {
+    run.trace.messages.iter().zip(run.end.payloads).any(|(message, payload)| {
         let is_sent = message.name.from == sender && message.sent_by < event;
         let arrives_later = matches!(message.ending, Ending::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload.body, Body::State { .. })

@@ -244,7 +244,7 @@ fn claim_7_duplicates_and_order_change_nothing() {
     let trace = run(query);
     assert_eq!(badges(&trace), ["[3, 1]", "[3, 1]"]);
     assert_eq!(shown(&trace), ["4 likes", "4 likes"]);
-    assert_eq!(trace.letters.iter().filter(|message| message.copy_of.is_some()).count(), 1);
+    assert_eq!(trace.messages.iter().filter(|message| message.copy_of.is_some()).count(), 1);
     let received: Vec<String> =
         comparisons(query).into_iter().map(|(_, theirs, _)| theirs).take(4).collect();
     assert_eq!(
@@ -270,7 +270,7 @@ fn claim_7_six_servers_on_a_ring_converge_on_a_lossy_network() {
         assert_eq!(shown(&trace), ["7 likes"; 6], "seed {seed}");
         assert_holds(&trace, EXACT);
         assert_no_violations(&trace);
-        duplicated += trace.letters.iter().filter(|message| message.copy_of.is_some()).count();
+        duplicated += trace.messages.iter().filter(|message| message.copy_of.is_some()).count();
         lost += trace.costs.lost;
     }
     assert!(

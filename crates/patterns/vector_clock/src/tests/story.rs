@@ -97,7 +97,7 @@ fn a_prediction_is_settled_by_what_it_asks_about() {
         for (part, answer) in all {
             let (option, at) = answer.expect("answered");
             let message = trace.record(at).message.expect("a message answers");
-            let from = trace.letters[message as usize].name.from;
+            let from = trace.messages[message as usize].name.from;
             assert_eq!((part, option, from), ("sends", 2, NodeId(2)));
         }
     }

@@ -99,7 +99,7 @@ fn diverged(trace: &Trace) -> Option<u32> {
 
 /// Finds an acknowledgment that arrives once all servers have seen every update.
 fn all_acknowledged(trace: &Trace) -> Option<u32> {
-    let gossips = trace.letters.iter().any(|message| name_of(message) == "ACK");
+    let gossips = trace.messages.iter().any(|message| name_of(message) == "ACK");
     let is_ack =
         |message: &Message| if gossips { name_of(message) == "ACK" } else { is_state(message) };
     let mut all = arrivals(trace).filter(|(_, message)| is_ack(message)).take(60);

@@ -41,7 +41,7 @@ pub(crate) fn metrics(lesson: &VersionVectors, run: &Run<'_, VersionVectors>) ->
     let mean = |all: Vec<u64>| {
         (!all.is_empty()).then(|| all.iter().sum::<u64>() as f64 / all.len() as f64)
     };
-    let sent = || run.flights.iter().filter(|one| one.copy_of.is_none()).map(|one| &one.message);
+    let sent = || run.envelopes.iter().filter(|one| one.copy_of.is_none()).map(|one| &one.message);
     let sync = || sent().filter(|message| message.is_sync());
     let has_record =
         |message: &&Message| matches!(message, Message::Sync { .. } | Message::Back { .. });

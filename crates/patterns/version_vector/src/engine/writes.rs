@@ -238,7 +238,7 @@ pub(crate) fn reject_shortage(
 /// bug that rejected such a delivery as if it were a shipment. A run that was shared from those
 /// releases therefore diverges at this step (see `Lesson::is_corrected`).
 pub(crate) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
-    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize].message);
+    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize].message);
     let by_clerk = sent.any(|message| {
         matches!(message, Message::Book { delta: delta @ 1.., base, .. } if base.stock + delta < 0)
     });

@@ -91,7 +91,7 @@ fn partition(run: &Run, story: &mut Telling) -> Option<()> {
 /// Returns the event at which the last message of A's first sync is lost, if they all are.
 fn sync_lost(run: &Run, sync: u32) -> Option<u32> {
     run.trace.record(sync).sent.iter().try_fold(sync, |latest, id| {
-        match run.trace.letters[*id as usize].ending {
+        match run.trace.messages[*id as usize].ending {
             Ending::Lost(event, _) => Some(latest.max(event)),
             _ => None,
         }

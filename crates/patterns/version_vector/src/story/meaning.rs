@@ -43,7 +43,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 
 /// Whether a record from `sender` is on its way at `event`, and arrives later.
 fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
-    run.trace.letters.iter().zip(run.end.payloads).any(|(message, payload)| {
+    run.trace.messages.iter().zip(run.end.payloads).any(|(message, payload)| {
         let is_sent = message.name.from == sender && message.sent_by < event;
         let arrives_later = matches!(message.ending, Ending::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload, Message::Sync { .. } | Message::Back { .. })
@@ -69,7 +69,7 @@ fn is_known(run: &Run, message: &Message, receiver: NodeId, event: u32) -> bool 
 }
 
 fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Option<&'static str> {
-    let name = run.trace.letters[index].name;
+    let name = run.trace.messages[index].name;
     let message = &run.end.payloads[index];
     match fault {
         MessageFault::Deliver => None,

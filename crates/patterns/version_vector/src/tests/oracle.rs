@@ -76,7 +76,7 @@ impl Oracle {
             Some(Event::Command { node, command }) => self.command(lesson, world, *node, command),
             Some(Event::Deliver { from, to, message }) => match message {
                 Message::Sync { .. } | Message::Back { .. } => {
-                    let received = self.sent[&step.flight.expect("a message")].clone();
+                    let received = self.sent[&step.envelope.expect("a message")].clone();
                     self.seen.entry(*to).or_default().extend(received);
                 }
                 Message::Stock { op, versions, value, .. } => {
@@ -228,9 +228,9 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     let mut oracle = Oracle::default();
     oracle.snapshot(&lesson, simulation.world());
     while let Ok(step) = simulation.step() {
-        let (world, flights) = (simulation.world(), simulation.flights());
+        let (world, envelopes) = (simulation.world(), simulation.envelopes());
         oracle.step(&lesson, &step, world, |id| {
-            let envelope = &flights[id as usize];
+            let envelope = &envelopes[id as usize];
             (envelope.name.from, envelope.message.clone())
         });
         for id in lesson.ids() {

@@ -75,7 +75,7 @@ fn a_message_names_the_stocks_of_all_its_versions_first() {
     for scheme in ["version-vector", "dotted"] {
         let trace = run(&format!("scheme={scheme}"));
         let both = |message: &&Message| message.label.starts_with("RECORD 130 | 60 ");
-        assert_eq!(trace.letters.iter().filter(both).count(), 2, "{scheme}: to B and to C");
+        assert_eq!(trace.messages.iter().filter(both).count(), 2, "{scheme}: to B and to C");
     }
 }
 

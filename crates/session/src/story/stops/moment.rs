@@ -77,7 +77,7 @@ impl<'t> Moment<'t> {
 fn ends_message(trace: &Trace, event: u32, ends: &str) -> bool {
     let record = trace.record(event);
     let Some((id, (from, to))) = record.message.zip(ends.split_once('-')) else { return false };
-    let name = trace.letters[id as usize].name;
+    let name = trace.messages[id as usize].name;
     let is_named = trace.node(from) == Some(name.from) && trace.node(to) == Some(name.to);
     is_named && record.kind != RecordKind::Fate
 }

@@ -202,7 +202,7 @@ fn crashes_in_steps(session: &Session, crashes: &[Pick]) -> Vec<Pick> {
             session.crash_points(event).into_iter().filter_map(parse).collect();
         interventions
             .retain(|(_, intervention)| matches!(intervention, AnyIntervention::CrashAfter(..)));
-        let sent = trace.record(event).sent.iter().map(|id| &trace.letters[*id as usize]);
+        let sent = trace.record(event).sent.iter().map(|id| &trace.messages[*id as usize]);
         let sent: Vec<&Message> = sent.filter(|it| it.copy_of.is_none()).collect();
         // Only the first message can lack its crash point.
         for (message, intervention) in
@@ -234,7 +234,7 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
         }
         *senders[message.name.from.index()].get_or_insert_with(accepts)
     };
-    let listed = (0..).zip(&trace.letters).filter(|(_, it)| {
+    let listed = (0..).zip(&trace.messages).filter(|(_, it)| {
         it.copy_of.is_none()
             && filter.from.is_none_or(|node| node == it.name.from)
             && filter.to.is_none_or(|node| node == it.name.to)
@@ -253,7 +253,7 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
         Pick {
             heading,
             label: describe(session, message),
-            target: Some(Target::Letter(id)),
+            target: Some(Target::Message(id)),
             intervention,
         }
     };
@@ -296,7 +296,7 @@ fn network_repairs(session: &Session) -> Vec<Pick> {
             let intervention = AnyIntervention::Message(message.name, MessageFault::Deliver);
             offer(
                 format!("Deliver {}", describe(session, message)),
-                Some(Target::Letter(id)),
+                Some(Target::Message(id)),
                 intervention,
             );
         }

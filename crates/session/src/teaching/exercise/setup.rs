@@ -77,7 +77,7 @@ impl Session {
             text,
         ) {
             Ok((_, AnyIntervention::Message(name, _))) => {
-                trace.letters.iter().find(|it| it.name == name).map(|it| it.sent)
+                trace.messages.iter().find(|it| it.name == name).map(|it| it.sent)
             }
             other => other.ok().map(|(time, _)| time),
         };
@@ -122,7 +122,7 @@ impl Session {
             _ => None,
         };
         let delayed: Vec<_> = exercise.start.given.iter().filter_map(delayed).collect();
-        let is_delayed = |message: u32| delayed.contains(&trace.letters[message as usize].name);
+        let is_delayed = |message: u32| delayed.contains(&trace.messages[message as usize].name);
         let mut setup: Vec<u32> = Vec::new();
         for (event, record) in (0..).zip(&trace.records) {
             let belongs = match record.kind {

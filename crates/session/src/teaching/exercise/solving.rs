@@ -91,9 +91,9 @@ impl Session {
 
     /// Returns the name in this run of the message `name` of `before`, if it has changed.
     fn new_name(&self, before: &Session, name: MessageName) -> Option<MessageName> {
-        let old = before.trace.letters.iter().find(|it| it.name == name)?;
+        let old = before.trace.messages.iter().find(|it| it.name == name)?;
         let identity = |it: &Message| (it.name.from, it.name.to, it.sent, it.look);
-        let alike = self.trace.letters.iter().filter(|it| identity(it) == identity(old));
+        let alike = self.trace.messages.iter().filter(|it| identity(it) == identity(old));
         let names: Vec<MessageName> = alike.map(|it| it.name).collect();
         names.first().copied().filter(|_| !names.contains(&name))
     }
@@ -120,7 +120,7 @@ impl Session {
         let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
         planned.void.or_else(|| match intervention {
             AnyIntervention::Message(name, fault) => {
-                let message = before.trace.letters.iter().find(|it| it.name == *name)?;
+                let message = before.trace.messages.iter().find(|it| it.name == *name)?;
                 (!can_affect(message, *fault)).then_some("the message is already held or lost")
             }
             AnyIntervention::Split(_) | AnyIntervention::Cut(..) => {

@@ -45,7 +45,7 @@ impl Input<'_> {
             Beside(self.node(), self.maybe(Self::node)),
             Origin(self.node(), "log".to_string(), "1".to_string()),
             ToggleClocks, SelectHere, CompareHere, Escape,
-            Next(self.any(&each_variant![Kind: Letter, Node])),
+            Next(self.any(&each_variant![Kind: Message, Node])),
             Cut(self.maybe(Self::cut)),
             ToggleCut,
             Ghost(!self.dice.one_in(4)),
@@ -110,7 +110,7 @@ impl Input<'_> {
 
     pub fn target(&mut self) -> Target {
         let all =
-            each_variant![Target: Node(self.node()), Event(self.event()), Letter(self.message())];
+            each_variant![Target: Node(self.node()), Event(self.event()), Message(self.message())];
         self.any(&all)
     }
 
@@ -123,7 +123,7 @@ impl Input<'_> {
     }
 
     pub fn message(&mut self) -> u32 {
-        self.below(self.source.trace.letters.len())
+        self.below(self.source.trace.messages.len())
     }
 
     pub fn time(&mut self) -> Time {
@@ -197,7 +197,7 @@ impl Input<'_> {
     pub fn act(&mut self) -> String {
         let Session { trace, declared, .. } = self.source;
         let verb = self.dice.pick(&declared.commands).map_or("none", |command| command.verb);
-        let Some(message) = self.dice.pick(&trace.letters) else { return "heal".to_string() };
+        let Some(message) = self.dice.pick(&trace.messages) else { return "heal".to_string() };
         let span = self.any(&[Span(0), Span(9_000), Span(u64::MAX)]);
         let fault =
             self.any(&each_variant![MessageFault: Drop, Duplicate, Hold, Deliver, Delay(span)]);

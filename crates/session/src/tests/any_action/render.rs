@@ -63,7 +63,7 @@ fn stage(input: &mut Input<'_>) {
     let room = input.any(&[Room::Wide, Room::Presenting, Room::Narrow]);
     if let Some(scene) = session.scene(room) {
         for capsule in scene.visible_capsules() {
-            assert!(exists(trace, Target::Letter(capsule.flight.id)));
+            assert!(exists(trace, Target::Message(capsule.flight.id)));
         }
         for (_, click) in trace.live_clicks(*cursor, &scene) {
             click.label(trace);

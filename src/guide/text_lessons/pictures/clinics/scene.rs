@@ -169,7 +169,7 @@ fn add_message(
 /// Whether a message takes many times as long as the quickest.
 fn is_slow(trace: &Trace, flight: Flight) -> bool {
     let delay =
-        |id: usize| Some(trace.end_time(&trace.letters[id])?.since(trace.letters[id].sent).0);
-    let quickest = (0..trace.letters.len()).filter_map(delay).min();
+        |id: usize| Some(trace.end_time(&trace.messages[id])?.since(trace.messages[id].sent).0);
+    let quickest = (0..trace.messages.len()).filter_map(delay).min();
     delay(flight.id as usize) > quickest.map(|it| 5 * it)
 }

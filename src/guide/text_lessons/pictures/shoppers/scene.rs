@@ -133,7 +133,7 @@ impl View<'_> {
     fn add_messages(&self, scene: &mut Scene) {
         let held: Vec<u32> = USERS.iter().filter_map(|user| self.held_read(*user)).collect();
         for &id in &held {
-            let name = self.shot.trace.letters[id as usize].name;
+            let name = self.shot.trace.messages[id as usize].name;
             let flight = Flight { id, is_reply: false, progress: Progress::Waiting };
             let content = self.content(&self.shot.payloads[id as usize]);
             scene.send(flight, track(name.from, name.to), content);

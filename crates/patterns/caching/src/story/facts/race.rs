@@ -96,7 +96,7 @@ impl BensRead {
             }
         };
         let is_loss = |ending| matches!(ending, Ending::Lost(lost, _) if lost <= read.ended);
-        let has_loss = run.trace.letters.iter().any(|message| is_loss(message.ending));
+        let has_loss = run.trace.messages.iter().any(|message| is_loss(message.ending));
         let is_faultless = run.settings.off.is_empty() && !has_loss;
         Some(BensRead { at: read.ended, sees, is_faultless })
     }

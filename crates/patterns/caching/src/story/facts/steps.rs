@@ -41,7 +41,7 @@ impl Fill {
         let page = read.result.ok()?;
         // The step that shows a price sends nothing but a Set.
         let index = *run.trace.record(read.ended).sent.first()?;
-        let set = run.trace.letters.get(index as usize)?;
+        let set = run.trace.messages.get(index as usize)?;
         let arrived = match set.ending {
             Ending::Arrived(event) => Some(event),
             Ending::Lost(..) | Ending::Open(_) => None,

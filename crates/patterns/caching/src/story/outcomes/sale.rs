@@ -71,7 +71,7 @@ pub(super) fn is_notice(order: &Order, message: Message) -> bool {
 
 /// Returns the event at which a wanted message is first lost.
 fn loss(run: &Run, is_wanted: &dyn Fn(Message) -> bool) -> Option<u32> {
-    run.trace.letters.iter().zip(run.end.payloads).find_map(|(it, payload)| match it.ending {
+    run.trace.messages.iter().zip(run.end.payloads).find_map(|(it, payload)| match it.ending {
         Ending::Lost(event, _) if is_wanted(*payload) => Some(event),
         _ => None,
     })

@@ -92,9 +92,10 @@ impl Members {
         journal.count(goals::FALSE_ALARMS, self.false_deaths.into(), Tone::Bad);
         journal.count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
         let (seen, copies) = self.messages;
-        let copies = copies + now.flights[seen..].iter().filter(|it| it.copy_of.is_some()).count();
-        self.messages = (now.flights.len(), copies);
-        let sent = (now.flights.len() - copies) as u64;
+        let copies =
+            copies + now.envelopes[seen..].iter().filter(|it| it.copy_of.is_some()).count();
+        self.messages = (now.envelopes.len(), copies);
+        let sent = (now.envelopes.len() - copies) as u64;
         if let Some(tenths) = (sent * 10 + history.periods / 2).checked_div(history.periods) {
             let text = format!("{}.{} each", tenths / 10, tenths % 10);
             journal.score(goals::LOAD, Figure::Text(text), Tone::Plain);

@@ -171,7 +171,7 @@ fn precise(ms: f64) -> String {
 fn late_heartbeat(played: &Played<'_>) -> u32 {
     let (trace, fault) = (played.trace, last_fault(played.trace));
     let is_heard = |at: &u32| {
-        let sender = trace.record(*at).message.map(|it| trace.letters[it as usize].sent_by);
+        let sender = trace.record(*at).message.map(|it| trace.messages[it as usize].sent_by);
         sender.is_some_and(|it| it > fault && trace.record(it).node == trace.node("S1"))
     };
     let mut heard = (fault..=played.end()).filter(is_heard);

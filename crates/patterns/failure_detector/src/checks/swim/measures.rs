@@ -26,7 +26,7 @@ pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>
             .find(|it| (it.who, it.life) == (crash.who, crash.life))?;
         Some(crash.periods_until(news.known_to_all_at(run.world)?, config.period) as f64)
     });
-    let sent = run.flights.iter().filter(|envelope| envelope.copy_of.is_none()).count();
+    let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let (completed, silent) = (history.judged as f64, history.unanswered as f64);
     let number = |value: u32| Some(f64::from(value));
     let values = [

@@ -80,7 +80,7 @@ impl Group<'_> {
         candidates.extend([0.4, 0.7, 1.0].map(|share| at.toward(center, share)));
         // Prefer the places that leave the line of the message that has just arrived in view.
         if let Some(message) = self.shot.trace.record(self.shot.event).message {
-            let track = self.ring.track(self.shot.trace.letters[message as usize].name.from, id);
+            let track = self.ring.track(self.shot.trace.messages[message as usize].name.from, id);
             let is_clear = |center: &Point| {
                 let chip = things::chip("", *center, &text, color, Some(icon)).bounds.grown(6.0);
                 let point = |step: u8| Rect::around(track.at(f64::from(step) / 32.0), 1.0, 1.0);

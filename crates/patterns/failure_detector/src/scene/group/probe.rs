@@ -83,7 +83,7 @@ impl<'s> Probe<'s> {
                 if matches!(message, Message::Ack { .. }) { Color::Answer } else { Color::Request };
             add(hop(sent.from, sent.to, super::message_name(message), color));
             let is_lost = |id: &u32| {
-                let ending = shot.trace.letters[*id as usize].ending;
+                let ending = shot.trace.messages[*id as usize].ending;
                 matches!(ending, Ending::Lost(at, _) if at <= shot.event)
             };
             // A relay received the request, but its own ping to the target was lost.

@@ -160,7 +160,7 @@ impl<'r> Facts<'r> {
 
     /// Returns the first heartbeat that `service` sends after the event `after`.
     pub(super) fn sent_heartbeat(&self, service: NodeId, after: u32) -> Option<&'r Message> {
-        let mut all = self.run.trace.letters.iter();
+        let mut all = self.run.trace.messages.iter();
         all.find(|it| it.sent_by > after && it.name.from == service && it.name.to == MONITOR)
     }
 
@@ -210,7 +210,8 @@ impl<'r> Facts<'r> {
             return Cause::Impatience;
         }
         let trace = self.run.trace;
-        let heard = trace.record(alarm.since).message.and_then(|it| trace.letters.get(it as usize));
+        let heard =
+            trace.record(alarm.since).message.and_then(|it| trace.messages.get(it as usize));
         let Some(next) = self.sent_heartbeat(alarm.service, heard.map_or(0, |it| it.sent_by))
         else {
             return Cause::Unknown;

@@ -210,8 +210,8 @@ impl Requests {
             journal.tell(journal.action(), "The manager's laptop is down, so nothing is sent.");
         }
         let is_dropped = matches!(step.fate, Some((_, MessageFault::Drop)));
-        let lost = step.flight.filter(|_| is_lost || is_dropped);
-        let sale = lost.and_then(|id| match moment.flights[id as usize].message {
+        let lost = step.envelope.filter(|_| is_lost || is_dropped);
+        let sale = lost.and_then(|id| match moment.envelopes[id as usize].message {
             Message::Sell { number, .. } => Some((number, "The order was lost on its way.")),
             Message::Sold { number, .. } => Some((number, "The feed's confirmation was lost.")),
             _ => None,

@@ -143,7 +143,7 @@ pub(super) fn catches_up(now: &Now) -> Option<String> {
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
     let lost =
-        now.flights.iter().filter_map(|envelope| match (&envelope.message, &envelope.journey) {
+        now.envelopes.iter().filter_map(|envelope| match (&envelope.message, &envelope.journey) {
             (Message::Replicate { ticks, .. }, DeliveryStatus::Lost(..))
                 if envelope.name.to == to =>
             {

@@ -175,5 +175,5 @@ impl<'r> Query<'r> {
 
 /// Returns the event that sent the message which arrives at `event`.
 pub(in crate::story) fn sent_by(run: &Run, event: u32) -> Option<u32> {
-    Some(run.trace.letters[run.trace.record(event).message? as usize].sent_by)
+    Some(run.trace.messages[run.trace.record(event).message? as usize].sent_by)
 }

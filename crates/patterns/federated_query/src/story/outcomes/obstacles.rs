@@ -133,7 +133,7 @@ fn why_no_rows(run: &Run, attempt: SubId, node: NodeId, sent: u32) -> Failure {
 /// Returns why `replica` lacks its primary's latest data at `event`.
 pub(super) fn why_behind(run: &Run, replica: NodeId, event: u32) -> String {
     let primary = run.settings.replica(run.settings.source_of(replica), 0);
-    let mut updates = run.trace.letters.iter().filter(|it| it.sent_by <= event);
+    let mut updates = run.trace.messages.iter().filter(|it| it.sent_by <= event);
     let latest = updates.rfind(|it| (it.name.from, it.name.to) == (primary, replica));
     let is_cut = run.is_cut_off(primary, replica, event);
     let barrier = one_way_barrier(run, primary, replica, event);

@@ -36,7 +36,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     let is_order = |it: &Message| matches!(it, Message::Sell { number, .. } if *number == order);
     let is_reply = |it: &Message| matches!(it, Message::Sold { number, .. } if *number == order);
     let hindrance = hindered(run, run.trace.last(), &|it| is_order(it) || is_reply(it)).pop();
-    let messages = run.trace.letters.iter().zip(run.end.payloads);
+    let messages = run.trace.messages.iter().zip(run.end.payloads);
     let replies: Vec<_> = messages.filter(|(_, it)| is_reply(it)).map(|(it, _)| it).collect();
     let repeats = run.events(|note| matches!(note, Note::SoldAgain { .. }));
     if let Some(again) = replies.iter().find(|reply| repeats.contains(&reply.sent_by)) {
@@ -52,7 +52,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     let (event, obstacle) = hindrance.unwrap_or((run.trace.last(), Obstacle::Down(MANAGER)));
     let why = clause(run, obstacle, event);
     let is_slowed =
-        run.trace.letters.iter().any(|it| it.sent_by == start && run.is_slowed(it, event));
+        run.trace.messages.iter().any(|it| it.sent_by == start && run.is_slowed(it, event));
     if replies.is_empty() && is_slowed && matches!(obstacle, Obstacle::Down(_)) {
         return no_sale(event, &format!("Her order is delayed on its way, and by then {why}."));
     }

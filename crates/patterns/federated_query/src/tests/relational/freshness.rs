@@ -25,7 +25,7 @@ fn is_complete(trace: &Trace) -> bool {
 /// the age of the rows.
 fn rows_from(trace: &Trace, code: &str) -> Vec<String> {
     let of = |message_index: &u32| {
-        let name = trace.letters[*message_index as usize].name;
+        let name = trace.messages[*message_index as usize].name;
         trace.cast[name.from.index()].code == code
     };
     let records = trace.records.iter().filter(|record| record.message.as_ref().is_some_and(of));

@@ -173,7 +173,7 @@ fn reply_to_lose(shot: &Shot<'_, Idempotency>) -> (u32, &'static str) {
 /// Returns the number of the latest message on a connection if it is in flight, and otherwise that
 /// of the next one. Also returns the words for which of the two it is.
 fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u32, &'static str) {
-    let all = &shot.trace.letters;
+    let all = &shot.trace.messages;
     let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
     match latest.map(|it| (it.name.ordinal, it.ending)) {

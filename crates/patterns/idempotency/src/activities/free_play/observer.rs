@@ -86,7 +86,7 @@ impl Observer {
         }
         self.outages.observe(now, journal, describe_crash, describe_return);
         for &id in &now.step.sent {
-            if let Some(followed) = self.purchase_of(now.flights[id as usize].message) {
+            if let Some(followed) = self.purchase_of(now.envelopes[id as usize].message) {
                 followed.messages.push(id);
             }
         }
@@ -218,7 +218,7 @@ impl Followed {
     }
 
     fn is_over(&self, now: &Now<'_>, id: OpId) -> bool {
-        let is_in_flight = |message: &u32| now.flights[*message as usize].journey.is_in_flight();
+        let is_in_flight = |message: &u32| now.envelopes[*message as usize].journey.is_in_flight();
         let is_running = || {
             now.world.slot(SERVICE).status != Status::Down
                 && service(now.world).running.values().any(|job| job.request.key.purchase == id)

@@ -28,7 +28,7 @@ pub(crate) fn ending(run: &Finished<'_, Idempotency>) -> Epilogue {
         ending.harm(&[ONCE], &text::overcharged(purchase, charges(world, purchase), extra));
     }
     ending.harm(&[SHIPPED], &text::unshipped(unshipped(world).count()));
-    let originals = run.flights.iter().filter(|it| it.copy_of.is_none());
+    let originals = run.envelopes.iter().filter(|it| it.copy_of.is_none());
     let requests = originals.filter(|it| matches!(it.message, Message::Charge(_))).count();
     ending.state(text::totals(requests, all_charges, warehouse(world).shipped()));
     ending

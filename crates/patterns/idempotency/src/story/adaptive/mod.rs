@@ -92,7 +92,7 @@ fn attempts(now: &Now<'_>) -> Option<String> {
 }
 
 fn lost_reply(now: &Now<'_>) -> Option<String> {
-    let envelope = &now.flights[now.step.flight? as usize];
+    let envelope = &now.envelopes[now.step.envelope? as usize];
     let Message::Reply(request, Answer::Paid(_)) = envelope.message else { return None };
     let is_lost = matches!(envelope.journey, DeliveryStatus::Lost(..));
     let purchase = Some(request.key.purchase).filter(|it| is_lost && it.at == ANA)?;
@@ -112,7 +112,7 @@ fn backoff(now: &Now<'_>) -> Option<String> {
 
 /// Whether the service, which has just crashed, had an unsent order only in its memory.
 fn loses_order(now: &Now<'_>) -> bool {
-    let is_sent = |charge| now.flights.iter().any(|it| it.message == Message::OrderPaid(charge));
+    let is_sent = |charge| now.envelopes.iter().any(|it| it.message == Message::OrderPaid(charge));
     !now.protocol.is_on(Line::Outbox) && service(now.world).outbox.iter().any(|it| !is_sent(*it))
 }
 

@@ -22,7 +22,7 @@ pub(super) fn stopped(run: &Run, node: NodeId, event: u32) -> Option<String> {
 /// as in "a lost reply and the service's crash".
 pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -> Option<String> {
     let mut found = Setbacks { run, until, all: Vec::new() };
-    for (message, payload) in run.trace.letters.iter().zip(run.end.payloads) {
+    for (message, payload) in run.trace.messages.iter().zip(run.end.payloads) {
         let (Message::Charge(request) | Message::Reply(request, _)) = *payload else { continue };
         if request.key.purchase != payment.id || !(from..=until).contains(&message.sent_by) {
             continue;

@@ -286,7 +286,7 @@ impl Feed {
     /// Closes a failover that has no message left in flight, because the manager never resends.
     fn close_stuck_failover(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let is_stuck = |failover: &mut Failover| {
-            let recent = now.flights.iter().rev().take_while(|it| it.sent_by >= failover.event);
+            let recent = now.envelopes.iter().rev().take_while(|it| it.sent_by >= failover.event);
             !recent.filter(|it| it.journey.is_in_flight()).any(|it| {
                 matches!(it.message, Message::NewEpoch { epoch } | Message::Report { epoch, .. }
                     | Message::Promote { epoch } if epoch == failover.epoch)

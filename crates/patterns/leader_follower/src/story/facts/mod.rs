@@ -75,7 +75,7 @@ impl Transit {
         if gets_change(run, follower).is_some_and(|arrived| arrived <= event) {
             return Some(Transit::Arrived);
         }
-        let mut all = run.trace.letters.iter();
+        let mut all = run.trace.messages.iter();
         let copy = all.find(|it| it.name.from == FIRST_LEADER && it.name.to == follower)?;
         if matches!(copy.ending, Ending::Lost(lost, _) if lost <= event) {
             return Some(Transit::Lost);

@@ -88,7 +88,7 @@ impl<'r> Request<'r> {
     }
 
     fn follow_messages(&mut self, run: &Run, op: OpId) {
-        for (message, payload) in run.trace.letters.iter().zip(run.end.payloads) {
+        for (message, payload) in run.trace.messages.iter().zip(run.end.payloads) {
             let is_reply = message.name.to == self.user
                 && matches!(payload, Message::Saved { request, .. } | Message::Value { request, .. }
                     if *request == op.number);

@@ -79,7 +79,7 @@ fn final_state(run: &Finished<'_, Lease>) -> String {
     let holders: Vec<NodeId> = run.protocol.clients().filter(holds).collect();
     let state = text::final_state(run.world.history().price(), &holders);
     let is_stranded = |id: &NodeId| {
-        run.world.is_up(*id) && is_untold(run.protocol, (run.world, run.flights), *id)
+        run.world.is_up(*id) && is_untold(run.protocol, (run.world, run.envelopes), *id)
     };
     match run.protocol.clients().filter(|_| holders.is_empty()).find(is_stranded) {
         Some(id) => format!("{} {state}", text::stranded(id)),

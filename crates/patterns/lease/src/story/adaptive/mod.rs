@@ -110,7 +110,7 @@ fn deadline_rule(lease: &Lease) -> DeadlineRule {
 }
 
 fn asks(now: &Now) -> Option<String> {
-    let mut sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
     let asks = |it: &&Envelope<Lease>| matches!(it.message, Message::Acquire { .. });
     Some(wording::asks(sent.find(asks)?.name.from, deadline_rule(now.protocol)))
 }
@@ -136,7 +136,7 @@ fn too_late(now: &Now) -> Option<String> {
     // A node forgets a request whose time is over, and then ignores its grant without a note.
     let is_forgotten = || {
         let acquire = Message::Acquire { request: *request };
-        let sent = now.flights.iter().rfind(|it| it.name.from == who && it.message == acquire);
+        let sent = now.envelopes.iter().rfind(|it| it.name.from == who && it.message == acquire);
         let age = |sent| clock.monotonic(now.step.time).since(clock.monotonic(sent));
         rule == DeadlineRule::Request && sent.is_some_and(|it| age(it.sent) >= now.protocol.term())
     };
@@ -229,7 +229,7 @@ fn step_down(now: &Now) -> Option<String> {
 fn expiry(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::RanOut { of } => {
-            let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+            let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
             let free = sent.filter(|it| it.message == Message::Free && it.copy_of.is_none());
             let notified: Vec<NodeId> = free.map(|it| it.name.to).collect();
             Some(wording::expiry(*of, now.protocol.keeping, &notified))
@@ -250,8 +250,8 @@ fn restart(now: &Now) -> Option<String> {
 fn has_asked_twice(now: &Now) -> Option<bool> {
     let (who, _) = new_holder(now)?;
     let (.., Message::Grant { request, .. }) = now.arrived()? else { return None };
-    let first_of_step = now.step.sent.first().map_or(now.flights.len(), |id| *id as usize);
-    let earlier = || now.flights[..first_of_step].iter().filter(|it| it.name.from == who);
+    let first_of_step = now.step.sent.first().map_or(now.envelopes.len(), |id| *id as usize);
+    let earlier = || now.envelopes[..first_of_step].iter().filter(|it| it.name.from == who);
     // Every new holder sends `Load` to the store.
     let load = earlier().rfind(|it| matches!(it.message, Message::Load { .. }))?;
     let acquire = Message::Acquire { request: *request };
@@ -276,7 +276,7 @@ fn takeover(now: &Now) -> Option<String> {
         |it: &Envelope<Lease>| matches!(it.message, Message::Load { .. }) && it.name.from != who;
     let is_taken_over = now.world.history().holders.taken_over == Some(who);
     let sends_token = now.protocol.fencing && now.protocol.is_enabled(Line::ShowNewToken);
-    (is_taken_over || now.flights.iter().any(is_other_load))
+    (is_taken_over || now.envelopes.iter().any(is_other_load))
         .then(|| wording::takeover(who, token, sends_token))
 }
 
@@ -305,7 +305,7 @@ pub(crate) fn outdated_write<'m>(now: &Now<'m>) -> Option<&'m Envelope<Lease>> {
     };
     now.sent().find(is_old).or_else(|| {
         let (_, later) = new_holder(now)?;
-        let mut in_flight = now.flights.iter().filter(|it| it.journey.is_in_flight());
+        let mut in_flight = now.envelopes.iter().filter(|it| it.journey.is_in_flight());
         in_flight.find(|it| as_write(it).is_some_and(|(_, token, _)| token < later))
     })
 }
@@ -320,7 +320,7 @@ fn old_token(now: &Now) -> Option<String> {
 
 /// Whether a token above `old` has reached the store.
 fn has_received_above(now: &Now, old: u32) -> bool {
-    now.flights.iter().any(|it| match (&it.message, it.journey) {
+    now.envelopes.iter().any(|it| match (&it.message, it.journey) {
         (Message::Load { token } | Message::Write { token, .. }, DeliveryStatus::Arrived(_)) => {
             *token > old
         }

@@ -84,7 +84,7 @@ pub(crate) fn second_request(now: &Now) -> Option<Question<Lease>> {
 
 /// Returns the first request to Node B among the messages from index `since` on.
 fn next_read_at_b(now: &Now, since: usize) -> Option<OpId> {
-    now.flights[since..].iter().find_map(|it| match it.message {
+    now.envelopes[since..].iter().find_map(|it| match it.message {
         Message::Ask { number } if it.name.to == B && it.copy_of.is_none() => {
             Some(OpId { at: it.name.from, number })
         }
@@ -98,12 +98,12 @@ pub(crate) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
     if !now.world.is_up(B) || !history.has_new_price() {
         return None;
     }
-    let (new, since) = (history.price(), now.flights.len());
+    let (new, since) = (history.price(), now.envelopes.len());
     let trade = move |now: &Now| {
         find_note(now, |_, note| match *note {
             Note::Traded { op, price, .. } if next_read_at_b(now, since) == Some(op) => {
                 let fetch = Message::Fetch { trader: op.at, number: op.number };
-                Some((price, now.flights[since..].iter().any(|it| it.message == fetch)))
+                Some((price, now.envelopes[since..].iter().any(|it| it.message == fetch)))
             }
             _ => None,
         })
@@ -115,7 +115,7 @@ pub(crate) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
     let is_unanswered = move |now: &Now| {
         now.notes().any(|(_, note)| {
             let Note::Unanswered { op } = *note else { return false };
-            let mut replies = now.flights[since..].iter().filter(|it| it.name.to == op.at);
+            let mut replies = now.envelopes[since..].iter().filter(|it| it.name.to == op.at);
             let is_reply =
                 |it: &Message| matches!(*it, Message::Price { number, .. } if number == op.number);
             next_read_at_b(now, since) == Some(op) && !replies.any(|it| is_reply(&it.message))
@@ -159,10 +159,10 @@ fn expires(now: &Now, holder: NodeId) -> bool {
 /// Asks when another node can get the lease of the holder that has just crashed.
 pub(crate) fn takeover(now: &Now) -> Option<Question<Lease>> {
     let holder = crashed(now).filter(|_| holders(now.protocol, now.world).is_empty())?;
-    let (end, since) = (reservations(now, holder).into_iter().max()??, now.flights.len());
+    let (end, since) = (reservations(now, holder).into_iter().max()??, now.envelopes.len());
     let at_once = move |now: &Now| {
         let (who, _) = new_holder(now).filter(|it| it.0 != holder && now.step.time < end)?;
-        let mut replies = now.flights[since..].iter().filter(|it| it.name.to == who);
+        let mut replies = now.envelopes[since..].iter().filter(|it| it.name.to == who);
         let was_refused = replies.any(|it| matches!(it.message, Message::Refuse { .. }));
         (!was_refused).then(|| text::granted_early(who, holder))
     };

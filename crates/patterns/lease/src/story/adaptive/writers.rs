@@ -34,7 +34,7 @@ fn racing_updates(now: &Now) -> Option<((OpId, i64), Update)> {
     })?;
     let rival = now.world.history().ledger().rival_of(op.at).filter(|it| it.price != price)?;
     let write = Message::Write { number: rival.op.number, token: 0, price: rival.price };
-    let mut writes = now.flights.iter().filter(|it| it.name.from == rival.op.at);
+    let mut writes = now.envelopes.iter().filter(|it| it.name.from == rival.op.at);
     writes
         .any(|it| it.message == write && it.journey.is_in_flight())
         .then_some(((op, price), rival))
@@ -105,7 +105,7 @@ fn writer_count(_: &Now) -> Option<Question<Lease>> {
 /// Whether no message from a coordinator has reached `who`, and none can at present.
 pub(crate) fn is_untold(
     lease: &Lease,
-    (world, flights): (&World<Lease>, &[Envelope<Lease>]),
+    (world, envelopes): (&World<Lease>, &[Envelope<Lease>]),
     who: NodeId,
 ) -> bool {
     let is_news = |it: &Envelope<Lease>| {
@@ -113,7 +113,7 @@ pub(crate) fn is_untold(
             && matches!(it.journey, DeliveryStatus::Arrived(_))
             && lease.coordinator_ids().any(|id| id == it.name.from)
     };
-    lease.coordinator_ids().all(|id| !world.reaches(id, who)) && !flights.iter().any(is_news)
+    lease.coordinator_ids().all(|id| !world.reaches(id, who)) && !envelopes.iter().any(is_news)
 }
 
 /// Returns a node that asks for the lease now and cannot hear the reply, and the lease holder.
@@ -121,7 +121,7 @@ fn untold_asker(now: &Now) -> Option<(NodeId, NodeId)> {
     let who = now.sent().find(|it| matches!(it.message, Message::Acquire { .. }))?.name.from;
     let [(holder, _)] = holders(now.protocol, now.world)[..] else { return None };
     let is_holder = has_valid_lease(now, holder);
-    (is_holder && is_untold(now.protocol, (now.world, now.flights), who)).then_some((who, holder))
+    (is_holder && is_untold(now.protocol, (now.world, now.envelopes), who)).then_some((who, holder))
 }
 
 fn untold(now: &Now) -> Option<String> {
@@ -130,7 +130,7 @@ fn untold(now: &Now) -> Option<String> {
 
 fn unheard_grant(now: &Now) -> Option<String> {
     let who = now.sent().find(|it| matches!(it.message, Message::Grant { .. }))?.name.to;
-    is_untold(now.protocol, (now.world, now.flights), who).then(|| text::unheard_grant(who))
+    is_untold(now.protocol, (now.world, now.envelopes), who).then(|| text::unheard_grant(who))
 }
 
 /// Asks what a node that knows of no holder does with a request to set the price.

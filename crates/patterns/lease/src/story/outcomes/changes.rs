@@ -83,7 +83,7 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
 
 /// Returns the event at which the write of `update` is first lost.
 fn first_loss(run: &Run, update: &Update) -> Option<u32> {
-    let mut sent = run.trace.letters.iter().zip(run.end.payloads);
+    let mut sent = run.trace.messages.iter().zip(run.end.payloads);
     sent.find_map(|(message, payload)| match (message.ending, payload) {
         (Ending::Lost(at, _), Message::Write { number, .. })
             if (message.name.from, *number) == (update.op.at, update.op.number) =>

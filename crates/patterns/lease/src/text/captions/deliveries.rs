@@ -30,7 +30,7 @@ pub(super) fn predicate(now: &Now<'_>, from: NodeId, to: NodeId, message: &Messa
 fn was_fetched(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> bool {
     let Message::Price { number, .. } = *message else { return false };
     let fetch = Message::Fetch { trader: to, number };
-    now.flights.iter().rev().any(|it| it.name.from == from && it.message == fetch)
+    now.envelopes.iter().rev().any(|it| it.name.from == from && it.message == fetch)
 }
 
 /// Describes the effect of a message that causes no note.

@@ -393,7 +393,7 @@ fn sending(trace: &Trace) -> Option<&Record> {
 
 fn copies_when_confirmed(trace: &Trace) -> Option<f64> {
     let confirmed = (0..=trace.last()).find(|event| has_fact(trace, *event, "confirmed"))?;
-    let endings = sending(trace)?.sent.iter().map(|it| trace.letters[*it as usize].ending);
+    let endings = sending(trace)?.sent.iter().map(|it| trace.messages[*it as usize].ending);
     Some(endings.filter(|it| matches!(it, Ending::Arrived(at) if *at < confirmed)).count() as f64)
 }
 

@@ -263,7 +263,7 @@ fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissR
     let covers = |copy: &Copy| copy.covers(version, now.protocol.conflict);
     let lacking =
         now.world.history().last_replies().iter().filter(|(_, reply)| !covers(reply)).count();
-    let is_hinted = now.flights.iter().any(|envelope| {
+    let is_hinted = now.envelopes.iter().any(|envelope| {
         !now.protocol.is_replica(envelope.name.from)
             && matches!(envelope.journey, DeliveryStatus::Arrived(_))
             && matches!(envelope.message, Message::Ack { version: acked, .. } if acked == version)
@@ -308,7 +308,7 @@ pub(crate) fn confirmed(now: &Now) -> Option<String> {
 
 /// Whether the write of `version` is in flight to a clinic that is up and reachable.
 fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bool {
-    let mut sent = now.flights.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
+    let mut sent = now.envelopes.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
     now.world.is_up(to)
         && now.world.reaches(from, to)
         && sent.any(|it| match (&it.message, &it.journey) {

@@ -79,7 +79,7 @@ fn ends(now: &Now, wanted: OpId) -> Option<()> {
 }
 
 fn has_acked(now: &Now, write: OpId, clinic: NodeId) -> bool {
-    now.flights.iter().any(|it| {
+    now.envelopes.iter().any(|it| {
         matches!(it.message, Message::Ack { op, .. } if op == write)
             && matches!(it.journey, DeliveryStatus::Arrived(_))
             && it.name.from == clinic

@@ -47,7 +47,7 @@ impl Obstacles {
             };
             // A reply also suffers from whatever has hindered its request.
             let request = run.trace.record(latest.sent_by).message;
-            let request = request.map(|id| &run.trace.letters[id as usize]);
+            let request = request.map(|id| &run.trace.messages[id as usize]);
             let is_reply = matches!(content, Message::Ack { .. } | Message::Has { .. });
             let mut both = [latest].into_iter().chain(request.filter(|_| is_reply));
             let Some((hit, obstacle)) = both.find_map(|it| Some((it, hindrance(run, it, event)?)))

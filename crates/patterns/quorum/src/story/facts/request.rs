@@ -69,7 +69,7 @@ impl Request {
     pub fn find(run: &Run, kind: OpKind, index: usize) -> Option<Request> {
         let request = Request::all(run).into_iter().filter(|it| it.kind == kind).nth(index)?;
         let sent = run.trace.record(request.begin).sent.iter();
-        let asked = sent.filter(|id| run.trace.letters[**id as usize].copy_of.is_none()).count();
+        let asked = sent.filter(|id| run.trace.messages[**id as usize].copy_of.is_none()).count();
         (asked == usize::from(run.settings.n)).then_some(request)
     }
 

@@ -73,7 +73,7 @@ fn up_to_date(run: &Run) -> Clinics {
 /// Tells of a write that is sent to a crashed clinic, and arrives after its restart.
 fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
     let (sent, _) = requests.iter().rev().find_map(|request| request.sent)?;
-    let mut writes = run.trace.letters.iter().filter(|it| it.sent_by == sent);
+    let mut writes = run.trace.messages.iter().filter(|it| it.sent_by == sent);
     let lucky = writes.find(|it| {
         run.stoppage(it.name.to, sent) == Some(Obstacle::Down(it.name.to))
             && run.obstacle_of(it, run.trace.last()).is_none()

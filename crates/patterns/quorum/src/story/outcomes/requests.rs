@@ -192,7 +192,7 @@ fn why_lucky(run: &Run, read: &Request, unheard: Clinics) -> Option<String> {
 
 /// Returns a further sentence about the faults that `request` has withstood, or else nothing.
 fn despite(run: &Run, request: &Request) -> String {
-    let mut all = run.trace.letters.iter().zip(run.end.payloads);
+    let mut all = run.trace.messages.iter().zip(run.end.payloads);
     let has_copy = all.any(|(it, content)| it.copy_of.is_some() && request.owns(content));
     if has_copy && run.settings.is_enabled(Line::CountOnce) {
         return " Despite the duplicate, no clinic counts twice.".to_string();

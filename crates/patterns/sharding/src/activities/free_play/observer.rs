@@ -351,7 +351,7 @@ fn describe_timeout(now: &Now<'_>, request: &Request, open: &OpenRequest) -> Str
 }
 
 fn describe_fate(now: &Now<'_>, fate: MessageFault) -> String {
-    let Some(envelope) = now.step.flight.map(|id| &now.flights[id as usize]) else {
+    let Some(envelope) = now.step.envelope.map(|id| &now.envelopes[id as usize]) else {
         return "This takes effect when the message is sent.".to_string();
     };
     let is_about_app = envelope.name.to == APP || envelope.name.from == APP;

@@ -17,7 +17,7 @@ pub(super) fn first_message<'r>(
     run: &Run<'r>,
     is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
 ) -> Option<&'r trace::Message> {
-    let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+    let mut messages = run.trace.messages.iter().zip(run.end.payloads);
     messages.find(|(message, payload)| is_wanted(message, payload)).map(|(message, _)| message)
 }
 

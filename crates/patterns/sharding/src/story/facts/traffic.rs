@@ -53,7 +53,7 @@ impl Traffic {
 
 /// Whether the network loses so many messages that the nodes get far less than the chart says.
 fn is_lossy(run: &Run) -> bool {
-    let messages = &run.trace.letters;
+    let messages = &run.trace.messages;
     let lost = messages.iter().filter(|it| matches!(it.ending, Ending::Lost(_, Loss::Weather)));
     lost.count() > messages.len() / 10
 }

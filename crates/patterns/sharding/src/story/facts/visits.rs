@@ -47,7 +47,7 @@ impl Visit<'_> {
 
     /// Returns the sender, the receiver and the reason, if the request or a reply to it is lost.
     pub(crate) fn loss(&self, run: &Run) -> Option<(NodeId, NodeId, Loss)> {
-        let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+        let mut messages = run.trace.messages.iter().zip(run.end.payloads);
         messages.find_map(|(message, payload)| match message.ending {
             Ending::Lost(at, reason) if at <= self.ended && self.has(payload) => {
                 Some((message.name.from, message.name.to, reason))

@@ -233,7 +233,7 @@ impl Play<Raft> for FreePlay {
         self.watches.observe(moment, journal);
         journal.count(ANSWERED, self.requests.answered, Tone::Plain);
         journal.count(WAITING, self.requests.waiting() as u64, Tone::Warn);
-        journal.count(MESSAGES, moment.flights.len() as u64, Tone::Plain);
+        journal.count(MESSAGES, moment.envelopes.len() as u64, Tone::Plain);
         if raft.replication == Replication::None {
             self.compare_logs(moment, journal);
             return compare_machines(moment, journal);

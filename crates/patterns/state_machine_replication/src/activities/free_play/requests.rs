@@ -102,7 +102,7 @@ impl Requests {
         let is_unreplicated = raft.replication == Replication::None;
         let Some((from, to, _)) = moment.lost().filter(|_| is_unreplicated) else { return };
         let client = from.max(to);
-        let mut own = moment.flights.iter().filter(|it| it.name.from.max(it.name.to) == client);
+        let mut own = moment.envelopes.iter().filter(|it| it.name.from.max(it.name.to) == client);
         let is_hopeful = own.any(|it| it.journey.is_in_flight())
             || raft.listeners(client).any(|it| world.slot(it).status == sim::Status::Paused);
         let Some(open) = self.open.iter().find(|it| it.op.at == client && !is_hopeful) else {

@@ -303,7 +303,7 @@ impl Watch {
 fn victory(moment: &Moment<'_, Raft>, leader: NodeId, term: u32, wait: &str) -> String {
     let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
     let mut voters = Voters::default();
-    for sent in moment.flights.iter().filter(|it| it.name.to == leader && it.message == vote) {
+    for sent in moment.envelopes.iter().filter(|it| it.name.to == leader && it.message == vote) {
         if matches!(sent.journey, DeliveryStatus::Arrived(..)) && sent.name.from != leader {
             voters = voters.after(Change::Add(sent.name.from));
         }

@@ -213,9 +213,9 @@ fn unresponsive_node(now: &Now<'_>, request: &Request) -> Option<NodeId> {
         }
         _ => false,
     };
-    let mut sent = now.flights.iter().filter(|envelope| envelope.name.from == request.client);
+    let mut sent = now.envelopes.iter().filter(|envelope| envelope.name.from == request.client);
     let first = sent.find(|envelope| is_request(&envelope.message))?.name.to;
-    let mut back = now.flights.iter().filter(|envelope| envelope.name.from == first);
+    let mut back = now.envelopes.iter().filter(|envelope| envelope.name.from == first);
     let is_answered =
         back.any(|envelope| envelope.name.to == request.client && is_answer(&envelope.message));
     (!is_answered).then_some(first)
@@ -268,7 +268,7 @@ fn recent_messages_to<'n>(
     now: &Now<'n>,
     who: NodeId,
 ) -> impl Iterator<Item = &'n Envelope<Raft>> + use<'n> {
-    now.flights.iter().rev().take(RECENT_MESSAGES).filter(move |envelope| envelope.name.to == who)
+    now.envelopes.iter().rev().take(RECENT_MESSAGES).filter(move |envelope| envelope.name.to == who)
 }
 
 fn caught_up(now: &Now<'_>) -> Option<String> {

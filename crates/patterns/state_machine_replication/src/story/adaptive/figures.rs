@@ -191,7 +191,7 @@ fn repaired(now: &Now<'_>, at: usize) -> Option<String> {
         return None;
     }
     let rejects = |message: &Message| matches!(message, Message::Rejected { term: 8, .. });
-    let rejected = now.flights.iter().filter(|it| it.name.from == id && rejects(&it.message));
+    let rejected = now.envelopes.iter().filter(|it| it.name.from == id && rejects(&it.message));
     let mut cut_terms: Vec<u32> = cut.iter().map(|entry| entry.term).collect();
     cut_terms.dedup();
     let appended_range = [prev + 1, prev + appended];

@@ -107,7 +107,7 @@ impl Request {
     /// Returns the event at which the client sent the try that is first applied.
     pub(crate) fn decisive_try(&self, run: &Run) -> Option<u32> {
         let message = run.trace.record(self.applied_append(run)?.at).message?;
-        Some(run.trace.letters[message as usize].sent_by)
+        Some(run.trace.messages[message as usize].sent_by)
     }
 
     pub(crate) fn copies(&self, run: &Run) -> Vec<Step> {
@@ -155,7 +155,7 @@ impl Request {
     /// Returns the first try that was lost, with its addressee.
     pub(crate) fn loss(&self, run: &Run) -> Option<Step> {
         let own = Message::Request { sequence: self.op.number, ask: self.ask };
-        let mut messages = run.trace.letters.iter().zip(run.end.payloads);
+        let mut messages = run.trace.messages.iter().zip(run.end.payloads);
         messages.find_map(|(message, payload)| match message.ending {
             Ending::Lost(at, _) if *payload == own && message.name.from == self.op.at => {
                 Some(Step { at, node: message.name.to })

@@ -126,9 +126,9 @@ fn sent_entries(now: &Now<'_>) -> Option<String> {
 
 /// Whether the reply that has arrived was sent on the arrival of a heartbeat.
 fn answers_heartbeat(now: &Now<'_>) -> bool {
-    let Some(id) = now.step.flight else { return false };
-    let cause = DeliveryStatus::Arrived(now.flights[id as usize].sent_by);
-    let mut earlier = now.flights[..id as usize].iter().rev().take(SEARCHED_MESSAGES);
+    let Some(id) = now.step.envelope else { return false };
+    let cause = DeliveryStatus::Arrived(now.envelopes[id as usize].sent_by);
+    let mut earlier = now.envelopes[..id as usize].iter().rev().take(SEARCHED_MESSAGES);
     let request = earlier.find(|it| it.journey == cause).map(|it| &it.message);
     let Some(Message::Append { entries, round, .. }) = request else { return false };
     entries.is_empty() && !is_recheck(*round)

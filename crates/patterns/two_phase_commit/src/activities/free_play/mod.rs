@@ -212,10 +212,10 @@ impl FreePlay {
         let lesson = moment.protocol;
         let (name, found, tone) = match lesson.variant {
             Variant::None => {
-                let flights = moment.flights[self.ended_flights..].iter();
-                self.ended_flights += flights.take_while(|it| !it.journey.is_in_flight()).count();
-                let flights = &moment.flights[self.ended_flights..];
-                (tasks::LOST, transit::total(lesson, moment.world, flights), Tone::Bad)
+                let envelopes = moment.envelopes[self.ended_flights..].iter();
+                self.ended_flights += envelopes.take_while(|it| !it.journey.is_in_flight()).count();
+                let envelopes = &moment.envelopes[self.ended_flights..];
+                (tasks::LOST, transit::total(lesson, moment.world, envelopes), Tone::Bad)
             }
             Variant::Saga => {
                 (tasks::IN_TRANSIT, banks.iter().map(|(_, bank)| bank.balance).sum(), Tone::Warn)

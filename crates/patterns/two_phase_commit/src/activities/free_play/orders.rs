@@ -130,7 +130,7 @@ impl Orders {
             self.open.push(Order {
                 tx: *tx,
                 entry,
-                first_flight: moment.flights.len() - moment.step.sent.len(),
+                first_flight: moment.envelopes.len() - moment.step.sent.len(),
                 has_seen_crash: changes.keys().any(is_down),
                 counted: None,
                 was_blocked: false,
@@ -241,8 +241,8 @@ impl Order {
 
     fn has_request_in_flight(&self, moment: &Now<'_>) -> bool {
         use Message::{Abort, Commit, Move, Prepare};
-        let flights = moment.flights[self.first_flight..].iter().rev();
-        flights.filter(|it| it.journey.is_in_flight()).any(|it| match it.message {
+        let envelopes = moment.envelopes[self.first_flight..].iter().rev();
+        envelopes.filter(|it| it.journey.is_in_flight()).any(|it| match it.message {
             Prepare { tx, .. } | Move { tx, .. } | Commit { tx } | Abort { tx } => tx == self.tx,
             _ => false,
         })

@@ -28,7 +28,7 @@ pub(super) fn epilogue(run: &Run) -> Epilogue {
     add_harms(&mut epilogue, run, &banks);
     let initial = initial_total(run.protocol);
     let in_accounts = banks.iter().map(|(_, bank)| bank.balance).sum();
-    let total = transit::total(run.protocol, run.world, run.flights);
+    let total = transit::total(run.protocol, run.world, run.envelopes);
     let money = text::money_left(in_accounts, total, initial);
     if total != initial {
         epilogue.harm(&[MONEY], &money);

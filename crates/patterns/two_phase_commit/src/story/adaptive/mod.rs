@@ -188,7 +188,7 @@ pub(crate) fn tx_history<'m>(now: &Now<'m>, tx: Tx) -> Option<&'m TxHistory> {
 /// Whether the yes vote of `who` has left that node. A crash can come between the decision to vote
 /// and the message.
 fn has_sent_yes(now: &Now, who: NodeId, tx: Tx) -> bool {
-    now.flights.iter().any(|it| {
+    now.envelopes.iter().any(|it| {
         it.name.from == who && matches!(it.message, Message::Yes { tx: voted, .. } if voted == tx)
     })
 }

@@ -25,7 +25,7 @@ pub(crate) enum Refusal {
 /// Returns the reason why `who` refused `tx`, if the run shows it.
 pub(crate) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
     let asked_at = |at: &dyn Fn(u32) -> bool| {
-        now.flights.iter().any(|envelope| {
+        now.envelopes.iter().any(|envelope| {
             (envelope.name.to, &envelope.message) == (who, &Message::Ask { tx })
                 && matches!(envelope.journey, DeliveryStatus::Arrived(step) if at(step))
         })

@@ -194,5 +194,7 @@ fn decision_in(message: &Message, tx: Tx) -> Option<Decision> {
 }
 
 fn is_decision_in_flight(now: &Now, tx: Tx) -> bool {
-    now.flights.iter().any(|it| it.journey.is_in_flight() && decision_in(&it.message, tx).is_some())
+    now.envelopes
+        .iter()
+        .any(|it| it.journey.is_in_flight() && decision_in(&it.message, tx).is_some())
 }

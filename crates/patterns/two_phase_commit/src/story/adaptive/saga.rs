@@ -34,7 +34,7 @@ pub(crate) fn left_by_crash(now: &Now) -> Option<String> {
 
 /// Returns the total that in-flight messages of `tx` will credit to accounts.
 fn credits_in_flight(now: &Now, tx: Tx) -> i64 {
-    let all = transit::carried(now.protocol, now.world, now.flights);
+    let all = transit::carried(now.protocol, now.world, now.envelopes);
     all.iter().filter(|((id, _), change)| *id == tx && **change > 0).map(|(_, it)| it).sum()
 }
 
@@ -49,7 +49,7 @@ pub(crate) fn end(now: &Now, tx: Tx) -> String {
     } else {
         SagaEnding::Finished
     };
-    let sum = transit::total(now.protocol, now.world, now.flights);
+    let sum = transit::total(now.protocol, now.world, now.envelopes);
     text::end(
         &name(now, tx),
         outcome,

@@ -302,7 +302,7 @@ pub(super) fn end(now: &Now) -> Option<String> {
         _ if is_decision_final(lesson) => Ending::Final,
         _ => Ending::MayBeAsked,
     };
-    let sum = transit::total(lesson, now.world, now.flights);
+    let sum = transit::total(lesson, now.world, now.envelopes);
     Some(wording::end(&name(now, ended), ending, (sum, initial_total(lesson))))
 }
 

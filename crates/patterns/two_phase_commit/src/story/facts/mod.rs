@@ -102,7 +102,7 @@ impl<'r> Transfer<'r> {
 
     /// Returns the `wanted` messages, in the order in which they were sent.
     pub(crate) fn sent(&self, wanted: fn(&Message) -> bool) -> Vec<&'r trace::Message> {
-        let all = self.run.trace.letters.iter().zip(self.run.end.payloads);
+        let all = self.run.trace.messages.iter().zip(self.run.end.payloads);
         all.filter(|(_, content)| wanted(content)).map(|(message, _)| message).collect()
     }
 

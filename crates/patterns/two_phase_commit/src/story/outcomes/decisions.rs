@@ -50,7 +50,7 @@ impl Transaction<'_> {
         if !cause.is_empty() {
             return cause;
         }
-        let has_duplicate = self.run.trace.letters.iter().any(|it| it.copy_of.is_some());
+        let has_duplicate = self.run.trace.messages.iter().any(|it| it.copy_of.is_some());
         let cause = if !self.run.settings.has_voting_phase() {
             "The debit and every credit arrive."
         } else if self.run.stoppage(COORDINATOR, end).is_some() {

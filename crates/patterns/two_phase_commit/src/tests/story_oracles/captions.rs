@@ -150,7 +150,7 @@ fn balance(trace: &Trace, at: u32, node: NodeId) -> i64 {
 
 /// Returns the messages in flight after event `at`.
 fn in_flight(trace: &Trace, at: u32) -> impl Iterator<Item = &Message> {
-    trace.letters.iter().filter(move |message| match message.ending {
+    trace.messages.iter().filter(move |message| match message.ending {
         Ending::Arrived(event) | Ending::Lost(event, _) => message.sent_by <= at && at < event,
         Ending::Open(_) => message.sent_by <= at,
     })
@@ -220,9 +220,9 @@ fn refusal(trace: &Trace) -> Option<bool> {
     let (node, tx) = (NodeId(number as u16), transaction_named_in(trace, text));
     let has_refused = |at| log(trace, at, node).any(|(entry, _)| entry == format!("REFUSED {tx}"));
     let written = (1..=at).rev().find(|at| has_refused(*at) && !has_refused(at - 1))?;
-    let trigger = trace.record(written).message.map(|id| &trace.letters[id as usize]);
+    let trigger = trace.record(written).message.map(|id| &trace.messages[id as usize]);
     let is_asked = trigger.is_some_and(|message| name_of(message) == "DECISION");
-    let request = trace.letters.iter().find(|message| {
+    let request = trace.messages.iter().find(|message| {
         let is_request = matches!(name_of(message), "PREPARE" | "DEBIT");
         is_request && message.name.to == node && transaction(&message.label) == tx
     });

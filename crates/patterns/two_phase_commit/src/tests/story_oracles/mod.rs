@@ -96,7 +96,7 @@ fn every_note_that_the_oracles_read_names_its_transaction() {
         let notes = trace.records.iter().flat_map(|record| &record.notes);
         for note in notes.filter(|note| facts.contains(note.fact)) {
             let tx = transaction_named_in(&trace, &note.text);
-            let is_known = trace.letters.iter().any(|message| transaction(&message.label) == tx);
+            let is_known = trace.messages.iter().any(|message| transaction(&message.label) == tx);
             assert!(is_known, "{link}: {}", note.text);
             seen.insert(note.fact);
         }
@@ -166,7 +166,7 @@ fn on_disk(trace: &Trace, at: u32, node: NodeId, entry: &str) -> bool {
 /// was already settled.
 fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let (mut asked, mut yes) = (BTreeMap::new(), BTreeMap::new());
-    for message in trace.letters.iter().filter(|message| name_of(message) == "PREPARE") {
+    for message in trace.messages.iter().filter(|message| name_of(message) == "PREPARE") {
         let all: &mut BTreeSet<NodeId> = asked.entry(transaction(&message.label)).or_default();
         all.insert(message.name.to);
     }
@@ -206,7 +206,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
 fn vote_timeout(trace: &Trace, at: u32) -> Option<&str> {
     let record = trace.record(at);
     let armed = record.cause.filter(|_| record.kind == RecordKind::Timer)?;
-    let sent = trace.record(armed).sent.first().map(|id| &trace.letters[*id as usize])?;
+    let sent = trace.record(armed).sent.first().map(|id| &trace.messages[*id as usize])?;
     let begins = announces(trace, armed, &["begins", "begins-audit"]);
     (begins && name_of(sent) == "PREPARE").then(|| transaction(&sent.label))
 }
@@ -329,7 +329,7 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
         if downtimes(trace, &[node]).iter().any(|(_, from, _)| *from == at) {
             open.retain(|(asker, _), _| *asker != node);
         }
-        let messages = record.sent.iter().map(|id| &trace.letters[*id as usize]);
+        let messages = record.sent.iter().map(|id| &trace.messages[*id as usize]);
         for message in messages.filter(|it| name_of(it) == "DECISION" && it.name.to != C) {
             let entry = open.entry((node, transaction(&message.label))).or_default();
             entry.0.insert(message.name.to);

@@ -95,10 +95,10 @@ impl Open {
         let is_stopped =
             matches!(now.step.fate, Some((_, MessageFault::Drop | MessageFault::Hold)));
         if is_stopped || now.step.event.is_some() {
-            self.carriers.retain(|id| Some(*id) != now.step.flight);
+            self.carriers.retain(|id| Some(*id) != now.step.envelope);
         }
         self.carriers.extend(now.step.sent.iter().filter(|id| {
-            let sent = &now.flights[**id as usize];
+            let sent = &now.envelopes[**id as usize];
             self.change.travels_in(&sent.message.body, &now.world.node(sent.name.to).feed)
         }));
         let state = self.current_state(now);
@@ -112,7 +112,7 @@ impl Open {
         let (lesson, world) = (now.protocol, now.world);
         let feed = |id: NodeId| &world.node(id).feed;
         let lacks = |id: NodeId| has_lost_disk(lesson, world, id) || !self.change.is_in(feed(id));
-        let mut names = self.carriers.iter().map(|id| now.flights[*id as usize].name);
+        let mut names = self.carriers.iter().map(|id| now.envelopes[*id as usize].name);
         if names.any(|it| lacks(it.to) && world.is_up(it.to) && world.reaches(it.from, it.to)) {
             return say::IN_FLIGHT.to_string();
         }

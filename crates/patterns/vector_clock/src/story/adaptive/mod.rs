@@ -287,7 +287,7 @@ fn restart(now: &Now) -> Option<String> {
 
 /// Returns the versions of the copies that are in flight.
 fn in_flight<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
-    now.flights.iter().filter_map(|envelope| match (&envelope.journey, &envelope.message.body) {
+    now.envelopes.iter().filter_map(|envelope| match (&envelope.journey, &envelope.message.body) {
         (DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..), _) => None,
         (_, Body::State { feed, .. }) => Some(&feed.post.clock),
         _ => None,

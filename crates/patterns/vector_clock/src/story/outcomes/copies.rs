@@ -95,7 +95,7 @@ pub(super) fn harmless_loss(run: &Run, id: NodeId) -> Option<u32> {
     if !run.settings.ids().all(|other| is_same_post(post(id), post(other))) {
         return None;
     }
-    let losses = run.trace.letters.iter().filter_map(|message| match message.ending {
+    let losses = run.trace.messages.iter().filter_map(|message| match message.ending {
         Ending::Lost(event, _) if message.name.to == id => Some(event),
         _ => None,
     });

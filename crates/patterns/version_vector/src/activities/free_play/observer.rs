@@ -125,10 +125,10 @@ impl Observer {
     /// Reports faults of messages and the loss of an awaited one. If an awaited message has arrived
     /// and caused a note, returns its entry.
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) -> Option<EntryId> {
-        let flight = now.step.flight?;
+        let flight = now.step.envelope?;
         let is_void = matches!(now.step.applied.outcome, Outcome::Void(_));
         let fate = now.step.fate.map(|(_, fate)| fate).filter(|_| !is_void);
-        let to = now.protocol.writer(now.flights[flight as usize].name.to);
+        let to = now.protocol.writer(now.envelopes[flight as usize].name.to);
         if let Some(fate) = fate {
             journal.tell(journal.action(), &say::message_fault(to, fate));
         }

@@ -78,14 +78,15 @@ fn failures(run: &Run) -> Vec<String> {
             rejected.push((run.protocol.writer(*node), *asked));
         }
     }
-    for envelope in run.flights.iter().filter(|it| it.copy_of.is_none()) {
+    for envelope in run.envelopes.iter().filter(|it| it.copy_of.is_none()) {
         match envelope.message {
             Message::Look { op } => reads.extend([op]),
             Message::Book { op, .. } => writes.extend([op]),
             _ => {}
         }
     }
-    for envelope in run.flights.iter().filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_)))
+    for envelope in
+        run.envelopes.iter().filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_)))
     {
         if let Message::Stock { op, .. } | Message::Booked { op, .. } = envelope.message {
             reads.remove(&op);

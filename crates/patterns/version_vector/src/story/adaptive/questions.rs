@@ -99,7 +99,7 @@ fn second_write<'m>(
 ) -> Option<(Dot, &'m StoredWrite)> {
     let (node, stored) = stored_write(now)?;
     let next_request = |clerk| {
-        now.flights[since..].iter().find_map(|it| match it.message {
+        now.envelopes[since..].iter().find_map(|it| match it.message {
             Message::Book { op, .. } if op.at == clerk => Some(op),
             _ => None,
         })
@@ -111,7 +111,7 @@ fn second_write<'m>(
 
 /// Asks which write survives if two clerks write from the same read.
 pub(crate) fn which_write(now: &Now) -> Asked {
-    let (clerks, since) = (same_readers(now)?.0, now.flights.len());
+    let (clerks, since) = (same_readers(now)?.0, now.envelopes.len());
     let keeps = move |kept: [bool; 2]| {
         move |now: &Now| {
             let (history, (first, second)) =

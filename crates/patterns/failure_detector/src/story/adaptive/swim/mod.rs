@@ -267,7 +267,7 @@ fn new_instance(now: &Now) -> Option<String> {
 }
 
 fn joins(now: &Now) -> Option<String> {
-    let sent = now.step.sent.iter().map(|id| &now.flights[*id as usize]);
+    let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
     let mut welcomes = sent.filter(|envelope| {
         matches!(envelope.message, message::Message::Swim(Message::Welcome { .. }))
     });

@@ -172,7 +172,7 @@ pub fn kind_word(kind: RecordKind) -> &'static str {
         RecordKind::Forced => "forced",
         RecordKind::Command => "command",
         RecordKind::Fault => "fault",
-        RecordKind::Fate => "fate",
+        RecordKind::MessageFault => "fate",
     }
 }
 

@@ -8,7 +8,7 @@ use sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
 /// A fault for a message that has yet to be sent has none.
 pub fn mishap<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<(&'m Envelope<P>, String)> {
     let envelope = now.envelopes.get(now.step.envelope? as usize)?;
-    let predicate = match (now.step.applied.outcome, now.step.fate) {
+    let predicate = match (now.step.applied.outcome, now.step.message_fault) {
         (Outcome::Lost(_), _) => loss(envelope.journey).to_string(),
         (Outcome::Done, Some((_, fault))) => message_fault(fault),
         _ => return None,

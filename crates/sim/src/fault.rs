@@ -81,7 +81,7 @@ pub enum Intervention<P: Protocol> {
     /// Injects or repairs a fault.
     Fault(Fault),
     /// Applies a fault to one message.
-    Fate(MessageName, MessageFault),
+    MessageFault(MessageName, MessageFault),
 }
 
 impl Fault {

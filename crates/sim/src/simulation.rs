@@ -73,7 +73,7 @@ pub struct Step<P: Protocol> {
     /// The event; `None` if the step only applies a message fault.
     pub event: Option<Event<P>>,
     /// The message fault that the step applied, if any.
-    pub fate: Option<(MessageName, MessageFault)>,
+    pub message_fault: Option<(MessageName, MessageFault)>,
     /// The index of the message that arrived, was lost or was the target of the message fault.
     pub envelope: Option<u32>,
     /// The step that caused this one. It sent the message, armed the timer, requested the fsync or
@@ -389,11 +389,11 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         let event = match intervention {
             Intervention::Command(node, command) => Event::Command { node, command },
             Intervention::Fault(fault) => Event::Fault(fault),
-            Intervention::Fate(name, fate) => {
-                let (outcome, sent) = self.apply_message_fault(name, fate);
+            Intervention::MessageFault(name, message_fault) => {
+                let (outcome, sent) = self.apply_message_fault(name, message_fault);
                 let applied = Applied::without_effects(outcome);
                 let mut step = self.finish(None, None, cause, Some(number), applied);
-                step.fate = Some((name, fate));
+                step.message_fault = Some((name, message_fault));
                 step.envelope = self.find(name);
                 step.sent = sent;
                 return step;
@@ -462,7 +462,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             index,
             time: self.now,
             event,
-            fate: None,
+            message_fault: None,
             envelope: message_id,
             cause,
             intervention,

@@ -35,7 +35,7 @@ pub fn kind_class(kind: RecordKind) -> &'static str {
         RecordKind::Forced => "kind-forced",
         RecordKind::Command => "kind-command",
         RecordKind::Fault => "kind-fault",
-        RecordKind::Fate => "kind-fate",
+        RecordKind::MessageFault => "kind-fate",
     }
 }
 

@@ -20,7 +20,8 @@ pub(super) fn check(board: &Board<'_>) {
     let sent = trace.messages.iter().filter(|it| it.sent_by <= event && it.copy_of.is_none());
     let Some(Figure::Text(cost)) = board.figure("cost") else { panic!("no cost in {link}") };
     assert!(cost.starts_with(&format!("{} / ", sent.count())), "{cost} at event {event} of {link}");
-    let is_calm = records.iter().all(|it| !matches!(it.kind, RecordKind::Fault | RecordKind::Fate));
+    let is_calm =
+        records.iter().all(|it| !matches!(it.kind, RecordKind::Fault | RecordKind::MessageFault));
     let has_audit = notes().any(|note| note.fact == "begins-audit");
     if is_calm && !has_audit && board.figure("lost").is_none() {
         let decisions = notes().filter(|it| it.fact == "decides-commit" && it.node.index() == 0);

@@ -178,7 +178,7 @@ impl RunList {
         // For each message, the event at which its arrival was last decided.
         let mut decided: Vec<u32> = trace.messages.iter().map(|it| it.sent_by).collect();
         for (event, record) in (0..).zip(&trace.records) {
-            let is_fault = matches!(record.kind, RecordKind::Fault | RecordKind::Fate);
+            let is_fault = matches!(record.kind, RecordKind::Fault | RecordKind::MessageFault);
             match record.message.filter(|id| trace.messages[*id as usize].sent_by < event) {
                 Some(id) if is_fault && record.sent.is_empty() => decided[id as usize] = event,
                 None if is_fault && !explained.contains(&event) => {

@@ -249,12 +249,16 @@ impl RunList {
     }
 
     /// Words a fault of a message. The title has only its type, because the verdict repeats it.
-    fn struck(&self, id: u32, fate: &str) -> Wording {
+    fn struck(&self, id: u32, message_fault: &str) -> Wording {
         let (message, content) = (&self.trace.messages[id as usize], self.content(id));
         let [from, to] = [message.name.from, message.name.to].map(|node| self.name(node));
         let kind = cut(content.split(" {").next().unwrap_or_default(), 40);
         let details = Vec::from_iter((kind != content).then_some(Detail::Change(content)));
-        (Style::Split, [String::new(), kind, format!(" from {from} to {to} {fate}.")], details)
+        (
+            Style::Split,
+            [String::new(), kind, format!(" from {from} to {to} {message_fault}.")],
+            details,
+        )
     }
 
     fn delayed(&self, id: u32) -> Wording {
@@ -269,12 +273,12 @@ impl RunList {
     }
 
     fn lost(&self, id: u32, loss: Loss) -> Wording {
-        let fate = match loss {
+        let message_fault = match loss {
             Loss::Cut => "was lost in the split",
             Loss::Down => "was lost, because its receiver was down",
             Loss::Dropped | Loss::Weather => "was lost",
         };
-        self.struck(id, fate)
+        self.struck(id, message_fault)
     }
 }
 

@@ -54,7 +54,9 @@ fn convert<L: Lesson>(
         AnyIntervention::Command(Target::Node(node), verb, args) => {
             Intervention::Command(*node, lesson.command(verb, args)?)
         }
-        AnyIntervention::Message(message, fate) => Intervention::Fate(*message, *fate),
+        AnyIntervention::Message(message, message_fault) => {
+            Intervention::MessageFault(*message, *message_fault)
+        }
         _ => Intervention::Fault(
             match fault(intervention, cast).ok_or("it works only in free play")? {
                 Fault::Cut(mut pairs) => {

@@ -44,14 +44,14 @@ impl<P: Protocol> Cue<P> {
         Cue::Once(Box::new(when), wait, intervention)
     }
 
-    /// Applies the fault `fate` to the first message that matches `pick`. `description` is the
-    /// fault's text in the list of interventions.
+    /// Applies the fault `message_fault` to the first message that matches `pick`. `description` is
+    /// the fault's text in the list of interventions.
     pub fn sent(
         pick: impl Fn(NodeId, NodeId, &P::Message) -> bool + 'static,
-        fate: MessageFault,
+        message_fault: MessageFault,
         description: String,
     ) -> Cue<P> {
-        Cue::Sent(Box::new(pick), fate, description)
+        Cue::Sent(Box::new(pick), message_fault, description)
     }
 
     /// If `moment` triggers this line, returns the intervention and its delay.
@@ -61,12 +61,12 @@ impl<P: Protocol> Cue<P> {
             Cue::Once(when, wait, intervention) => {
                 when(moment).then(|| (intervention.clone(), *wait))
             }
-            Cue::Sent(pick, fate, _) => {
+            Cue::Sent(pick, message_fault, _) => {
                 let mut sent = moment.step.sent.iter().map(|id| &moment.envelopes[*id as usize]);
                 let picked = sent.find(|envelope| {
                     pick(envelope.name.from, envelope.name.to, &envelope.message)
                 })?;
-                Some((Intervention::Fate(picked.name, *fate), Span(0)))
+                Some((Intervention::MessageFault(picked.name, *message_fault), Span(0)))
             }
         }
     }

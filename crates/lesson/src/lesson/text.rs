@@ -153,7 +153,9 @@ pub fn describe_intervention<P: Protocol>(
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
         Intervention::Fault(fault) => describe_fault(P::devices(), fault, cast),
-        Intervention::Fate(message, fate) => describe_message_fault(*message, *fate, cast),
+        Intervention::MessageFault(message, message_fault) => {
+            describe_message_fault(*message, *message_fault, cast)
+        }
     }
 }
 
@@ -162,28 +164,28 @@ fn describe_command(node: NodeId, command: &dyn Display, cast: &[Actor]) -> Stri
 }
 
 /// Describes a message fault.
-pub fn describe_message_fault(message: MessageName, fate: MessageFault, cast: &[Actor]) -> String {
-    message_fault(message, fate, cast, ["is", "takes"])
+pub fn describe_message_fault(message: MessageName, fault: MessageFault, cast: &[Actor]) -> String {
+    message_fault(message, fault, cast, ["is", "takes"])
 }
 
 /// Describes a fault for a message that has not been sent yet, and may never be.
 pub(crate) fn describe_future_message_fault(
     message: MessageName,
-    fate: MessageFault,
+    fault: MessageFault,
     cast: &[Actor],
 ) -> String {
-    message_fault(message, fate, cast, ["will be", "will take"])
+    message_fault(message, fault, cast, ["will be", "will take"])
 }
 
 fn message_fault(
     MessageName { from, to, ordinal }: MessageName,
-    fate: MessageFault,
+    message_fault: MessageFault,
     cast: &[Actor],
     [is, takes]: [&str; 2],
 ) -> String {
     let name = |id: NodeId| cast[id.index()].name.as_str();
     let subject = format!("message {ordinal} from {} to {} {is}", name(from), name(to));
-    match fate {
+    match message_fault {
         MessageFault::Drop => format!("{subject} dropped"),
         MessageFault::Duplicate => format!("{subject} sent twice"),
         MessageFault::Hold => format!("{subject} held"),

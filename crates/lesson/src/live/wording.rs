@@ -37,8 +37,8 @@ pub(crate) fn title<L: Lesson, P: Play<L>>(
             (P::style(command), format!("gave {} a command: {command}", name(*node)))
         }
         Intervention::Fault(fault) => fault_title(fault, cast, L::devices()),
-        Intervention::Fate(message, fate) => {
-            let verb = match fate {
+        Intervention::MessageFault(message, message_fault) => {
+            let verb = match message_fault {
                 MessageFault::Drop => "dropped",
                 MessageFault::Duplicate => "duplicated",
                 MessageFault::Hold => "held back",

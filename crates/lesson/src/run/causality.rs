@@ -115,7 +115,7 @@ impl Trace {
     /// If `record` is an intervention that duplicates a message, returns the event that sent the
     /// original.
     fn original_send(&self, record: &Record) -> Option<u32> {
-        if record.kind != RecordKind::Fate || record.sent.is_empty() {
+        if record.kind != RecordKind::MessageFault || record.sent.is_empty() {
             return None;
         }
         Some(self.messages.get(record.message? as usize)?.sent_by)

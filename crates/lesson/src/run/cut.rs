@@ -129,7 +129,7 @@ fn is_observed(record: &Record) -> bool {
 /// Returns the event in which a node sent `message`. For a duplicate that an intervention made,
 /// this is the event that sent the original.
 fn origin(trace: &Trace, message: &Message) -> u32 {
-    let is_injected = trace.record(message.sent_by).kind == RecordKind::Fate;
+    let is_injected = trace.record(message.sent_by).kind == RecordKind::MessageFault;
     let original = message.copy_of.filter(|_| is_injected);
     original
         .and_then(|id| trace.messages.get(id as usize))

@@ -93,7 +93,7 @@ pub(crate) struct EventFacts<'m> {
     pub(crate) sent: u32,
     pub(crate) took_effect: bool,
     pub(crate) fault: Option<&'m Fault>,
-    pub(crate) fate: Option<MessageFault>,
+    pub(crate) message_fault: Option<MessageFault>,
     /// A hash of the states of the nodes that the event may have changed.
     pub(crate) states: u64,
 }
@@ -102,12 +102,12 @@ impl Fingerprint for EventFacts<'_> {
     fn feed(&self, hasher: &mut FastHasher) {
         (self.time, self.kind, self.node, self.cause).feed(hasher);
         (self.message, self.sent, self.took_effect).feed(hasher);
-        (self.fault, self.fate, self.states).feed(hasher);
+        (self.fault, self.message_fault, self.states).feed(hasher);
     }
 }
 
 fingerprints! {
-    enum RecordKind { Start, Deliver, Lost, Timer, Forced, Command, Fault, Fate }
+    enum RecordKind { Start, Deliver, Lost, Timer, Forced, Command, Fault, MessageFault }
 }
 
 /// The result of comparing a shared link's digest with the run that the link produced.

@@ -47,7 +47,7 @@ pub enum RecordKind {
     /// A fault is injected or repaired.
     Fault,
     /// A message fault is injected, such as dropping or holding a message.
-    Fate,
+    MessageFault,
 }
 
 impl RecordKind {

@@ -252,7 +252,7 @@ fn kind(word: &str) -> Option<RecordKind> {
         "forced" => RecordKind::Forced,
         "command" => RecordKind::Command,
         "fault" => RecordKind::Fault,
-        "fate" => RecordKind::Fate,
+        "fate" => RecordKind::MessageFault,
         _ => return None,
     })
 }

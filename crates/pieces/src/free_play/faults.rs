@@ -71,7 +71,7 @@ impl MessageFaults {
         waiting: fn(MessageName) -> &'static str,
     ) -> Vec<(EntryId, &'m P::Message, MessageFault)> {
         let mut hits = Vec::new();
-        if let (Some((name, fault)), Some(entry)) = (now.step.fate, journal.action())
+        if let (Some((name, fault)), Some(entry)) = (now.step.message_fault, journal.action())
             && now.step.applied.outcome == Outcome::Done
         {
             match now.step.envelope {

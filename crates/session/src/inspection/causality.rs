@@ -122,7 +122,7 @@ fn crosses(trace: &Trace, before: u32, after: u32) -> bool {
 fn is_via_person(trace: &Trace, before: u32, after: u32) -> bool {
     let is_intervention = matches!(
         trace.record(after).kind,
-        RecordKind::Command | RecordKind::Fault | RecordKind::Fate
+        RecordKind::Command | RecordKind::Fault | RecordKind::MessageFault
     );
     is_intervention && crosses(trace, before, after)
 }

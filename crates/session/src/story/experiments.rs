@@ -41,7 +41,7 @@ pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Exper
 fn first_own_event(trace: &Trace) -> Option<u32> {
     let own =
         trace.interventions.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
-    let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::Fate;
+    let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::MessageFault;
     let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
 }

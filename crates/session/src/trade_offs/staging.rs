@@ -114,7 +114,7 @@ pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
             .intervention
             .map(|intervention| trace.interventions[intervention as usize].source);
         match record.kind {
-            RecordKind::Fault | RecordKind::Fate => true,
+            RecordKind::Fault | RecordKind::MessageFault => true,
             RecordKind::Command => {
                 trace.live().is_none() || matches!(source, Some(Source::Link(_)))
             }

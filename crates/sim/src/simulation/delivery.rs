@@ -109,12 +109,12 @@ impl<P: Protocol> Simulation<'_, P> {
         }
         let default_faults =
             if self.holds_new_messages { vec![MessageFault::Hold] } else { Vec::new() };
-        for fate in self.pending_faults.remove(&name).unwrap_or(default_faults) {
-            if fate == MessageFault::Drop {
+        for message_fault in self.pending_faults.remove(&name).unwrap_or(default_faults) {
+            if message_fault == MessageFault::Drop {
                 self.envelopes[id as usize].pending_loss = Some(Loss::Dropped);
-                self.record_disturbance(id, fate);
+                self.record_disturbance(id, message_fault);
             } else {
-                sent.extend(self.apply_fault_to_copy(id, fate));
+                sent.extend(self.apply_fault_to_copy(id, message_fault));
             }
         }
     }
@@ -153,11 +153,11 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn apply_message_fault(
         &mut self,
         name: MessageName,
-        fate: MessageFault,
+        message_fault: MessageFault,
     ) -> (Outcome, Vec<u32>) {
         let sent = self.ordinals.get(&(name.from, name.to)).copied().unwrap_or(0);
         if name.ordinal > sent {
-            self.pending_faults.entry(name).or_default().push(fate);
+            self.pending_faults.entry(name).or_default().push(message_fault);
             return (Outcome::Done, Vec::new());
         }
         let is_pending = |envelope: &Envelope<P>| {
@@ -172,26 +172,30 @@ impl<P: Protocol> Simulation<'_, P> {
         // A fault normally applies to every copy of the message, but `Duplicate` applies to only
         // one. Otherwise each such fault would double the copies, and twenty of them would create a
         // million messages.
-        let limit = if fate == MessageFault::Duplicate { 1 } else { ids.len() };
+        let limit = if message_fault == MessageFault::Duplicate { 1 } else { ids.len() };
         let copies = ids
             .into_iter()
             .take(limit)
-            .filter_map(|id| self.apply_fault_to_copy(id, fate))
+            .filter_map(|id| self.apply_fault_to_copy(id, message_fault))
             .collect();
         (Outcome::Done, copies)
     }
 
-    /// Applies the fault `fate` to the in-flight message with index `id`. Returns the index of the
-    /// duplicate, if it makes one.
-    pub(super) fn apply_fault_to_copy(&mut self, id: u32, fate: MessageFault) -> Option<u32> {
+    /// Applies the fault `message_fault` to the in-flight message with index `id`. Returns the
+    /// index of the duplicate, if it makes one.
+    pub(super) fn apply_fault_to_copy(
+        &mut self,
+        id: u32,
+        message_fault: MessageFault,
+    ) -> Option<u32> {
         let now = self.now;
         let old = self.envelopes[id as usize].clone();
-        if fate != MessageFault::Duplicate
+        if message_fault != MessageFault::Duplicate
             && let Some(key) = self.envelopes[id as usize].key.take()
         {
             self.queue.remove(&key);
         }
-        match fate {
+        match message_fault {
             MessageFault::Drop => {
                 self.envelopes[id as usize].journey =
                     DeliveryStatus::Lost(self.steps, Loss::Dropped);
@@ -212,11 +216,11 @@ impl<P: Protocol> Simulation<'_, P> {
                 self.envelopes[copy as usize].sent = now;
                 self.envelopes[copy as usize].sent_by = self.steps;
                 self.schedule_delivery(copy, now.after(latency));
-                self.record_disturbance(copy, fate);
+                self.record_disturbance(copy, message_fault);
                 return Some(copy);
             }
         }
-        self.record_disturbance(id, fate);
+        self.record_disturbance(id, message_fault);
         None
     }
 

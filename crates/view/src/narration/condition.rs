@@ -14,7 +14,7 @@ const KINDS: [(&str, RecordKind); 7] = [
     ("forced", RecordKind::Forced),
     ("command", RecordKind::Command),
     ("fault", RecordKind::Fault),
-    ("fate", RecordKind::Fate),
+    ("fate", RecordKind::MessageFault),
 ];
 
 const FAULTS: [(&str, FaultKind); 8] = [
@@ -72,7 +72,7 @@ impl Condition {
             "fact" => Test::Fact(id),
             "gets" => Test::Message(RecordKind::Deliver, id),
             "loses" => Test::Message(RecordKind::Lost, id),
-            "meets" => Test::Message(RecordKind::Fate, id),
+            "meets" => Test::Message(RecordKind::MessageFault, id),
             "sends" => Test::Sends(id),
             "line" => Test::Reaches(line().without(trace.algorithm.off)),
             "reaches" => Test::Reaches(line()),
@@ -111,7 +111,7 @@ impl Test {
         match *self {
             Test::Kind(kind) => record.kind == kind,
             Test::Fault(kind) => {
-                matches!(record.kind, RecordKind::Fault | RecordKind::Fate)
+                matches!(record.kind, RecordKind::Fault | RecordKind::MessageFault)
                     && trace.fault_kind(event) == Some(kind)
             }
             Test::Fact(id) => record.notes.iter().any(|note| id.is_empty() || note.fact == id),

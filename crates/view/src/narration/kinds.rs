@@ -36,7 +36,7 @@ pub fn is_periodic(trace: &Trace, event: u32) -> bool {
 
 /// Whether `record` is a request or a fault, which no earlier picture announces.
 pub fn is_intervention(record: &Record) -> bool {
-    matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::Fate)
+    matches!(record.kind, RecordKind::Command | RecordKind::Fault | RecordKind::MessageFault)
 }
 
 /// Whether `event` is a request or a fault without effect.

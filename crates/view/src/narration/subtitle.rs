@@ -73,7 +73,7 @@ impl Row {
         let drawn = change.drawn;
         let is_visible = match trace.record(event).kind {
             RecordKind::Fault => !is_scheduled_crash(trace, event),
-            RecordKind::Lost | RecordKind::Fate => change.changes_items || drawn.message,
+            RecordKind::Lost | RecordKind::MessageFault => change.changes_items || drawn.message,
             _ => change.is_step(),
         };
         let is_drawn = |placeholder: &str| match placeholder {

@@ -273,8 +273,8 @@ pub(super) fn is_moving_dot(capsule: &Capsule) -> bool {
 fn moves_label(record: &Record, before: &Scene, after: &Scene) -> bool {
     let all = before.capsules.iter().chain(&after.capsules);
     all.filter(|capsule| capsule.form != Form::Dot).any(|Capsule { flight, .. }| {
-        let is_only_delayed =
-            record.kind == RecordKind::Fate && matches!(flight.progress, Progress::Moving(_));
+        let is_only_delayed = record.kind == RecordKind::MessageFault
+            && matches!(flight.progress, Progress::Moving(_));
         record.sent.contains(&flight.id) || record.message == Some(flight.id) && !is_only_delayed
     })
 }

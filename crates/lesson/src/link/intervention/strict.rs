@@ -166,9 +166,13 @@ impl Parser<'_> {
         Ok(MessageName { from: self.node(from)?, to: self.node(to)?, ordinal })
     }
 
-    fn message_fault(&self, rest: &str, fate: MessageFault) -> Result<AnyIntervention, String> {
+    fn message_fault(
+        &self,
+        rest: &str,
+        message_fault: MessageFault,
+    ) -> Result<AnyIntervention, String> {
         let (ends, ordinal) = rest.split_once('.').unwrap_or((rest, ""));
-        Ok(AnyIntervention::Message(self.message_name(ends, ordinal)?, fate))
+        Ok(AnyIntervention::Message(self.message_name(ends, ordinal)?, message_fault))
     }
 
     fn delay(&self, rest: &str) -> Result<AnyIntervention, String> {

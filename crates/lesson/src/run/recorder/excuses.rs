@@ -74,7 +74,7 @@ pub(super) fn is_harmful<P: Protocol>(intervention: &Intervention<P>) -> bool {
     match intervention {
         Intervention::Command(..) => false,
         Intervention::Fault(fault) => Suspect::of(fault).is_some(),
-        Intervention::Fate(_, fault) => *fault != MessageFault::Deliver,
+        Intervention::MessageFault(_, fault) => *fault != MessageFault::Deliver,
     }
 }
 

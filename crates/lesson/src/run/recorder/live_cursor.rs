@@ -131,8 +131,10 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
 
     /// Adds the feed's entry for a `step` that carries out a line of the story's script.
     fn add_script_entry(&mut self, step: &Step<L>) -> Option<EntryId> {
-        let intervention = match (step.fate, &step.event) {
-            (Some((message, fate)), _) => Intervention::Fate(message, fate),
+        let intervention = match (step.message_fault, &step.event) {
+            (Some((message, message_fault)), _) => {
+                Intervention::MessageFault(message, message_fault)
+            }
             (_, Some(Event::Command { node, command })) => {
                 Intervention::Command(*node, command.clone())
             }

@@ -44,7 +44,7 @@ pub(super) enum StepKind<'m> {
 
 impl<'m> StepSummary<'m> {
     pub(super) fn of<P: Protocol>(step: &'m Step<P>) -> StepSummary<'m> {
-        let kind = match (&step.event, step.fate) {
+        let kind = match (&step.event, step.message_fault) {
             (Some(Event::Start), _) => StepKind::Start,
             (Some(Event::Deliver { from, to, message }), _) => {
                 StepKind::Deliver(*from, *to, message)
@@ -53,7 +53,9 @@ impl<'m> StepSummary<'m> {
             (Some(Event::Forced { node, .. }), _) => StepKind::Fsync(*node),
             (Some(Event::Command { node, command }), _) => StepKind::Command(*node, command),
             (Some(Event::Fault(fault)), _) => StepKind::Fault(fault),
-            (None, Some((message, fate))) => StepKind::MessageFault(message, fate),
+            (None, Some((message, message_fault))) => {
+                StepKind::MessageFault(message, message_fault)
+            }
             (None, None) => unreachable!("a step is an event or a message fault"),
         };
         StepSummary {
@@ -78,7 +80,7 @@ impl<'m> StepSummary<'m> {
     /// Returns the kind of the step, and the node at which it happened.
     pub(super) fn kind_and_node(&self) -> (RecordKind, Option<NodeId>) {
         match self.kind {
-            StepKind::MessageFault(..) => (RecordKind::Fate, None),
+            StepKind::MessageFault(..) => (RecordKind::MessageFault, None),
             StepKind::Start => (RecordKind::Start, None),
             StepKind::Deliver(_, to, _) => match self.outcome {
                 Outcome::Lost(_) => (RecordKind::Lost, Some(to)),
@@ -95,9 +97,9 @@ impl<'m> StepSummary<'m> {
     /// states of the nodes that the step may have changed.
     pub(super) fn facts(&self, states: u64) -> EventFacts<'m> {
         let (kind, node) = self.kind_and_node();
-        let (fault, fate) = match self.kind {
+        let (fault, message_fault) = match self.kind {
             StepKind::Fault(fault) => (Some(fault), None),
-            StepKind::MessageFault(_, fate) => (None, Some(fate)),
+            StepKind::MessageFault(_, message_fault) => (None, Some(message_fault)),
             _ => (None, None),
         };
         EventFacts {
@@ -109,7 +111,7 @@ impl<'m> StepSummary<'m> {
             sent: self.sent.len() as u32,
             took_effect: self.outcome == Outcome::Done,
             fault,
-            fate,
+            message_fault,
             states,
         }
     }
@@ -147,11 +149,14 @@ impl<'m> StepSummary<'m> {
             StepKind::Fault(fault) => {
                 text::with_effect(text::describe_fault(devices, fault, cast), why)
             }
-            StepKind::MessageFault(message, fate) if self.message.is_none() => {
-                text::with_effect(text::describe_future_message_fault(message, fate, cast), why)
+            StepKind::MessageFault(message, message_fault) if self.message.is_none() => {
+                text::with_effect(
+                    text::describe_future_message_fault(message, message_fault, cast),
+                    why,
+                )
             }
-            StepKind::MessageFault(message, fate) => {
-                text::with_effect(text::describe_message_fault(message, fate, cast), why)
+            StepKind::MessageFault(message, message_fault) => {
+                text::with_effect(text::describe_message_fault(message, message_fault, cast), why)
             }
         }
     }

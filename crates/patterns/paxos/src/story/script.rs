@@ -26,7 +26,7 @@ pub(crate) fn script(settings: &Settings) -> Vec<Cue<Paxos>> {
     if !settings.is_paxos() {
         return cues;
     }
-    let fault = |message, fault| Cue::at(Time(0), Intervention::Fate(message, fault));
+    let fault = |message, fault| Cue::at(Time(0), Intervention::MessageFault(message, fault));
     for to in acceptors(settings.n).skip(settings.q2.into()) {
         cues.push(fault(MessageName { from: MIA, to, ordinal: 2 }, LATE));
     }

@@ -338,7 +338,7 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
             _ => {
                 let name = MessageName { from: other, to: one, ordinal: 1 + roll(60) as u32 };
                 let late = MessageFault::Delay(Span::ms(roll(200)));
-                interventions.push((Time(0), Intervention::Fate(name, late)));
+                interventions.push((Time(0), Intervention::MessageFault(name, late)));
             }
         }
     }

@@ -212,7 +212,8 @@ impl<'r> Nemesis<'r> {
                 && self.favorite.is_some_and(|id| id != name.from);
             let is_internal = name.from.max(name.to).0 < self.raft.nodes;
             if is_rival || is_internal && self.one_in(self.hold_one_in) {
-                self.plan.push((now.step.time, Intervention::Fate(name, MessageFault::Hold)));
+                self.plan
+                    .push((now.step.time, Intervention::MessageFault(name, MessageFault::Hold)));
                 self.held.push(name);
             }
         }
@@ -223,7 +224,7 @@ impl<'r> Nemesis<'r> {
         for name in std::mem::take(&mut self.held) {
             if self.one_in(one_in) {
                 let due = self.soon_after(time, 3);
-                self.plan.push((due, Intervention::Fate(name, MessageFault::Deliver)));
+                self.plan.push((due, Intervention::MessageFault(name, MessageFault::Deliver)));
             } else {
                 self.held.push(name);
             }

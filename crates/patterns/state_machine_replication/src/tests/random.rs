@@ -85,7 +85,7 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
         _ => {
             let name = MessageName { from: node, to: other, ordinal: rng.between(1, 60) };
             let late = MessageFault::Delay(Span::ms(u64::from(rng.below(400))));
-            Intervention::Fate(
+            Intervention::MessageFault(
                 name,
                 *rng.pick(&[MessageFault::Drop, MessageFault::Duplicate, late]),
             )

@@ -79,7 +79,7 @@ fn ends_message(trace: &Trace, event: u32, ends: &str) -> bool {
     let Some((id, (from, to))) = record.message.zip(ends.split_once('-')) else { return false };
     let name = trace.messages[id as usize].name;
     let is_named = trace.node(from) == Some(name.from) && trace.node(to) == Some(name.to);
-    is_named && record.kind != RecordKind::Fate
+    is_named && record.kind != RecordKind::MessageFault
 }
 
 fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {

@@ -132,7 +132,7 @@ impl Session {
                 }
                 // Injecting a message fault shows nothing by itself, so it does not extend the
                 // setup. Its effect comes in a later event.
-                RecordKind::Fate => false,
+                RecordKind::MessageFault => false,
                 _ => record.intervention.is_some_and(is_given),
             };
             if belongs {

@@ -258,7 +258,7 @@ impl Play<FailureDetector> for FreePlay {
     }
 
     fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
-        if now.step.fate.is_some() {
+        if now.step.message_fault.is_some() {
             let text = "A failure detector cannot tell a late or lost message from a crash.";
             journal.tell(journal.action(), text);
         }

@@ -209,7 +209,7 @@ impl Requests {
         if is_lost && matches!(moment.command(), Some((_, Command::Ask | Command::Sell(_)))) {
             journal.tell(journal.action(), "The manager's laptop is down, so nothing is sent.");
         }
-        let is_dropped = matches!(step.fate, Some((_, MessageFault::Drop)));
+        let is_dropped = matches!(step.message_fault, Some((_, MessageFault::Drop)));
         let lost = step.envelope.filter(|_| is_lost || is_dropped);
         let sale = lost.and_then(|id| match moment.envelopes[id as usize].message {
             Message::Sell { number, .. } => Some((number, "The order was lost on its way.")),

@@ -100,7 +100,7 @@ impl Play<Idempotency> for FreePlay {
             Intervention::Fault(Fault::Cut(pairs)) if pairs[..] == [(SERVICE, ANA)] => {
                 "blocked the replies to Ana’s phone"
             }
-            Intervention::Fate(message, fate) => match (message.from, message.to, fate) {
+            Intervention::MessageFault(message, fate) => match (message.from, message.to, fate) {
                 (ANA, _, MessageFault::Drop) => "dropped a request",
                 (ANA, _, MessageFault::Duplicate) => "doubled a request",
                 (_, ANA, MessageFault::Drop) => "dropped a reply",

@@ -81,7 +81,7 @@ impl Feed {
             }
             (_, Outcome::Void(_)) => {}
             _ => {
-                if let Some((message, fate)) = now.step.fate {
+                if let Some((message, fate)) = now.step.message_fault {
                     let receiver = actor(now.protocol, message.to);
                     journal.tell(journal.action(), &fate_outcome(&receiver, fate));
                 }

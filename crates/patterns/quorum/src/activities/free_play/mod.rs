@@ -224,7 +224,7 @@ impl Play<Quorum> for FreePlay {
             (Some(Event::Command { node, .. }), Outcome::Lost(_)) => {
                 self.fail(journal.action(), &wording::not_running(*node), journal);
             }
-            (_, Outcome::Done | Outcome::Lost(_)) if step.fate.is_some() => {
+            (_, Outcome::Done | Outcome::Lost(_)) if step.message_fault.is_some() => {
                 journal.tell(journal.action(), &wording::sizes(quorum));
             }
             _ => {}

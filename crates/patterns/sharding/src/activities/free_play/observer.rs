@@ -97,7 +97,7 @@ impl Observer {
             if let Some(Event::Fault(fault)) = &now.step.event {
                 self.on_fault(now, fault, journal);
             }
-            if let Some((_, fate)) = now.step.fate {
+            if let Some((_, fate)) = now.step.message_fault {
                 journal.tell(journal.action(), &describe_fate(now, fate));
             }
         }

@@ -194,7 +194,7 @@ impl Play<Raft> for FreePlay {
             Intervention::Fault(Fault::Pause(id)) if leads(*id) => {
                 Some(format!("paused {}, the leader", text::node(*id)))
             }
-            Intervention::Fault(_) | Intervention::Fate(..) => None,
+            Intervention::Fault(_) | Intervention::MessageFault(..) => None,
         }
     }
 

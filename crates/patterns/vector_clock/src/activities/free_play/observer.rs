@@ -128,7 +128,7 @@ impl Observer {
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let Some(flight) = now.step.envelope else { return };
         let is_void = matches!(now.step.applied.outcome, Outcome::Void(_));
-        let fate = now.step.fate.map(|(_, fate)| fate).filter(|_| !is_void);
+        let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !is_void);
         let to = now.envelopes[flight as usize].name.to;
         if let Some(fate) = fate {
             journal.tell(journal.action(), &say::message_fault(now.protocol, to, fate));

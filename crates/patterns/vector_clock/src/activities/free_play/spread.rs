@@ -93,7 +93,7 @@ impl Open {
             return;
         }
         let is_stopped =
-            matches!(now.step.fate, Some((_, MessageFault::Drop | MessageFault::Hold)));
+            matches!(now.step.message_fault, Some((_, MessageFault::Drop | MessageFault::Hold)));
         if is_stopped || now.step.event.is_some() {
             self.carriers.retain(|id| Some(*id) != now.step.envelope);
         }

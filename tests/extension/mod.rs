@@ -116,7 +116,7 @@ impl Protocol for Ring {
             Input::Command(_) => self.work(node, 1, io),
             Input::Message { message: Token(number), .. } => self.work(node, number, io),
             Input::Timer(_) => self.pass_on(node, io),
-            Input::Boot | Input::Forced(_) => {}
+            Input::Boot | Input::Fsynced(_) => {}
         }
     }
 

@@ -54,7 +54,7 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
                 push_arrival(delivered, &mut actual);
             }
             (RecordKind::Timer, _) => actual.push(format!("{}: a timer", name(record.node))),
-            (RecordKind::Forced, _) => actual.push(format!("{}: a write", name(record.node))),
+            (RecordKind::Fsynced, _) => actual.push(format!("{}: a write", name(record.node))),
             (RecordKind::Fault, _) if settings.iter().any(|set| record.text.contains(set)) => {}
             // A pattern may go on to say in which state its node restarts.
             (RecordKind::Fault, _) => actual.push(match record.text.split_once(" restarts") {

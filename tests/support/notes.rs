@@ -109,7 +109,7 @@ impl Protocol for Notes {
                 }
                 io.send(to, self.note(node));
             }
-            Input::Boot | Input::Timer(_) | Input::Forced(_) => {}
+            Input::Boot | Input::Timer(_) | Input::Fsynced(_) => {}
         }
     }
 

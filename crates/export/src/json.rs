@@ -169,7 +169,7 @@ pub fn kind_word(kind: RecordKind) -> &'static str {
         RecordKind::Deliver => "deliver",
         RecordKind::Lost => "lost",
         RecordKind::Timer => "timer",
-        RecordKind::Forced => "forced",
+        RecordKind::Fsynced => "forced",
         RecordKind::Command => "command",
         RecordKind::Fault => "fault",
         RecordKind::MessageFault => "fate",

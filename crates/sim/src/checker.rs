@@ -259,7 +259,7 @@ impl<P: Protocol> Space for Checker<P> {
         }
         for (id, slot) in (0..).map(NodeId).zip(world.slots()) {
             if let Some(token) = slot.forcing.front() {
-                moves.push(Move::Event(Event::Forced { node: id, token: *token }));
+                moves.push(Move::Event(Event::Fsynced { node: id, token: *token }));
             }
             let may_fire = self.timers && usage.timeouts < self.timeouts;
             let timers = slot.timers.iter().filter(|_| may_fire);
@@ -295,7 +295,7 @@ impl<P: Protocol> Local for Checker<P> {
     }
 
     fn spends(&self, mv: &Move<P>, _: &Applied<P>) -> bool {
-        !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Forced { .. }))
+        !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Fsynced { .. }))
     }
 
     /// Updates the messages in flight and the budgets after a move.

@@ -217,8 +217,8 @@ pub enum Input<P: Protocol> {
     Message { from: NodeId, message: P::Message },
     /// One of the node's timers fired.
     Timer(P::Timer),
-    /// The forced write (fsync) that the node requested with this token is now durable.
-    Forced(u64),
+    /// The fsync that the node requested with this token is now durable.
+    Fsynced(u64),
     /// A user issued a command.
     Command(P::Command),
 }
@@ -232,8 +232,8 @@ pub enum Effect<P: Protocol> {
     Arm { timer: P::Timer, least: Span, most: Span },
     /// Cancels a timer.
     Disarm(P::Timer),
-    /// Requests a forced write (fsync), identified by this token. The node receives
-    /// [`Input::Forced`] once the write is durable.
+    /// Requests an fsync, identified by this token. The node receives
+    /// [`Input::Fsynced`] once the write is durable.
     Force(u64),
     /// Announces an observation, which is shown to the user and recorded in the history.
     Note(P::Note),

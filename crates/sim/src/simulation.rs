@@ -369,7 +369,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
                 self.finish(Some(event), None, Some(armed.cause), None, applied)
             }
             Item::Fsync(PendingFsync { node, token, cause, .. }) => {
-                let event = Event::Forced { node, token };
+                let event = Event::Fsynced { node, token };
                 let applied = self.apply(&event, node);
                 self.finish(Some(event), None, Some(cause), None, applied)
             }

@@ -200,7 +200,7 @@ impl<P: Protocol> TimedChecker<P> {
             Event::Timer { node, timer } => {
                 state.rest_mut().timers.remove(&(*node, *timer));
             }
-            Event::Forced { node, token } => {
+            Event::Fsynced { node, token } => {
                 state.rest_mut().pending_fsyncs.remove(&(*node, *token));
             }
             Event::Command { .. } => state.rest_mut().commands += 1,
@@ -252,7 +252,7 @@ impl<P: Protocol> Space for TimedChecker<P> {
             }
         }
         for (node, token) in state.rest.pending_fsyncs.keys().filter(|(node, _)| up(*node)) {
-            moves.push(Move::Event(Event::Forced { node: *node, token: *token }));
+            moves.push(Move::Event(Event::Fsynced { node: *node, token: *token }));
         }
         let mut previous: Option<&Packet<P::Message>> = None;
         for (packet, _) in state.mail.keys() {

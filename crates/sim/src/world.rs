@@ -65,7 +65,7 @@ pub enum Event<P: Protocol> {
     /// A timer fires.
     Timer { node: NodeId, timer: P::Timer },
     /// An fsync completes.
-    Forced { node: NodeId, token: u64 },
+    Fsynced { node: NodeId, token: u64 },
     /// A user sends a command to a node.
     Command { node: NodeId, command: P::Command },
     /// A fault is injected or repaired.
@@ -79,7 +79,7 @@ impl<P: Protocol> Event<P> {
             Event::Start => None,
             Event::Deliver { to: node, .. }
             | Event::Timer { node, .. }
-            | Event::Forced { node, .. }
+            | Event::Fsynced { node, .. }
             | Event::Command { node, .. } => Some(*node),
             Event::Fault(fault) => fault.node(),
         }
@@ -292,9 +292,9 @@ impl<P: Protocol> World<P> {
                 self.slot_mut(*node).timers.remove(timer);
                 self.step(protocol, *node, Input::Timer(*timer), now, random)
             }
-            Event::Forced { node, token } => {
+            Event::Fsynced { node, token } => {
                 self.slot_mut(*node).forcing.retain(|waiting| waiting != token);
-                self.step(protocol, *node, Input::Forced(*token), now, random)
+                self.step(protocol, *node, Input::Fsynced(*token), now, random)
             }
             Event::Command { node, command } => {
                 self.step(protocol, *node, Input::Command(command.clone()), now, random)

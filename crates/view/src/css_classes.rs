@@ -32,7 +32,7 @@ pub fn kind_class(kind: RecordKind) -> &'static str {
         RecordKind::Deliver => "kind-deliver",
         RecordKind::Lost => "kind-lost",
         RecordKind::Timer => "kind-timer",
-        RecordKind::Forced => "kind-forced",
+        RecordKind::Fsynced => "kind-forced",
         RecordKind::Command => "kind-command",
         RecordKind::Fault => "kind-fault",
         RecordKind::MessageFault => "kind-fate",

@@ -51,7 +51,7 @@ impl Client {
                 io.note(Note::TimedOut(id));
                 self.close(id, io);
             }
-            Input::Boot | Input::Timer(_) | Input::Forced(_) => {}
+            Input::Boot | Input::Timer(_) | Input::Fsynced(_) => {}
         }
     }
 

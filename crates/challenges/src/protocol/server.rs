@@ -82,7 +82,7 @@ impl Server {
                 let (result, handler) = (self.call(protocol, input, io), outline.handler(kind));
                 self.finish(Trigger::Message { from, message }, handler, result, io);
             }
-            Input::Timer(_) | Input::Forced(_) | Input::Command(_) => {}
+            Input::Timer(_) | Input::Fsynced(_) | Input::Command(_) => {}
         }
     }
 

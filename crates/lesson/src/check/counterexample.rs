@@ -82,7 +82,7 @@ impl LinkMove {
                     LinkMove::Deliver(code(*from), code(*to), message.to_string())
                 }
                 Event::Timer { node, .. } => LinkMove::Local(code(*node), RecordKind::Timer),
-                Event::Forced { node, .. } => LinkMove::Local(code(*node), RecordKind::Forced),
+                Event::Fsynced { node, .. } => LinkMove::Local(code(*node), RecordKind::Fsynced),
                 Event::Fault(Fault::Crash(node)) => LinkMove::Fault("crash", code(*node)),
                 Event::Fault(Fault::Restart(node)) => LinkMove::Fault("restart", code(*node)),
                 Event::Fault(Fault::Pause(node)) => LinkMove::Fault("pause", code(*node)),
@@ -145,7 +145,7 @@ struct LinkBuilder<'d> {
 /// arguments. The first slows the disk or clock down, and the second restores its speed.
 fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
     match kind {
-        RecordKind::Forced => ("disk", ["10s", "normal"]),
+        RecordKind::Fsynced => ("disk", ["10s", "normal"]),
         _ => ("clock", ["0,10%", "0,100%"]),
     }
 }

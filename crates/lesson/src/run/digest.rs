@@ -107,7 +107,7 @@ impl Fingerprint for EventFacts<'_> {
 }
 
 fingerprints! {
-    enum RecordKind { Start, Deliver, Lost, Timer, Forced, Command, Fault, MessageFault }
+    enum RecordKind { Start, Deliver, Lost, Timer, Fsynced, Command, Fault, MessageFault }
 }
 
 /// The result of comparing a shared link's digest with the run that the link produced.

@@ -41,7 +41,7 @@ pub enum RecordKind {
     /// A timer fires.
     Timer,
     /// An fsync completes.
-    Forced,
+    Fsynced,
     /// A client command is issued.
     Command,
     /// A fault is injected or repaired.
@@ -53,8 +53,8 @@ pub enum RecordKind {
 impl RecordKind {
     /// Whether an event of this kind runs the protocol's code at its node.
     pub fn is_a_step(self) -> bool {
-        use RecordKind::{Command, Deliver, Forced, Timer};
-        matches!(self, Deliver | Timer | Forced | Command)
+        use RecordKind::{Command, Deliver, Fsynced, Timer};
+        matches!(self, Deliver | Timer | Fsynced | Command)
     }
 }
 

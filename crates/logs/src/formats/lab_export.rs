@@ -249,7 +249,7 @@ fn kind(word: &str) -> Option<RecordKind> {
         "deliver" => RecordKind::Deliver,
         "lost" => RecordKind::Lost,
         "timer" => RecordKind::Timer,
-        "forced" => RecordKind::Forced,
+        "forced" => RecordKind::Fsynced,
         "command" => RecordKind::Command,
         "fault" => RecordKind::Fault,
         "fate" => RecordKind::MessageFault,

@@ -64,7 +64,7 @@ fn wait_before<L: Lesson>(
     }
     let obstacle = match record.kind {
         RecordKind::Deliver => hindrance(run, &trace.messages[record.message? as usize], step),
-        RecordKind::Forced => {
+        RecordKind::Fsynced => {
             let mut slow = trace.stretches.iter().filter(|it| it.kind == StretchKind::Slow(node));
             let overlaps = slow.any(|it| it.from < step && it.to.is_none_or(|end| end > cause));
             overlaps.then_some(Obstacle::SlowDisk(node))

@@ -120,7 +120,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         self.push_effect(Effect::Disarm(timer));
     }
 
-    /// Requests a forced write (fsync), identified by `token`. Tokens must be unique among a node's
+    /// Requests an fsync, identified by `token`. Tokens must be unique among a node's
     /// pending writes.
     pub fn force(&mut self, token: u64) {
         self.push_effect(Effect::Force(token));

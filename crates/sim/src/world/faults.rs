@@ -63,7 +63,7 @@ impl<P: Protocol> World<P> {
     /// Crashes a node, and returns the random values that were drawn.
     ///
     /// A random number of the node's oldest pending fsyncs still reach the disk. The node
-    /// handles `Input::Forced` for each of them, so that its state records the write as durable.
+    /// handles `Input::Fsynced` for each of them, so that its state records the write as durable.
     /// The effects of those steps are discarded.
     pub(super) fn crash(
         &mut self,
@@ -80,7 +80,7 @@ impl<P: Protocol> World<P> {
             rolls.push(kept);
             for token in forcing.into_iter().take(kept as usize) {
                 let mut io = Context::at(protocol, id, &slot.clock, now, random);
-                protocol.step(&mut slot.node, Input::Forced(token), &mut io);
+                protocol.step(&mut slot.node, Input::Fsynced(token), &mut io);
                 rolls.extend(io.into_effects().1);
             }
         }

@@ -132,7 +132,7 @@ fn marker(
         (RecordKind::Lost, _) => symbols::cross(origin, r, "cross"),
         (RecordKind::Deliver, _) => symbols::role_mark(role.unwrap_or(MessageRole::Request), r),
         (RecordKind::Timer, _) => symbols::disc(r * 0.9, "mark"),
-        (RecordKind::Forced, _) => symbols::bar(r, "mark"),
+        (RecordKind::Fsynced, _) => symbols::bar(r, "mark"),
         (RecordKind::Command | RecordKind::MessageFault, _) => symbols::square(r * 0.9, "mark"),
         (RecordKind::Start, _) => {
             Shape::path(PathData::default().move_to(0.0, -r * 1.4).down(r * 2.8), "mark")

@@ -64,7 +64,7 @@ fn main_messages(trace: &Trace, from: u32, to: u32) -> SortedSet<u32> {
 fn request_of<'t>(trace: &'t Trace, message: &'t Message) -> &'t Message {
     let mut record = trace.record(message.sent_by);
     // A reply may have waited for an fsync.
-    if let (RecordKind::Forced, Some(cause)) = (record.kind, record.cause) {
+    if let (RecordKind::Fsynced, Some(cause)) = (record.kind, record.cause) {
         record = trace.record(cause);
     }
     let received = record.message.filter(|_| message.look == MessageRole::Answer);

@@ -11,7 +11,7 @@ const KINDS: [(&str, RecordKind); 7] = [
     ("deliver", RecordKind::Deliver),
     ("lost", RecordKind::Lost),
     ("timer", RecordKind::Timer),
-    ("forced", RecordKind::Forced),
+    ("forced", RecordKind::Fsynced),
     ("command", RecordKind::Command),
     ("fault", RecordKind::Fault),
     ("fate", RecordKind::MessageFault),

@@ -158,7 +158,7 @@ fn step_hit<'t>(trace: &'t Trace, stretch: &Stretch, event: u32) -> Option<Hit<'
         RecordKind::Command if stretch.kind == StretchKind::Down(node) => {
             Some(Hit::Refused(node, &trace.interventions[record.intervention? as usize]))
         }
-        RecordKind::Forced if stretch.kind == StretchKind::Slow(node) => Some(Hit::Written(node)),
+        RecordKind::Fsynced if stretch.kind == StretchKind::Slow(node) => Some(Hit::Written(node)),
         _ => None,
     }
 }

@@ -175,7 +175,7 @@ impl NoChange<'_> {
 
     fn idle_disk(&self, stretch: &Stretch, node: NodeId) -> String {
         let name = self.texts.noun(node);
-        let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Forced);
+        let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Fsynced);
         let mut own = writes.filter(|it| it.node == Some(node));
         if own.clone().next().is_none() {
             format!("No step of {name} waits for a disk in this simulated run.")

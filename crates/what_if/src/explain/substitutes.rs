@@ -119,7 +119,7 @@ fn goes_on(trace: &Trace, baseline: &Trace, node: NodeId) -> bool {
 /// One event may send different requests.
 fn request_of(trace: &Trace, reply: &Message) -> Option<(u32, String)> {
     let mut step = trace.record(reply.sent_by);
-    if step.kind == RecordKind::Forced {
+    if step.kind == RecordKind::Fsynced {
         step = trace.record(step.cause?);
     }
     let request = &trace.messages[step.message? as usize];

@@ -62,7 +62,7 @@ pub fn run_probe<L: Lesson>(
     Plan::new(&lesson, link).schedule(&mut simulation);
     while let Ok(step) = simulation.step() {
         let (kind, node) = StepSummary::of(&step).kind_and_node();
-        let is_local = matches!(kind, RecordKind::Timer | RecordKind::Forced);
+        let is_local = matches!(kind, RecordKind::Timer | RecordKind::Fsynced);
         let local_event = node.filter(|_| is_local).map(|node| (node, kind));
         if !keep_going(ProbeEvent { time: step.time, local_event }) {
             break;

@@ -50,7 +50,7 @@ impl<'m> StepSummary<'m> {
                 StepKind::Deliver(*from, *to, message)
             }
             (Some(Event::Timer { node, timer }), _) => StepKind::Timer(*node, timer),
-            (Some(Event::Forced { node, .. }), _) => StepKind::Fsync(*node),
+            (Some(Event::Fsynced { node, .. }), _) => StepKind::Fsync(*node),
             (Some(Event::Command { node, command }), _) => StepKind::Command(*node, command),
             (Some(Event::Fault(fault)), _) => StepKind::Fault(fault),
             (None, Some((message, message_fault))) => {
@@ -87,7 +87,7 @@ impl<'m> StepSummary<'m> {
                 _ => (RecordKind::Deliver, Some(to)),
             },
             StepKind::Timer(node, _) => (RecordKind::Timer, Some(node)),
-            StepKind::Fsync(node) => (RecordKind::Forced, Some(node)),
+            StepKind::Fsync(node) => (RecordKind::Fsynced, Some(node)),
             StepKind::Command(node, _) => (RecordKind::Command, Some(node)),
             StepKind::Fault(fault) => (RecordKind::Fault, fault.node()),
         }

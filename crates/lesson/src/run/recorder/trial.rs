@@ -178,7 +178,7 @@ impl<L: Lesson> TypedTrial<'_, L> {
             Some(Event::Deliver { to, .. }) => Some(*to),
             Some(
                 Event::Timer { node, .. }
-                | Event::Forced { node, .. }
+                | Event::Fsynced { node, .. }
                 | Event::Command { node, .. },
             ) => Some(*node),
             _ => None,

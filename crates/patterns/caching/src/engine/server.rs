@@ -49,7 +49,7 @@ impl Server {
             Input::Command(command) => self.on_command(settings, command, io),
             Input::Message { message, .. } => self.on_reply(settings, message, io),
             Input::Timer(timer) => self.on_timer(settings, timer, io),
-            Input::Boot | Input::Forced(_) => {}
+            Input::Boot | Input::Fsynced(_) => {}
         }
     }
 

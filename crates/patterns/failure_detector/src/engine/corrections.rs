@@ -20,7 +20,7 @@ pub(crate) fn is_corrected(now: &Now<'_>) -> bool {
         Some(
             Event::Deliver { to: id, .. }
             | Event::Timer { node: id, .. }
-            | Event::Forced { node: id, .. }
+            | Event::Fsynced { node: id, .. }
             | Event::Command { node: id, .. }
             | Event::Fault(Fault::Restart(id)),
         ),

@@ -102,7 +102,7 @@ impl FailureDetector {
                 Input::Message { from, message } => inbox.push((from, message)),
                 Input::Timer(Timer::Awake) => self.resume(monitor, io),
                 Input::Command(_) => io.note(Note::Idle),
-                Input::Boot | Input::Timer(_) | Input::Forced(_) => {}
+                Input::Boot | Input::Timer(_) | Input::Fsynced(_) => {}
             }
             return;
         }
@@ -129,7 +129,7 @@ impl FailureDetector {
                 io.note(Note::Collecting { span });
             }
             Input::Command(_) => io.note(Note::Idle),
-            Input::Timer(_) | Input::Forced(_) => {}
+            Input::Timer(_) | Input::Fsynced(_) => {}
         }
         monitor.read_clocks(io);
     }

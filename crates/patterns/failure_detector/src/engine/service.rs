@@ -95,7 +95,7 @@ impl FailureDetector {
                 io.note(Note::Collecting { span });
             }
             Input::Command(_) => io.note(Note::Idle),
-            Input::Timer(_) | Input::Message { .. } | Input::Forced(_) => {}
+            Input::Timer(_) | Input::Message { .. } | Input::Fsynced(_) => {}
         }
     }
 

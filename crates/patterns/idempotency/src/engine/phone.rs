@@ -89,7 +89,7 @@ impl Phone {
                     self.purchase(request.key.purchase.number).confirm(io);
                 }
             }
-            Input::Timer(_) | Input::Message { .. } | Input::Forced(_) => {}
+            Input::Timer(_) | Input::Message { .. } | Input::Fsynced(_) => {}
         }
     }
 

@@ -89,7 +89,7 @@ impl Service {
                 self.replies.remove(&key);
                 io.note(Note::Expires(key));
             }
-            Input::Timer(_) | Input::Message { .. } | Input::Command(_) | Input::Forced(_) => {}
+            Input::Timer(_) | Input::Message { .. } | Input::Command(_) | Input::Fsynced(_) => {}
         }
     }
 

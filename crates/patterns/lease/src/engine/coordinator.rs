@@ -160,7 +160,7 @@ impl Lease {
                 coordinator.table = LeaseRecord::Free;
                 self.notify_waiters(coordinator, io);
             }
-            Input::Forced(token) => self.on_durable(coordinator, token, io),
+            Input::Fsynced(token) => self.on_durable(coordinator, token, io),
             Input::Boot | Input::Timer(_) | Input::Command(_) => {}
         }
     }

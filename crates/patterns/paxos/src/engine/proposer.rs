@@ -65,7 +65,7 @@ impl Proposer {
             Input::Message { from, message } => self.on_reply(settings, from, message, io),
             Input::Timer(Timer::Timeout(car)) => self.abandon(settings, car, 0, io),
             Input::Timer(Timer::Backoff(car)) => self.retry(settings, car, io),
-            Input::Boot | Input::Forced(_) => {}
+            Input::Boot | Input::Fsynced(_) => {}
         }
     }
 

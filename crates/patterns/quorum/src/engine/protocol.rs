@@ -59,7 +59,7 @@ impl Protocol for Quorum {
             Input::Timer(Timer::Handoff(number)) => self.hand_off(clinic, number, io),
             Input::Timer(Timer::Replay) => self.deliver_hints(clinic, io),
             Input::Timer(Timer::AntiEntropy) => self.run_anti_entropy(clinic, io),
-            Input::Forced(_) => {}
+            Input::Fsynced(_) => {}
         }
     }
 

@@ -23,7 +23,7 @@ impl Raft {
     ) {
         match input {
             Input::Boot => self.handle_boot(s, io),
-            Input::Forced(_) => self.finish_write(s, io),
+            Input::Fsynced(_) => self.finish_write(s, io),
             Input::Command(Command::Damage) => self.damage(s, io),
             Input::Command(Command::Repair) => self.repair(s, io),
             Input::Command(Command::Reconfigure(change)) => {

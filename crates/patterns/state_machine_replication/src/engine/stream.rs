@@ -59,7 +59,7 @@ impl Raft {
                 }
                 _ => {}
             },
-            Input::Forced(_) | Input::Command(_) => {}
+            Input::Fsynced(_) | Input::Command(_) => {}
         }
     }
 

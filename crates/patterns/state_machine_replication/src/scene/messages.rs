@@ -267,7 +267,7 @@ fn accepted_content(
 ) -> CapsuleContent {
     let record = ctx.shot.trace.record(sent.sent_by);
     let has_written =
-        record.kind == RecordKind::Forced || record.notes.iter().any(|it| it.fact == "appends");
+        record.kind == RecordKind::Fsynced || record.notes.iter().any(|it| it.fact == "appends");
     let is_counted = counts.iter().any(|it| it.leader == sent.to && it.index == matched);
     let entry = ctx.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
     match entry.filter(|_| has_written && is_counted) {

@@ -78,7 +78,7 @@ impl TestNode {
     pub(super) fn finish_writes(&mut self) {
         while self.server().writing.is_some() {
             let before = std::mem::take(&mut self.effects);
-            self.step(Input::Forced(0));
+            self.step(Input::Fsynced(0));
             self.effects.splice(..0, before);
         }
     }

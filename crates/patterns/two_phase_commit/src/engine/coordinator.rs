@@ -131,7 +131,7 @@ impl TwoPhaseCommit {
         input: Input<Self>,
         io: &mut Context<'_, Self>,
     ) {
-        if !matches!(input, Input::Forced(_)) {
+        if !matches!(input, Input::Fsynced(_)) {
             coordinator.log.drop_removed();
         }
         match input {
@@ -146,7 +146,7 @@ impl TwoPhaseCommit {
             Input::Timer(Timer::Ask(tx)) => self.ask_participants(coordinator, tx, io),
             Input::Timer(Timer::Step(tx)) => self.on_step_timeout(coordinator, tx, io),
             Input::Timer(Timer::Silence(_)) => {}
-            Input::Forced(token) => {
+            Input::Fsynced(token) => {
                 for record in coordinator.log.forced(token) {
                     self.on_coordinator_record_durable(coordinator, &record, io);
                 }

@@ -172,7 +172,7 @@ impl TwoPhaseCommit {
             Input::Timer(Timer::Tally(tx)) => self.apply_termination_rule(bank, tx, io),
             Input::Timer(Timer::Deadline(_) | Timer::Resend(_) | Timer::Step(_))
             | Input::Command(_) => {}
-            Input::Forced(token) => {
+            Input::Fsynced(token) => {
                 for record in bank.log.forced(token) {
                     self.on_bank_record_durable(bank, &record, io);
                 }

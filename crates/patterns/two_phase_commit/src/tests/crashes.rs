@@ -88,7 +88,7 @@ fn every_crash_around_a_forced_write_leaves_what_was_forced() {
         let interventions = "120ms.transfer.C.N2.N1.700~260ms.transfer.C.N1.N2.9000";
         let link = format!("protocol={protocol}&latency=constant&seed={number}&do={interventions}");
         let baseline = run(&link);
-        let writes = baseline.records.iter().filter(|record| record.kind == RecordKind::Forced);
+        let writes = baseline.records.iter().filter(|record| record.kind == RecordKind::Fsynced);
         let mut times: Vec<u64> = writes
             .flat_map(|write| {
                 [baseline.record(write.cause.expect("asked for")).time.0, write.time.0]

@@ -43,7 +43,7 @@ fn check(interventions: &str, min_writes: usize) -> Trace {
     let trace = run(&format!("latency=constant&force=10ms&do={interventions}"));
     let all_overrides = disk_overrides(interventions);
     let mut writes = 0;
-    for record in trace.records.iter().filter(|record| record.kind == RecordKind::Forced) {
+    for record in trace.records.iter().filter(|record| record.kind == RecordKind::Fsynced) {
         let requested_at = trace.record(record.cause.expect("a forced write has a cause")).time.0;
         let node = record.node.expect("a disk is at a node");
         assert_eq!(

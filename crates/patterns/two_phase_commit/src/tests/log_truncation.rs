@@ -16,7 +16,7 @@ use testing::{assert_holds, metric, moments, property_status};
 fn flush_event(query: &str, records: &[&str]) -> Option<u32> {
     let mut found = None;
     moments::<TwoPhaseCommit>(query, |now| {
-        if let Some(Event::Forced { node: COORDINATOR, token }) = now.step.event
+        if let Some(Event::Fsynced { node: COORDINATOR, token }) = now.step.event
             && let Some(written) = now.world.node(COORDINATOR).wal().made_durable_by(token)
             && written.iter().map(ToString::to_string).eq(records.iter().copied())
         {

@@ -103,7 +103,7 @@ fn time_of(trace: &Trace, fact: &str) -> u64 {
 #[track_caller]
 fn commit_point(trace: &Trace) -> u64 {
     let is_coordinator_write = |record: &&lesson::run::trace::Record| {
-        record.kind == RecordKind::Forced && record.node == Some(COORDINATOR)
+        record.kind == RecordKind::Fsynced && record.node == Some(COORDINATOR)
     };
     trace.records.iter().find(is_coordinator_write).expect("the coordinator forces a record").time.0
 }

@@ -54,7 +54,7 @@ impl Harness {
     /// Completes the oldest pending fsync and returns the messages that the node then sends.
     fn forced(&mut self) -> Vec<Message> {
         let token = self.forcing.remove(0);
-        self.step(Input::Forced(token))
+        self.step(Input::Fsynced(token))
     }
 
     fn prepared(protocol: &str) -> Harness {

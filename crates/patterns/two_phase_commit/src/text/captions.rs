@@ -33,7 +33,7 @@ fn handled(now: &Now, event: &Event<TwoPhaseCommit>) -> Option<String> {
         Event::Command { command, .. } => describe_command(command),
         Event::Deliver { from, to, message } => delivery(now, *from, *to, message),
         Event::Timer { node, timer } => timeout(now, *node, *timer) + &effect(now),
-        Event::Forced { node, token } => fsync(now, *node, *token)?,
+        Event::Fsynced { node, token } => fsync(now, *node, *token)?,
         Event::Start | Event::Fault(_) => return None,
     })
 }

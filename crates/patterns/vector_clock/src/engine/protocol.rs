@@ -100,7 +100,7 @@ impl Protocol for VectorClocks {
                 let behind = self.stale_neighbors(server, io.me());
                 self.push(server, behind, io);
             }
-            Input::Forced(_) => {}
+            Input::Fsynced(_) => {}
         }
         self.update_gossip_timer(server, io);
     }

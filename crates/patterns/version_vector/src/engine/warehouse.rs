@@ -112,7 +112,7 @@ impl VersionVectors {
                 self.push(warehouse, behind, io);
             }
             Input::Command(Command::Look(_) | Command::Book(..) | Command::Forget)
-            | Input::Forced(_) => {}
+            | Input::Fsynced(_) => {}
         }
     }
 

@@ -92,7 +92,7 @@ fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {
         (RecordKind::Command, _) => "request",
         (RecordKind::Lost, _) => "loss",
         (RecordKind::Timer, _) => "timer",
-        (RecordKind::Forced, _) => "fsync",
+        (RecordKind::Fsynced, _) => "fsync",
         (_, Some(FaultKind::Restart)) => "restart",
         (_, Some(FaultKind::Pause)) => "pause",
         (_, Some(FaultKind::Resume)) => "resume",

@@ -127,7 +127,7 @@ impl Session {
         for (event, record) in (0..).zip(&trace.records) {
             let belongs = match record.kind {
                 RecordKind::Deliver if record.message.is_some_and(is_delayed) => break,
-                RecordKind::Deliver | RecordKind::Lost | RecordKind::Forced => {
+                RecordKind::Deliver | RecordKind::Lost | RecordKind::Fsynced => {
                     record.cause.is_some_and(|cause| setup.binary_search(&cause).is_ok())
                 }
                 // Injecting a message fault shows nothing by itself, so it does not extend the

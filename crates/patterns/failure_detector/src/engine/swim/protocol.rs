@@ -21,7 +21,7 @@ pub(crate) enum Input {
     Timer(Timer),
     /// The member's new instance number is now on disk. This number distinguishes a member that has
     /// restarted from its earlier instances.
-    Forced(u64),
+    Fsynced(u64),
     /// The user sent a command.
     Command(Command),
 }
@@ -67,7 +67,7 @@ pub(crate) fn step(
                 handler.contact_seed(attempts);
             }
         }
-        Input::Forced(life) => {
+        Input::Fsynced(life) => {
             if let Ok(life) = u32::try_from(life) {
                 handler.start_instance(life);
             }

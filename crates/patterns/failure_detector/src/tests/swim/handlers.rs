@@ -107,7 +107,7 @@ fn a_member_declared_dead_persists_one_new_instance() {
     assert_eq!(fixture.member.incarnation, incarnation(1, 0), "not before it is on the disk");
     let again = fixture.receive_ping(THIRD, &dead);
     assert!(!again.contains(&Effect::Force(2)), "asked for twice");
-    fixture.step(Input::Forced(2));
+    fixture.step(Input::Fsynced(2));
     assert_eq!((fixture.member.incarnation, fixture.member.life_on_disk), (incarnation(2, 0), 2));
     let late = fixture.receive_ping(THIRD, &dead);
     assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old instance");
@@ -125,7 +125,7 @@ fn only_the_instance_number_survives_a_crash() {
     fixture.member = restarted;
     assert_eq!(fixture.step(Input::Boot), [Effect::Force(2)], "silent until that is written");
     assert_eq!(fixture.receive_ping(PEER, &[]), [], "nor does it answer");
-    let effects = fixture.step(Input::Forced(2));
+    let effects = fixture.step(Input::Fsynced(2));
     assert_eq!(sent(&effects), [(PEER, Message::Join { of: incarnation(2, 0) })]);
 }
 

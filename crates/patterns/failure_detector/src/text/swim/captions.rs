@@ -19,7 +19,7 @@ pub(crate) fn caption(now: &Now, event: &Event<FailureDetector>) -> Option<Strin
         Event::Timer { node, timer: message::Timer::Swim(timer) } => {
             member(*node) + timeout(now, *timer)
         }
-        Event::Forced { node, .. } => {
+        Event::Fsynced { node, .. } => {
             member(*node) + " has saved a new instance number on its disk"
         }
         _ => return None,

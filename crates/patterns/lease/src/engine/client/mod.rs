@@ -186,7 +186,7 @@ impl Lease {
             Input::Timer(Timer::Fail) => io.note(Note::Fails),
             Input::Timer(timer) => self.on_update_timer(client, timer, io),
             Input::Command(command) => self.on_command(client, command, io),
-            Input::Forced(_) => {}
+            Input::Fsynced(_) => {}
         }
     }
 

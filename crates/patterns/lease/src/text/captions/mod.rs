@@ -32,7 +32,7 @@ fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
             Some((*to, deliveries::predicate(now, *from, *to, message)))
         }
         Event::Timer { node, timer } => Some((*node, timers::predicate(now, *timer).to_string())),
-        Event::Forced { node, .. } => {
+        Event::Fsynced { node, .. } => {
             Some((*node, " finishes writing a lease to disk".to_string()))
         }
         Event::Fault(Fault::Restart(node)) if requests_lease(now) => {

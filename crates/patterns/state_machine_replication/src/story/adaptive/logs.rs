@@ -246,7 +246,7 @@ fn old_term(now: &Now<'_>) -> Option<String> {
     // only those two kinds of events can match.
     let leader = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
-        Some(Event::Forced { node, .. }) => *node,
+        Some(Event::Fsynced { node, .. }) => *node,
         _ => return None,
     };
     let server = now.world.node(leader).server()?;

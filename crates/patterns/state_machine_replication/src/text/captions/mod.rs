@@ -51,7 +51,7 @@ fn clauses(now: &Now<'_>) -> Option<Clauses> {
         _ if now.step.applied.outcome != Outcome::Done => None,
         Event::Deliver { from, to, message } => Some(deliveries::clauses(now, *from, *to, message)),
         Event::Timer { node, timer } => Some(local::timer(now, *node, *timer)),
-        Event::Forced { node, .. } => Some(local::fsync(now, *node)),
+        Event::Fsynced { node, .. } => Some(local::fsync(now, *node)),
         Event::Start | Event::Fault(_) => None,
     }
 }

@@ -36,7 +36,7 @@ impl TwoPhaseCommit {
                 self.start_ballot(backup, tx, io)
             }
             Input::Timer(_) => {}
-            Input::Forced(token) => {
+            Input::Fsynced(token) => {
                 for record in backup.log.forced(token) {
                     self.on_backup_record_durable(backup, &record, io);
                 }

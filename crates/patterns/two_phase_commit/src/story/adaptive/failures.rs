@@ -19,7 +19,7 @@ pub(super) fn broken_rule(now: &Now) -> Option<String> {
     let line = first_skipped_line(now.protocol, now.step.applied.lines)?;
     let who = match &now.step.event {
         Some(Event::Deliver { to, .. }) => *to,
-        Some(Event::Timer { node, .. } | Event::Forced { node, .. }) => *node,
+        Some(Event::Timer { node, .. } | Event::Fsynced { node, .. }) => *node,
         Some(Event::Fault(Fault::Restart(node))) => *node,
         _ => COORDINATOR,
     };

@@ -33,7 +33,7 @@ pub(crate) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
     match now.step.event {
         // The REFUSED record has just become durable. If the step that started this write was the
         // arrival of a decision request, that request is the reason.
-        Some(Event::Forced { node, .. }) if node == who => {
+        Some(Event::Fsynced { node, .. }) if node == who => {
             let caused_by_request = asked_at(&|step| Some(step) == now.step.cause);
             if caused_by_request {
                 return Some(Refusal::Asked);

@@ -34,7 +34,7 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
 pub(crate) fn commit_point(now: &Now) -> Option<String> {
     // Only a completed write or a crash can be the commit point. A crash counts because the disk
     // may finish a write in progress as its node goes down.
-    if !matches!(now.step.event, Some(Event::Forced { .. })) && crashed(now).is_none() {
+    if !matches!(now.step.event, Some(Event::Fsynced { .. })) && crashed(now).is_none() {
         return None;
     }
     let (tx, _) = now.world.history().transactions().find(|(tx, _)| is_chosen(now.world, *tx))?;

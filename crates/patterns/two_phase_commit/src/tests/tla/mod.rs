@@ -94,7 +94,7 @@ impl Model {
         let node = &mut engine.nodes[id.index()];
         let (mut sent, mut forced) = self.step(node, id, input);
         while let Some(token) = forced.pop() {
-            let (more, again) = self.step(node, id, Input::Forced(token));
+            let (more, again) = self.step(node, id, Input::Fsynced(token));
             sent.extend(more);
             forced.extend(again);
         }
@@ -217,7 +217,7 @@ impl Model {
             }
             Some(Phase::Deciding(Decision::Commit)) => {
                 let token = engine.commit_record.expect("it is being forced");
-                step(COORDINATOR, Input::Forced(token));
+                step(COORDINATOR, Input::Fsynced(token));
                 all.push(self.record_is_lost(engine));
             }
             _ => {}

@@ -5,7 +5,7 @@ use course::exercise::assignment::{reference_solution, variant_id};
 use course::exercise::declared;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Target as Aim};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::{Arg, ArgKind, Value};
 use session::controls::{self, Control, Filter, Pick, WAITS_MS, slider_stops};
 use session::{Action, Session};
@@ -50,7 +50,10 @@ fn plan(solved: &Session) -> Vec<(Time, AnyIntervention)> {
                 trace.messages.iter().find(|it| it.name == *name).map(|it| it.sent)
             }
             AnyIntervention::CrashAfter(Aim::Node(node), _) => {
-                let crash = trace.stretches.iter().find(|it| it.kind == StretchKind::Down(*node));
+                let crash = trace
+                    .fault_intervals
+                    .iter()
+                    .find(|it| it.kind == FaultIntervalKind::Down(*node));
                 crash.map(|it| trace.record(it.from).time)
             }
             _ => None,

@@ -100,7 +100,7 @@ fn clocks_agree_with_happened_before_over_random_runs() {
             let (more_ordered, more_concurrent) = compare(&link.to_string(), &trace);
             ordered += more_ordered;
             concurrent += more_concurrent;
-            faulty += u64::from(!trace.stretches.is_empty());
+            faulty += u64::from(!trace.fault_intervals.is_empty());
         }
         let name = lesson.about().name;
         assert!(

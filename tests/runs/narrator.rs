@@ -5,7 +5,7 @@ use export::json::{Document, transcript};
 use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PropertyStatus, StoryPart, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StoryPart};
 use session::{Action, Session};
 use sim::NodeId;
 use sim::simulation::Loss;
@@ -47,16 +47,16 @@ fn faults_against(trace: &Trace, message: &Message) -> [String; 4] {
 
 /// Returns the event of each crash, cut and drop, with the words of which its telling needs one.
 fn faults_of(trace: &Trace) -> Vec<(u32, &'static [&'static str])> {
-    let stretches = trace.stretches.iter().filter_map(|it| match it.kind {
-        StretchKind::Down(_) => Some((it.from, &["crash"][..])),
-        StretchKind::Cut(_) => Some((it.from, &["cut", "split", "partition"][..])),
+    let fault_intervals = trace.fault_intervals.iter().filter_map(|it| match it.kind {
+        FaultIntervalKind::Down(_) => Some((it.from, &["crash"][..])),
+        FaultIntervalKind::Cut(_) => Some((it.from, &["cut", "split", "partition"][..])),
         _ => None,
     });
     let drops = trace.messages.iter().filter_map(|it| match it.ending {
         Ending::Lost(event, Loss::Dropped) => Some((event, &["lost", "loses"][..])),
         _ => None,
     });
-    stretches.chain(drops).collect()
+    fault_intervals.chain(drops).collect()
 }
 
 /// Returns what the story leaves out of the faults that `changed` has in addition to `start`, or
@@ -83,12 +83,14 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
         }
     }
     let ending = told_at(changed, trace.last());
-    for stretch in trace.stretches.iter().filter(|it| it.to.is_none()) {
-        let is_told = match stretch.kind {
-            StretchKind::Down(node) => {
+    for interval in trace.fault_intervals.iter().filter(|it| it.to.is_none()) {
+        let is_told = match interval.kind {
+            FaultIntervalKind::Down(node) => {
                 ending.contains(trace.name(node)) && ending.contains("still down")
             }
-            StretchKind::Cut(_) => ending.contains("still cut") || ending.contains("still cannot"),
+            FaultIntervalKind::Cut(_) => {
+                ending.contains("still cut") || ending.contains("still cannot")
+            }
             _ => true,
         };
         all.extend((!is_told).then(|| format!("{}: the ending is “{ending}”", changed.link)));
@@ -105,7 +107,7 @@ fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str]))
     if !words.iter().any(|word| told.contains(word)) {
         omitted.push(format!("{}: “{told}” lacks {words:?}", changed.link));
     }
-    if changed.trace.stretches.iter().any(|it| it.from == event && it.to.is_none()) {
+    if changed.trace.fault_intervals.iter().any(|it| it.from == event && it.to.is_none()) {
         let end = changed.update(&catalog(), Action::End);
         let card = end.what_if().unwrap();
         if card.headings[0].repaired.is_some() || !card.can_repair(&end) {

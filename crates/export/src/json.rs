@@ -13,7 +13,8 @@ use lesson::link::complaint::Complaint;
 use lesson::metric::{Costs, Metric};
 use lesson::run::digest::digest;
 use lesson::run::trace::{
-    Ending, MessageRole, PropertyStatus, Record, RecordKind, Stretch, StretchKind, Trace, Verdict,
+    Ending, FaultInterval, FaultIntervalKind, MessageRole, PropertyStatus, Record, RecordKind,
+    Trace, Verdict,
 };
 use serde::Serialize;
 use sim::lines::Lines;
@@ -39,7 +40,8 @@ pub struct Document<'t> {
     /// Every message.
     pub messages: Vec<MessageLine<'t>>,
     /// The intervals during which a node or the network was faulty.
-    pub stretches: Vec<StretchLine<'t>>,
+    #[serde(rename = "stretches")]
+    pub fault_intervals: Vec<FaultIntervalLine<'t>>,
     /// The intervals of node states, such as holding a lease.
     pub lasted: Vec<StateIntervalLine<'t>>,
     /// The final state of each node, in order of ids.
@@ -116,7 +118,7 @@ pub struct MessageLine<'t> {
 
 /// An interval during which a node or the network was faulty.
 #[derive(Serialize)]
-pub struct StretchLine<'t> {
+pub struct FaultIntervalLine<'t> {
     what: &'static str,
     #[serde(skip_serializing_if = "Option::is_none")]
     node: Option<&'t str>,
@@ -233,18 +235,18 @@ fn property_line(verdict: &Verdict) -> PropertyLine<'_> {
     }
 }
 
-fn stretch_line<'t>(trace: &'t Trace, stretch: &Stretch) -> StretchLine<'t> {
+fn fault_interval_line<'t>(trace: &'t Trace, interval: &FaultInterval) -> FaultIntervalLine<'t> {
     let code = |node: &NodeId| trace.cast[node.index()].code.as_str();
-    let (what, node, links) = match &stretch.kind {
-        StretchKind::Down(node) => ("down", Some(node), Vec::new()),
-        StretchKind::Paused(node) => ("paused", Some(node), Vec::new()),
-        StretchKind::Skewed(node) => ("clock", Some(node), Vec::new()),
-        StretchKind::Slow(node) => ("disk", Some(node), Vec::new()),
-        StretchKind::Cut(links) => {
+    let (what, node, links) = match &interval.kind {
+        FaultIntervalKind::Down(node) => ("down", Some(node), Vec::new()),
+        FaultIntervalKind::Paused(node) => ("paused", Some(node), Vec::new()),
+        FaultIntervalKind::Skewed(node) => ("clock", Some(node), Vec::new()),
+        FaultIntervalKind::Slow(node) => ("disk", Some(node), Vec::new()),
+        FaultIntervalKind::Cut(links) => {
             ("cut", None, links.iter().map(|(from, to)| [code(from), code(to)]).collect())
         }
     };
-    StretchLine { what, node: node.map(code), links, from: stretch.from, to: stretch.to }
+    FaultIntervalLine { what, node: node.map(code), links, from: interval.from, to: interval.to }
 }
 
 impl<'t> Document<'t> {
@@ -333,7 +335,11 @@ impl<'t> Document<'t> {
             cast: actors.collect(),
             events: events.collect(),
             messages: messages.collect(),
-            stretches: trace.stretches.iter().map(|it| stretch_line(trace, it)).collect(),
+            fault_intervals: trace
+                .fault_intervals
+                .iter()
+                .map(|it| fault_interval_line(trace, it))
+                .collect(),
             lasted: state_intervals.collect(),
             cards: &trace.first_and_last_cards()[1],
             captions: captions.collect(),

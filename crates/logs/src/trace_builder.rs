@@ -105,7 +105,7 @@ impl TraceBuilder<'_> {
             cast: cast.collect(),
             records,
             messages,
-            stretches: Vec::new(),
+            fault_intervals: Vec::new(),
             merges,
             keepers: nodes.collect(),
             is_timed: self.times.is_some(),

@@ -9,7 +9,7 @@ use lesson::draw::{
     Capsule, Color, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
 };
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 use sim::NodeId;
 use view::stage::obstacles::{crosses, distance};
 
@@ -192,9 +192,11 @@ pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
             problems.push(format!("message “{}” is left over", capsule.content.label));
         }
     }
-    let mut faults =
-        trace.stretches.iter().filter(|it| it.from <= event && it.to.is_none_or(|to| to > event));
-    let is_cut = faults.any(|it| matches!(it.kind, StretchKind::Cut(_)));
+    let mut faults = trace
+        .fault_intervals
+        .iter()
+        .filter(|it| it.from <= event && it.to.is_none_or(|to| to > event));
+    let is_cut = faults.any(|it| matches!(it.kind, FaultIntervalKind::Cut(_)));
     let has_restart = !restarts(moment).is_empty();
     let is_stale = |key: &str| {
         (key.starts_with("cut-") && !is_cut) || (key.starts_with("restarted-") && !has_restart)
@@ -243,7 +245,8 @@ pub fn unmarked_restarts(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
 /// Returns the nodes whose latest crash has ended since the previous part.
 fn restarts(PartMoment { trace, event, since, .. }: PartMoment<'_>) -> Vec<NodeId> {
     let restart = |node: &NodeId| {
-        let crashes = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(*node));
+        let crashes =
+            trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(*node));
         let latest = crashes.filter(|it| it.from <= event).max_by_key(|it| it.from);
         latest.and_then(|it| it.to).is_some_and(|to| since < to && to <= event)
     };

@@ -4,7 +4,7 @@
 use super::ring::log_strip;
 use lesson::Card;
 use lesson::inspect::has_groups;
-use lesson::run::trace::{Ending, Message, StretchKind, Trace};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, Trace};
 use sim::simulation::Loss;
 use sim::time::{NodeId, Time};
 use sim::world::Status;
@@ -173,13 +173,15 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.
 pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
-    let stops_node = |kind: &StretchKind| match kind {
-        StretchKind::Down(stopped) | StretchKind::Paused(stopped) => *stopped == node,
-        StretchKind::Skewed(_) | StretchKind::Slow(_) | StretchKind::Cut(_) => false,
+    let stops_node = |kind: &FaultIntervalKind| match kind {
+        FaultIntervalKind::Down(stopped) | FaultIntervalKind::Paused(stopped) => *stopped == node,
+        FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) | FaultIntervalKind::Cut(_) => {
+            false
+        }
     };
     let open = |from: u32, to: Option<u32>| from <= at && to.is_none_or(|to| to > at);
-    let mut all = trace.stretches.iter().rev();
-    let stretch =
-        all.find(|stretch| stops_node(&stretch.kind) && open(stretch.from, stretch.to))?;
-    Some(trace.record(stretch.from).time)
+    let mut all = trace.fault_intervals.iter().rev();
+    let interval =
+        all.find(|interval| stops_node(&interval.kind) && open(interval.from, interval.to))?;
+    Some(trace.record(interval.from).time)
 }

@@ -2,7 +2,7 @@
 
 use super::board::Board;
 use lesson::live::Figure;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;
@@ -27,8 +27,9 @@ pub(super) fn check(board: &Board<'_>) {
         assert!(board.figure(id).is_some_and(is_founded), "{id} at event {event} of {link}");
     }
     if let Some(Figure::Span(wait)) = board.figure("detection") {
-        let is_down = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
-        let has_crash = trace.stretches.iter().any(|it| it.from <= event && is_down(&it.kind));
+        let is_down = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
+        let has_crash =
+            trace.fault_intervals.iter().any(|it| it.from <= event && is_down(&it.kind));
         assert!(count(verdict) > 0 && (has_crash || count("crashes") > 0), "{link}");
         assert!(wait.0 <= trace.record(event).time.0, "{link}");
     }

@@ -13,7 +13,7 @@ pub(super) fn check(board: &Board<'_>) {
     assert_eq!(board.figure("wait") == Some(Figure::None), answered == 0, "{link}");
     let sent = facts().filter(|(_, fact)| fact.starts_with("sends-")).count();
     let Some(Figure::Count(waiting)) = board.figure("waiting") else { panic!("{link}") };
-    let has_lost_none = trace.stretches.is_empty();
+    let has_lost_none = trace.fault_intervals.is_empty();
     assert!(!has_lost_none || waiting as usize + answered >= sent, "{link}");
     let elected = facts().find(|(_, fact)| *fact == "leads").map(|(time, _)| time.0);
     let is_true = match board.figure("leaderless") {

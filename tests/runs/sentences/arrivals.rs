@@ -2,7 +2,7 @@
 
 use super::{Text, node_named};
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message};
 
 /// Passages that need a message in flight.
 const IN_FLIGHT: &[&str] = &["still on its way", "still in flight"];
@@ -58,8 +58,8 @@ fn announces_new_map(trace: &Trace, at: u32) -> bool {
 
 /// Whether the text's node has crashed since event `since`, which loses a message in its memory.
 fn has_restarted(trace: &Trace, text: &Text<'_>, since: u32) -> bool {
-    trace.stretches.iter().any(|it| {
-        text.node.map(StretchKind::Down) == Some(it.kind.clone())
+    trace.fault_intervals.iter().any(|it| {
+        text.node.map(FaultIntervalKind::Down) == Some(it.kind.clone())
             && (since..=text.at).contains(&it.from)
     })
 }

@@ -4,7 +4,7 @@
 use super::open;
 use super::walk::{set, values_to_try};
 use lesson::link::Link;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use session::{Action, Session};
 use test_catalog::catalog;
 
@@ -240,16 +240,16 @@ fn a_changed_setting_hides_no_fault_of_the_chapter() {
             for param in start.declared.params.applying(values).filter(|it| it.name != "workload") {
                 changes.extend(values_to_try(param, values).into_iter().map(|it| (param.name, it)));
             }
-            changes.retain(|_| !start.trace.stretches.is_empty());
+            changes.retain(|_| !start.trace.fault_intervals.is_empty());
             for (name, value) in effort::thin(6, changes) {
                 let changed = set(&start, name, &value);
                 let told = changed.trace.parts.iter().filter(|part| part.at.is_some());
                 let told: String = told.map(|it| format!("{} {} ", it.title, it.text)).collect();
-                for stretch in &changed.trace.stretches {
-                    let words: &[&str] = match stretch.kind {
-                        StretchKind::Down(_) => &["crash", " down"],
-                        StretchKind::Paused(_) => &["pause"],
-                        StretchKind::Cut(_) => {
+                for interval in &changed.trace.fault_intervals {
+                    let words: &[&str] = match interval.kind {
+                        FaultIntervalKind::Down(_) => &["crash", " down"],
+                        FaultIntervalKind::Paused(_) => &["pause"],
+                        FaultIntervalKind::Cut(_) => {
                             &["cut", "split", "connection", "network", "misses its updates"]
                         }
                         _ => continue,

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, StoryPart, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -53,9 +53,9 @@ fn arrival(message: &Message) -> u32 {
     if let Ending::Arrived(event) = message.ending { event } else { NEVER }
 }
 
-/// Returns the event that ends the first stretch of this kind.
-fn end_of(trace: &Trace, kind: StretchKind) -> u32 {
-    trace.stretches.iter().find(|it| it.kind == kind).and_then(|it| it.to).unwrap_or(NEVER)
+/// Returns the event that ends the first fault interval of this kind.
+fn end_of(trace: &Trace, kind: FaultIntervalKind) -> u32 {
+    trace.fault_intervals.iter().find(|it| it.kind == kind).and_then(|it| it.to).unwrap_or(NEVER)
 }
 
 fn is_true(asked: &Asked, option: &str) -> bool {
@@ -74,7 +74,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         let (arrivals, end) = (heartbeats.filter(|it| it.name.from == node), next("suspects"));
         periods(arrivals.map(arrival).filter(|at| *at < end).max().unwrap(), end)
     };
-    let resumes = || end_of(trace, StretchKind::Paused(node));
+    let resumes = || end_of(trace, FaultIntervalKind::Paused(node));
     match (asked.part, option) {
         ("slows", "The heartbeat arrives") => is_first("heard", ["alerts", "suspects"]),
         ("slows", "The on-call team is alerted") => is_first("alerts", ["heard", "suspects"]),
@@ -112,7 +112,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 /// Returns the event at which the machine of `node` first crashes.
 fn crash_of(trace: &Trace, node: NodeId) -> u32 {
-    trace.stretches.iter().find(|it| it.kind == StretchKind::Down(node)).map_or(NEVER, |it| it.from)
+    trace
+        .fault_intervals
+        .iter()
+        .find(|it| it.kind == FaultIntervalKind::Down(node))
+        .map_or(NEVER, |it| it.from)
 }
 
 /// Returns whether the monitor detects the crash of `node` sooner than a timeout of two periods
@@ -161,10 +165,10 @@ fn turns(trace: &Trace) -> Vec<u32> {
     let mut all = Vec::new();
     for (at, record) in (0..).zip(&trace.records) {
         let stops = record.notes.iter().find(|it| it.fact == "crashes").map(|it| it.node);
-        let stretch = trace.stretches.iter().find(|it| it.from == at);
-        match (stops, stretch.map(|it| it.kind.clone())) {
-            (Some(node), _) | (_, Some(StretchKind::Down(node))) => {
-                let restarts = end_of(trace, StretchKind::Down(node));
+        let interval = trace.fault_intervals.iter().find(|it| it.from == at);
+        match (stops, interval.map(|it| it.kind.clone())) {
+            (Some(node), _) | (_, Some(FaultIntervalKind::Down(node))) => {
+                let restarts = end_of(trace, FaultIntervalKind::Down(node));
                 let back = next(trace, at, "starts", node).min(restarts);
                 let suspected = next(trace, at, "suspects", node);
                 if suspected < back {
@@ -173,7 +177,7 @@ fn turns(trace: &Trace) -> Vec<u32> {
                     all.extend((failover < next(trace, at, "runs", node)).then_some(failover));
                 }
             }
-            (_, Some(kind @ StretchKind::Paused(node))) => {
+            (_, Some(kind @ FaultIntervalKind::Paused(node))) => {
                 let suspected = next(trace, at, "suspects", node);
                 all.extend((suspected < end_of(trace, kind)).then_some(suspected));
             }

@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use super::walk;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, PropertyStatus, StretchKind};
+use lesson::run::trace::{Announcement, FaultIntervalKind, PropertyStatus};
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -40,9 +40,9 @@ fn servers(trace: &Trace) -> Vec<NodeId> {
 }
 
 fn is_up(trace: &Trace, id: NodeId, at: u32) -> bool {
-    !trace.stretches.iter().any(|it| {
+    !trace.fault_intervals.iter().any(|it| {
         let lasts = it.from <= at && it.to.is_none_or(|to| at < to);
-        lasts && [StretchKind::Down(id), StretchKind::Paused(id)].contains(&it.kind)
+        lasts && [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)].contains(&it.kind)
     })
 }
 
@@ -174,7 +174,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 
 /// Returns the start and the end of the first partition.
 fn turns(trace: &Trace) -> Vec<u32> {
-    let cut = trace.stretches.iter().find(|it| matches!(it.kind, StretchKind::Cut(_)));
+    let cut = trace.fault_intervals.iter().find(|it| matches!(it.kind, FaultIntervalKind::Cut(_)));
     cut.into_iter().flat_map(|it| [Some(it.from), it.to]).flatten().collect()
 }
 

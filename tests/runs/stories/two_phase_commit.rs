@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PropertyStatus, StoryPart, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StoryPart};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -190,7 +190,8 @@ fn the_ending_says_that_money_is_gone() {
 fn the_nodes_decide_while_the_coordinator_is_down() {
     for protocol in ["three-phase", "cooperative"] {
         let trace = &changed(CHAPTERS[2], protocol).trace;
-        let down = trace.stretches.iter().find(|it| it.kind == StretchKind::Down(C)).unwrap();
+        let down =
+            trace.fault_intervals.iter().find(|it| it.kind == FaultIntervalKind::Down(C)).unwrap();
         let decisions = announced(trace, &["commits", "aborts"]);
         assert_eq!(decisions.filter(|(at, _)| Some(*at) < down.to).count(), 2, "{protocol}");
         assert!(told(trace, "peer-knows").text.contains("still down"), "{protocol}");

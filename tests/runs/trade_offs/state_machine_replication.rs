@@ -65,7 +65,7 @@ fn each_need_outlasts_its_pause() {
     for (need, pause_ms) in needs.iter().zip([100, 500, 1_000]) {
         let pair = raft.pair("", "election", "50ms", need.settings.split_once('=').unwrap().1);
         let kept = &pair.demonstration(&pair.claims()[0]).unwrap().sides[1];
-        let pause = &kept.trace.stretches[0];
+        let pause = &kept.trace.fault_intervals[0];
         let [from, to] = [pause.from, pause.to.unwrap()].map(|at| kept.trace.record(at).time);
         assert_eq!(kept.outcome.mark, "still leads");
         assert!(to.since(from).as_ms() >= f64::from(pause_ms), "{}", need.title);

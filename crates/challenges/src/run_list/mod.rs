@@ -10,7 +10,7 @@ use crate::history::Violation;
 use crate::inspect::failure;
 use crate::protocol::{HOP, Handled, Message, Note, Scripted, Trigger};
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, RecordKind, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, RecordKind};
 use script::Action;
 use sim::simulation::Loss;
 use sim::sorted::sort_by_key;
@@ -20,7 +20,7 @@ use std::rc::Rc;
 
 pub use rows::{Detail, Row};
 
-/// The subject of an entry. The numbers are indexes into the trace's messages and stretches.
+/// The subject of an entry. The numbers are indexes into the trace's messages and fault intervals.
 #[derive(Clone)]
 enum Subject {
     Call(NodeId, Rc<Handled>),
@@ -166,12 +166,12 @@ impl RunList {
     fn add_faults(&mut self) {
         let trace = self.trace.clone();
         let mut explained = SortedSet::new();
-        for (index, stretch) in trace.stretches.iter().enumerate() {
-            explained.insert(stretch.from);
-            self.add(stretch.from, Subject::Began(index));
+        for (index, interval) in trace.fault_intervals.iter().enumerate() {
+            explained.insert(interval.from);
+            self.add(interval.from, Subject::Began(index));
         }
-        for (index, stretch) in trace.stretches.iter().enumerate() {
-            if let Some(event) = stretch.to.filter(|event| explained.insert(*event)) {
+        for (index, interval) in trace.fault_intervals.iter().enumerate() {
+            if let Some(event) = interval.to.filter(|event| explained.insert(*event)) {
                 self.add(event, Subject::Ended(index));
             }
         }
@@ -208,8 +208,10 @@ impl RunList {
             Ending::Arrived(event) | Ending::Lost(event, _) => Some(time(event)),
             Ending::Open(due) => due,
         };
-        let mut pauses =
-            trace.stretches.iter().filter(|it| it.kind == StretchKind::Paused(message.name.to));
+        let mut pauses = trace
+            .fault_intervals
+            .iter()
+            .filter(|it| it.kind == FaultIntervalKind::Paused(message.name.to));
         let waits = pauses.any(|it| time(it.from) <= due && it.to.map(time) == end);
         message.held.is_some() || end.is_some_and(|end| end > due) && !waits
     }

@@ -8,7 +8,7 @@ use crate::protocol::{HOP, Handled, Note, Trigger};
 use crate::scene::values::{cut, literal};
 use crate::texts::phrases::clock;
 use lesson::live::Style;
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 use script::Warning;
 use sim::simulation::Loss;
 use sim::{NodeId, Time};
@@ -55,8 +55,8 @@ impl RunList {
         let (style, title, details) = match &self.entries[index].subject {
             Subject::Call(node, call) => self.call(index, *node, call),
             Subject::Other(node, note) => self.other(event, *node, note.as_ref()),
-            Subject::Began(stretch) => self.began(event, &trace.stretches[*stretch].kind),
-            Subject::Ended(stretch) => self.ended(&trace.stretches[*stretch].kind),
+            Subject::Began(interval) => self.began(event, &trace.fault_intervals[*interval].kind),
+            Subject::Ended(interval) => self.ended(&trace.fault_intervals[*interval].kind),
             Subject::Prepared => plain(Style::Split, trace.record(event).text.clone(), ""),
             Subject::Duplicated(id) => self.struck(*id, "was duplicated"),
             Subject::Delayed(id) => self.delayed(*id),
@@ -212,38 +212,40 @@ impl RunList {
         (Style::Read, [format!("{name} got "), self.content(id), from], details)
     }
 
-    fn began(&self, event: u32, fault: &StretchKind) -> Wording {
+    fn began(&self, event: u32, fault: &FaultIntervalKind) -> Wording {
         let caption = &self.trace.record(event).text;
         let about = |node: &NodeId, rest: &str| format!("{} {rest}.", self.name(*node));
         match fault {
-            StretchKind::Down(node) => {
+            FaultIntervalKind::Down(node) => {
                 plain(Style::Crash, about(node, "crashed"), "Its memory and its timers are gone.")
             }
-            StretchKind::Paused(node) => {
+            FaultIntervalKind::Paused(node) => {
                 let text = "Its messages and timers wait until it resumes.";
                 plain(Style::Pause, about(node, "was paused"), text)
             }
-            StretchKind::Skewed(node) => {
+            FaultIntervalKind::Skewed(node) => {
                 plain(Style::Pause, about(node, "got a wrong clock"), caption)
             }
-            StretchKind::Slow(node) => {
+            FaultIntervalKind::Slow(node) => {
                 let text = "Nothing changes, because a disk write takes no time here.";
                 plain(Style::Pause, about(node, "got another disk speed"), text)
             }
-            StretchKind::Cut(pairs) => match describe_split(self.protocol.challenge, pairs) {
+            FaultIntervalKind::Cut(pairs) => match describe_split(self.protocol.challenge, pairs) {
                 Some(names) => plain(Style::Split, format!("The network cut off {names}."), ""),
                 None => plain(Style::Split, "The network was split.".to_string(), caption),
             },
         }
     }
 
-    fn ended(&self, fault: &StretchKind) -> Wording {
+    fn ended(&self, fault: &FaultIntervalKind) -> Wording {
         let (subject, rest) = match fault {
-            StretchKind::Down(node) => (self.name(*node), "restarted with what is on its disk"),
-            StretchKind::Paused(node) => (self.name(*node), "resumed"),
-            StretchKind::Skewed(node) => (self.name(*node), "has the right time again"),
-            StretchKind::Slow(node) => (self.name(*node), "has its usual disk speed again"),
-            StretchKind::Cut(_) => ("The network", "healed"),
+            FaultIntervalKind::Down(node) => {
+                (self.name(*node), "restarted with what is on its disk")
+            }
+            FaultIntervalKind::Paused(node) => (self.name(*node), "resumed"),
+            FaultIntervalKind::Skewed(node) => (self.name(*node), "has the right time again"),
+            FaultIntervalKind::Slow(node) => (self.name(*node), "has its usual disk speed again"),
+            FaultIntervalKind::Cut(_) => ("The network", "healed"),
         };
         plain(Style::Repair, format!("{subject} {rest}."), "")
     }

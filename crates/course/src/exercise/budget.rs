@@ -23,7 +23,7 @@ use super::Exercise;
 use lesson::link::Link;
 use lesson::link::intervention::{self, CommandSpec};
 use lesson::link::params::Params;
-use lesson::run::trace::{Actor, Source, StretchKind, Trace};
+use lesson::run::trace::{Actor, FaultIntervalKind, Source, Trace};
 
 /// One entry of a budget: a kind of intervention that is allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -298,26 +298,29 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
         trace.interventions.get(index as usize).map(|planned| planned.source)
     };
     let crashes = |event: u32| {
-        trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))
+        trace
+            .fault_intervals
+            .iter()
+            .any(|it| it.from == event && matches!(it.kind, FaultIntervalKind::Down(_)))
     };
-    let ended = trace.stretches.iter().find_map(|stretch| {
-        let to = stretch.to?;
-        let by_exercise = match stretch.kind {
+    let ended = trace.fault_intervals.iter().find_map(|interval| {
+        let to = interval.to?;
+        let by_exercise = match interval.kind {
             // A crash in the middle of a step begins at the event of that step, so the event's
             // source does not say who caused the crash. Look for the crash among the exercise's
             // given interventions instead.
-            StretchKind::Down(node) if trace.record(stretch.from).kind.is_a_step() => {
+            FaultIntervalKind::Down(node) if trace.record(interval.from).kind.is_a_step() => {
                 let prefix = format!("{}.", trace.cast[node.index()].code);
                 let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));
                 given.any(|(verb, args)| verb == "crash" && args.starts_with(&prefix))
             }
-            _ => matches!(source(stretch.from), Some(Source::Script(_) | Source::Given(_))),
+            _ => matches!(source(interval.from), Some(Source::Script(_) | Source::Given(_))),
         };
-        let repaired = match stretch.kind {
-            StretchKind::Down(_) | StretchKind::Cut(_) => true,
+        let repaired = match interval.kind {
+            FaultIntervalKind::Down(_) | FaultIntervalKind::Cut(_) => true,
             // Crashing a paused node does not repair it.
-            StretchKind::Paused(_) => !crashes(to),
-            StretchKind::Skewed(_) | StretchKind::Slow(_) => false,
+            FaultIntervalKind::Paused(_) => !crashes(to),
+            FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => false,
         };
         let by_student = matches!(source(to), Some(Source::Link(_)));
         (by_exercise && repaired && by_student).then_some(to)

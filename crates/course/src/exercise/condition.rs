@@ -19,7 +19,7 @@
 //! - `need fewest`: the attempt uses no more interventions than the best known solution.
 
 use lesson::SortedSet;
-use lesson::run::trace::{Record, StretchKind, Trace};
+use lesson::run::trace::{FaultIntervalKind, Record, Trace};
 use sim::NodeId;
 
 /// A condition, and the reason that is shown when a run fails it.
@@ -70,9 +70,11 @@ impl Condition {
                 nodes.collect::<SortedSet<NodeId>>().len() >= *count
             }
             Kind::Spread(fact) => {
-                let crash =
-                    trace.stretches.iter().find(|it| matches!(it.kind, StretchKind::Down(_)));
-                let crash = crash.map_or(u32::MAX, |stretch| stretch.from);
+                let crash = trace
+                    .fault_intervals
+                    .iter()
+                    .find(|it| matches!(it.kind, FaultIntervalKind::Down(_)));
+                let crash = crash.map_or(u32::MAX, |interval| interval.from);
                 let causes = trace.records.iter().filter(|record| announces(record, fact));
                 causes
                     .filter_map(|it| it.message)
@@ -93,8 +95,8 @@ fn announces(record: &Record, fact: &str) -> bool {
 
 /// Returns every directed connection between two nodes that is cut at some moment of the run.
 fn cuts(trace: &Trace) -> SortedSet<(NodeId, NodeId)> {
-    let all = trace.stretches.iter().flat_map(|stretch| match &stretch.kind {
-        StretchKind::Cut(pairs) => pairs.as_slice(),
+    let all = trace.fault_intervals.iter().flat_map(|interval| match &interval.kind {
+        FaultIntervalKind::Cut(pairs) => pairs.as_slice(),
         _ => &[],
     });
     all.copied().filter(|(from, to)| from != to).collect()

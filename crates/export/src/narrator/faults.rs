@@ -5,7 +5,7 @@ use super::{is_narrated, part};
 use lesson::kit::words::listed;
 use lesson::narration::ENDING;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{Ending, Message, StoryPart, StretchKind, Trace};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, Trace};
 use lesson::text::in_sentence;
 use sim::simulation::Loss;
 use sim::sorted::sort_by_key;
@@ -52,8 +52,9 @@ fn injected(trace: &Trace) -> Vec<Fault> {
 }
 
 fn crashes(trace: &Trace) -> impl Iterator<Item = Fault> {
-    let down = trace.stretches.iter().filter(|it| matches!(it.kind, StretchKind::Down(_)));
-    down.map(|stretch| Fault { kind: FaultKind::Crash, event: stretch.from })
+    let down =
+        trace.fault_intervals.iter().filter(|it| matches!(it.kind, FaultIntervalKind::Down(_)));
+    down.map(|interval| Fault { kind: FaultKind::Crash, event: interval.from })
 }
 
 /// Returns each message that an intervention dropped, and the first that was lost at random.
@@ -167,8 +168,8 @@ fn loss(trace: &Trace, message: &Message) -> String {
 }
 
 fn cut(trace: &Trace, event: u32) -> String {
-    let pairs = trace.stretches.iter().find_map(|stretch| match &stretch.kind {
-        StretchKind::Cut(pairs) if stretch.from == event => Some(pairs.as_slice()),
+    let pairs = trace.fault_intervals.iter().find_map(|interval| match &interval.kind {
+        FaultIntervalKind::Cut(pairs) if interval.from == event => Some(pairs.as_slice()),
         _ => None,
     });
     if let Some([(from, to)]) = pairs {

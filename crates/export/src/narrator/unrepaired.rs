@@ -2,7 +2,7 @@
 
 use super::part;
 use lesson::kit::words::{listed, pluralize};
-use lesson::run::trace::{Ending, StoryPart, StretchKind, Trace};
+use lesson::run::trace::{Ending, FaultIntervalKind, StoryPart, Trace};
 use sim::SortedSet;
 use sim::time::NodeId;
 
@@ -14,12 +14,12 @@ type Connection = (NodeId, NodeId);
 /// Returns the part about the faults that last to the end of the run, if there are any.
 pub(super) fn unrepaired(trace: &Trace) -> Option<StoryPart> {
     let (mut down, mut paused, mut cut) = (Vec::new(), Vec::new(), Vec::new());
-    for stretch in trace.stretches.iter().filter(|stretch| stretch.to.is_none()) {
-        match &stretch.kind {
-            StretchKind::Down(node) => down.push(*node),
-            StretchKind::Paused(node) => paused.push(*node),
-            StretchKind::Cut(pairs) => cut.extend(pairs),
-            StretchKind::Skewed(_) | StretchKind::Slow(_) => {}
+    for interval in trace.fault_intervals.iter().filter(|interval| interval.to.is_none()) {
+        match &interval.kind {
+            FaultIntervalKind::Down(node) => down.push(*node),
+            FaultIntervalKind::Paused(node) => paused.push(*node),
+            FaultIntervalKind::Cut(pairs) => cut.extend(pairs),
+            FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => {}
         }
     }
     let isolated = isolated_nodes(trace, &cut);

@@ -4,7 +4,7 @@ use super::picture::is_free;
 use crate::draw::cross::{CROSS, cross_position};
 use crate::draw::{Capsule, Form, Progress, Rect, Scene};
 use crate::run::Trace;
-use crate::run::trace::{Ending, StretchKind};
+use crate::run::trace::{Ending, FaultIntervalKind};
 use sim::simulation::Loss;
 use sim::sorted::sort_by_key;
 
@@ -57,9 +57,9 @@ fn label_form(scene: &Scene, capsule: &Capsule) -> Form {
 fn stop_at_cut(capsule: &mut Capsule, scene: &Scene, trace: &Trace, event: u32) {
     let message = &trace.messages[capsule.flight.id as usize];
     let is_cut_at = |event: u32| {
-        let lasting = trace.stretches.iter().filter(|it| it.to.is_none_or(|end| event < end));
+        let lasting = trace.fault_intervals.iter().filter(|it| it.to.is_none_or(|end| event < end));
         lasting.filter(|it| it.from <= event).any(|it| match &it.kind {
-            StretchKind::Cut(pairs) => pairs.contains(&(message.name.from, message.name.to)),
+            FaultIntervalKind::Cut(pairs) => pairs.contains(&(message.name.from, message.name.to)),
             _ => false,
         })
     };

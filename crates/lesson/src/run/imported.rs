@@ -9,7 +9,7 @@ use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
 use super::titles::Titles;
-use super::trace::{Actor, Message, Record, Stage, Stretch, Trace};
+use super::trace::{Actor, FaultInterval, Message, Record, Stage, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, Lasting};
@@ -35,7 +35,7 @@ pub struct ImportedRun {
     /// Every message, in order of sending.
     pub messages: Vec<Message>,
     /// Crashes, pauses and partitions.
-    pub stretches: Vec<Stretch>,
+    pub fault_intervals: Vec<FaultInterval>,
     /// Extra causal edges, sorted by their first element. `(7, 3)` means that event 7 depends on
     /// event 3. The dependencies in `Record::cause` and `Record::before` need no edge.
     pub merges: Vec<(u32, u32)>,
@@ -63,7 +63,7 @@ impl ImportedRun {
             cast: trace.cast.clone(),
             records: trace.records.clone(),
             messages: trace.messages.iter().map(titled).collect(),
-            stretches: trace.stretches.clone(),
+            fault_intervals: trace.fault_intervals.clone(),
             merges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
             keepers: trace.clock_nodes().to_vec(),
             is_timed: trace.is_timed(),
@@ -87,7 +87,7 @@ impl ImportedRun {
             records: self.records,
             messages: self.messages,
             titles: Titles::none(),
-            stretches: self.stretches,
+            fault_intervals: self.fault_intervals,
             dials: ClockHistory::default(),
             bars: Vec::new(),
             parts: Vec::new(),

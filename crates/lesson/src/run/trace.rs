@@ -150,18 +150,18 @@ pub struct Message {
 
 /// An interval during which a node or the network is faulty.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stretch {
+pub struct FaultInterval {
     /// The event that began the fault.
     pub from: u32,
     /// The event that ended the fault, or `None` if it lasts to the end of the run.
     pub to: Option<u32>,
     /// The kind of fault.
-    pub kind: StretchKind,
+    pub kind: FaultIntervalKind,
 }
 
 /// The kind of a fault interval.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum StretchKind {
+pub enum FaultIntervalKind {
     /// The node is down.
     Down(NodeId),
     /// The node is paused.
@@ -273,7 +273,7 @@ pub struct Trace {
     /// Every message, in order of sending.
     pub messages: Vec<Message>,
     /// The fault intervals, such as crashes, pauses and partitions.
-    pub stretches: Vec<Stretch>,
+    pub fault_intervals: Vec<FaultInterval>,
     /// The history of the nodes' clock settings.
     pub dials: ClockHistory,
     /// The intervals during which a node is in some state, such as holding a lease, in order of

@@ -6,7 +6,8 @@ use crate::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};
 use lesson::inspect::Tone;
 use lesson::run::imported::ImportedRun;
 use lesson::run::trace::{
-    Actor, Announcement, Ending, Message, MessageRole, Record, RecordKind, Stretch, StretchKind,
+    Actor, Announcement, Ending, FaultInterval, FaultIntervalKind, Message, MessageRole, Record,
+    RecordKind,
 };
 use lesson::with_thousands_separators;
 use serde::Deserialize;
@@ -95,8 +96,9 @@ impl Reader<'_> {
         yield_now().await;
         let messages: Option<Vec<Message>> =
             messages.iter().map(|message| self.message(message, count, messages.len())).collect();
-        let stretches = list(self.document, "stretches").unwrap_or_default().iter();
-        let stretches = stretches.filter_map(|stretch| self.stretch(stretch, count)).collect();
+        let fault_intervals = list(self.document, "stretches").unwrap_or_default().iter();
+        let fault_intervals =
+            fault_intervals.filter_map(|interval| self.fault_interval(interval, count)).collect();
         let messages = messages?;
         yield_now().await;
         // An event has only one `cause`, but may receive several messages. Collect the others as
@@ -137,7 +139,7 @@ impl Reader<'_> {
             cast,
             records,
             messages,
-            stretches,
+            fault_intervals,
             merges,
             keepers: clock_owners,
             is_timed,
@@ -215,20 +217,22 @@ impl Reader<'_> {
         })
     }
 
-    fn stretch(&self, stretch: &Value, event_count: usize) -> Option<Stretch> {
+    fn fault_interval(&self, interval: &Value, event_count: usize) -> Option<FaultInterval> {
         let event =
-            |name: &str| number(stretch, name).filter(|event| (*event as usize) < event_count);
-        let node = self.node(&stretch["node"]);
+            |name: &str| number(interval, name).filter(|event| (*event as usize) < event_count);
+        let node = self.node(&interval["node"]);
         let link = |link: &Value| Some((self.node(&link[0])?, self.node(&link[1])?));
-        let kind = match stretch["what"].as_str()? {
-            "down" => StretchKind::Down(node?),
-            "paused" => StretchKind::Paused(node?),
-            "clock" => StretchKind::Skewed(node?),
-            "disk" => StretchKind::Slow(node?),
-            "cut" => StretchKind::Cut(list(stretch, "links")?.iter().filter_map(link).collect()),
+        let kind = match interval["what"].as_str()? {
+            "down" => FaultIntervalKind::Down(node?),
+            "paused" => FaultIntervalKind::Paused(node?),
+            "clock" => FaultIntervalKind::Skewed(node?),
+            "disk" => FaultIntervalKind::Slow(node?),
+            "cut" => {
+                FaultIntervalKind::Cut(list(interval, "links")?.iter().filter_map(link).collect())
+            }
             _ => return None,
         };
-        Some(Stretch { from: event("from")?, to: event("to"), kind })
+        Some(FaultInterval { from: event("from")?, to: event("to"), kind })
     }
 }
 

@@ -3,7 +3,7 @@
 use super::{clause, hindrance};
 use lesson::Lesson;
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, RecordKind};
 use lesson::telling::{Holdup, Obstacle, Outcome, Run};
 use sim::{NodeId, Span, Time};
 
@@ -65,26 +65,28 @@ fn wait_before<L: Lesson>(
     let obstacle = match record.kind {
         RecordKind::Deliver => hindrance(run, &trace.messages[record.message? as usize], step),
         RecordKind::Fsynced => {
-            let mut slow = trace.stretches.iter().filter(|it| it.kind == StretchKind::Slow(node));
+            let mut slow =
+                trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Slow(node));
             let overlaps = slow.any(|it| it.from < step && it.to.is_none_or(|end| end > cause));
             overlaps.then_some(Obstacle::SlowDisk(node))
         }
         RecordKind::Timer => reason_for_retry(run, step, since, peer),
         _ => {
-            let is_ended =
-                |it: &&Stretch| it.to == Some(step) && it.kind == StretchKind::Down(node);
-            return Some((Obstacle::Down(node), trace.stretches.iter().find(is_ended)?.from));
+            let is_ended = |it: &&FaultInterval| {
+                it.to == Some(step) && it.kind == FaultIntervalKind::Down(node)
+            };
+            return Some((Obstacle::Down(node), trace.fault_intervals.iter().find(is_ended)?.from));
         }
     };
     Some((obstacle?, cause))
 }
 
 /// Returns the pause of its node whose end `step` has waited for.
-pub(super) fn pause_until(trace: &Trace, step: u32) -> Option<&Stretch> {
+pub(super) fn pause_until(trace: &Trace, step: u32) -> Option<&FaultInterval> {
     let record = trace.record(step);
-    let kind = StretchKind::Paused(record.node?);
+    let kind = FaultIntervalKind::Paused(record.node?);
     let is_just_over = |end: u32| end <= step && trace.record(end).time == record.time;
-    trace.stretches.iter().find(|it| it.kind == kind && it.to.is_some_and(is_just_over))
+    trace.fault_intervals.iter().find(|it| it.kind == kind && it.to.is_some_and(is_just_over))
 }
 
 /// Returns the fault that has hit a message of a timer's node while that timer ran. A message to

@@ -9,17 +9,17 @@ pub use wording::{because, clause, clauses, noun};
 
 use lesson::Lesson;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message};
 use lesson::telling::{Obstacle, Run};
 use sim::NodeId;
 use sim::simulation::Loss;
 
 /// Returns the first crash or pause of `node` that is in effect between two events.
 pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
-    let begun = trace.stretches.iter().filter(|it| it.from <= to);
+    let begun = trace.fault_intervals.iter().filter(|it| it.from <= to);
     begun.filter(|it| it.to.is_none_or(|end| end > from)).find_map(|it| match it.kind {
-        StretchKind::Down(id) if id == node => Some(Obstacle::Down(id)),
-        StretchKind::Paused(id) if id == node => Some(Obstacle::Paused(id)),
+        FaultIntervalKind::Down(id) if id == node => Some(Obstacle::Down(id)),
+        FaultIntervalKind::Paused(id) if id == node => Some(Obstacle::Paused(id)),
         _ => None,
     })
 }
@@ -82,8 +82,10 @@ pub fn setbacks<L: Lesson>(
 /// Whether the latest cut of this connection by `event` has left the way back open.
 pub fn is_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     let latest = |connection: (NodeId, NodeId)| {
-        let mut begun = trace.stretches.iter().filter(|it| it.from <= event);
-        begun.rfind(|it| matches!(&it.kind, StretchKind::Cut(all) if all.contains(&connection)))
+        let mut begun = trace.fault_intervals.iter().filter(|it| it.from <= event);
+        begun.rfind(
+            |it| matches!(&it.kind, FaultIntervalKind::Cut(all) if all.contains(&connection)),
+        )
     };
     let Some(cut) = latest((from, to)) else { return false };
     latest((to, from)).is_none_or(|back| back.to != cut.to)

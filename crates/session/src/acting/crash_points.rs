@@ -68,7 +68,7 @@ mod tests {
     use crate::patterns::catalog;
     use crate::{Action, Route};
     use lesson::link::Link;
-    use lesson::run::trace::{RecordKind, StretchKind};
+    use lesson::run::trace::{FaultIntervalKind, RecordKind};
 
     fn open(link: &str) -> Session {
         match Route::open(&catalog(), Link::parse(link)) {
@@ -96,9 +96,9 @@ mod tests {
                         session.update(&catalog, Action::Insert(point.intervention.clone()));
                     let context = format!("{}: event {event}, {}", after.link, point.words);
                     let node = record.node.expect("points are of a node");
-                    let down = after.trace.stretches.iter().find(|stretch| {
-                        stretch.kind == StretchKind::Down(node)
-                            && after.trace.record(stretch.from).time.0 + 1 >= record.time.0
+                    let down = after.trace.fault_intervals.iter().find(|interval| {
+                        interval.kind == FaultIntervalKind::Down(node)
+                            && after.trace.record(interval.from).time.0 + 1 >= record.time.0
                     });
                     let down = down.unwrap_or_else(|| panic!("{context}: no crash"));
                     let crashed = after.trace.record(down.from);

@@ -13,7 +13,7 @@ mod rule;
 pub use rule::Rule;
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message};
 use lesson::{Params, Value, Values};
 use sim::time::NodeId;
 
@@ -78,10 +78,10 @@ pub fn of_run(trace: &Trace, params: &Params, values: &Values) -> Vec<Evidence> 
             Ending::Open(_) => {}
         }
     }
-    for stretch in &trace.stretches {
-        if let StretchKind::Down(node) = stretch.kind {
-            all.push(Evidence::at("down", stretch.from, node));
-            all.extend(stretch.to.map(|event| Evidence::at("up", event, node)));
+    for interval in &trace.fault_intervals {
+        if let FaultIntervalKind::Down(node) = interval.kind {
+            all.push(Evidence::at("down", interval.from, node));
+            all.extend(interval.to.map(|event| Evidence::at("up", event, node)));
         }
     }
     all

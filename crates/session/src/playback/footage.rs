@@ -224,9 +224,9 @@ fn with_balanced_end(mut segments: Vec<Segment>) -> Option<Vec<Segment>> {
 /// Gives `range` a subtitle, and slows its moves down so that less of the reading is left for a
 /// rest.
 fn add_subtitle(range: &mut [Segment], words: &str) {
-    let stretch = (reading_ms(words) / total_ms(range)).clamp(1.0, STRETCH_MAX);
+    let interval = (reading_ms(words) / total_ms(range)).clamp(1.0, STRETCH_MAX);
     for Segment { clip, .. } in range {
-        clip.move_ms *= stretch;
+        clip.move_ms *= interval;
         clip.subtitle = Some(words.into());
     }
 }

@@ -173,11 +173,9 @@ fn a_question_is_asked_only_if_its_premise_holds() {
         let session = open(text);
         // The question of the `write` part assumes that a clinic is down.
         let write = session.trace.parts.iter().find(|part| part.name == "write").expect("a part");
-        let crashed = session
-            .trace
-            .stretches
-            .iter()
-            .any(|stretch| matches!(stretch.kind, lesson::run::trace::StretchKind::Down(_)));
+        let crashed = session.trace.fault_intervals.iter().any(|interval| {
+            matches!(interval.kind, lesson::run::trace::FaultIntervalKind::Down(_))
+        });
         assert_eq!(write.question.is_some(), asked && crashed, "{text}");
     }
 }

@@ -3,7 +3,7 @@
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, Stretch, StretchKind};
+use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind, Message};
 use sim::NodeId;
 use sim::simulation::Loss;
 
@@ -103,7 +103,7 @@ impl Blame {
     /// Whether the run has such an obstacle by `event`.
     pub fn exists(&self, trace: &Trace, link: &Link, event: u32) -> bool {
         let mut sent = trace.messages.iter().filter(|it| it.sent_by <= event);
-        trace.stretches.iter().any(|it| it.from <= event && self.means(trace, it))
+        trace.fault_intervals.iter().any(|it| it.from <= event && self.means(trace, it))
             || sent.any(|it| self.hits(trace, link, it))
             || self.is_reported(trace, event)
     }
@@ -111,19 +111,19 @@ impl Blame {
     /// Whether such an obstacle hits a message of the request, or stops one of its nodes from
     /// going on.
     pub fn touches(&self, trace: &Trace, link: &Link, course: &Course) -> bool {
-        let mut stretches = trace.stretches.iter().filter(|it| self.means(trace, it));
-        let stops_a_node = stretches.any(|stretch| {
+        let mut fault_intervals = trace.fault_intervals.iter().filter(|it| self.means(trace, it));
+        let stops_a_node = fault_intervals.any(|interval| {
             let is_during =
-                stretch.from <= course.last && stretch.to.is_none_or(|end| end > course.first);
-            is_during && node_of(stretch).is_some_and(|node| course.nodes.contains(&node))
+                interval.from <= course.last && interval.to.is_none_or(|end| end > course.first);
+            is_during && node_of(interval).is_some_and(|node| course.nodes.contains(&node))
         });
         let mut own = trace.messages.iter().filter(|it| {
             let ends = [it.name.from, it.name.to];
             it.sent_by < course.last && ends.iter().any(|node| course.nodes.contains(node))
         });
         let stays_unread = |message: &Message| {
-            let pause = StretchKind::Paused(message.name.to);
-            let mut pauses = trace.stretches.iter().filter(|it| it.kind == pause);
+            let pause = FaultIntervalKind::Paused(message.name.to);
+            let mut pauses = trace.fault_intervals.iter().filter(|it| it.kind == pause);
             matches!(message.ending, Ending::Open(None))
                 && pauses.any(|it| it.from <= course.last && self.means(trace, it))
         };
@@ -132,7 +132,8 @@ impl Blame {
             || own.any(|message| self.hits(trace, link, message) || stays_unread(message))
     }
 
-    /// Whether a node reports such a fault by `event`. A pattern's own faults leave no stretch.
+    /// Whether a node reports such a fault by `event`. A pattern's own faults leave no fault
+    /// interval.
     fn is_reported(&self, trace: &Trace, event: u32) -> bool {
         let fact = match self.kind {
             Kind::Down => "crashes",
@@ -148,23 +149,25 @@ impl Blame {
         self.nodes.is_empty() || self.nodes.contains(&node)
     }
 
-    fn means(&self, trace: &Trace, stretch: &Stretch) -> bool {
-        match (self.kind, &stretch.kind) {
-            (Kind::Down, StretchKind::Down(node))
-            | (Kind::Paused, StretchKind::Paused(node))
-            | (Kind::SlowDisk, StretchKind::Slow(node)) => self.allows(*node),
-            (_, StretchKind::Cut(pairs)) => pairs.iter().any(|pair| self.means_cut(trace, *pair)),
+    fn means(&self, trace: &Trace, interval: &FaultInterval) -> bool {
+        match (self.kind, &interval.kind) {
+            (Kind::Down, FaultIntervalKind::Down(node))
+            | (Kind::Paused, FaultIntervalKind::Paused(node))
+            | (Kind::SlowDisk, FaultIntervalKind::Slow(node)) => self.allows(*node),
+            (_, FaultIntervalKind::Cut(pairs)) => {
+                pairs.iter().any(|pair| self.means_cut(trace, *pair))
+            }
             _ => false,
         }
     }
 
     fn means_cut(&self, trace: &Trace, (from, to): (NodeId, NodeId)) -> bool {
-        let is_way_back = |it: &Stretch| match &it.kind {
-            StretchKind::Cut(pairs) => pairs.contains(&(to, from)),
+        let is_way_back = |it: &FaultInterval| match &it.kind {
+            FaultIntervalKind::Cut(pairs) => pairs.contains(&(to, from)),
             _ => false,
         };
         let fits = match self.kind {
-            Kind::Separation => trace.stretches.iter().any(is_way_back),
+            Kind::Separation => trace.fault_intervals.iter().any(is_way_back),
             kind => kind == Kind::Cut,
         };
         fits && (self.allows(from) || self.allows(to))
@@ -183,9 +186,11 @@ impl Blame {
     }
 }
 
-fn node_of(stretch: &Stretch) -> Option<NodeId> {
-    match stretch.kind {
-        StretchKind::Down(node) | StretchKind::Paused(node) | StretchKind::Slow(node) => Some(node),
+fn node_of(interval: &FaultInterval) -> Option<NodeId> {
+    match interval.kind {
+        FaultIntervalKind::Down(node)
+        | FaultIntervalKind::Paused(node)
+        | FaultIntervalKind::Slow(node) => Some(node),
         _ => None,
     }
 }

@@ -1,7 +1,7 @@
 //! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Bar, Ending, Message, PropertyStatus, StretchKind};
+use lesson::run::trace::{Bar, Ending, FaultIntervalKind, Message, PropertyStatus};
 use sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
@@ -42,8 +42,15 @@ pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
 }
 
 /// Returns the start of the first fault interval whose kind satisfies `predicate`.
-pub fn first_stretch(trace: &Trace, predicate: impl Fn(&StretchKind) -> bool) -> Option<u32> {
-    trace.stretches.iter().find(|stretch| predicate(&stretch.kind)).map(|stretch| stretch.from)
+pub fn first_fault_interval(
+    trace: &Trace,
+    predicate: impl Fn(&FaultIntervalKind) -> bool,
+) -> Option<u32> {
+    trace
+        .fault_intervals
+        .iter()
+        .find(|interval| predicate(&interval.kind))
+        .map(|interval| interval.from)
 }
 
 /// Returns the start of the first bar that satisfies `predicate`.
@@ -59,8 +66,10 @@ pub fn of_kind(trace: &Trace, kind: &str) -> Vec<NodeId> {
 
 /// Returns the downtimes of `nodes`, each with its start and end events.
 pub fn downtimes(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> {
-    let all = trace.stretches.iter().filter_map(|stretch| match stretch.kind {
-        StretchKind::Down(node) if nodes.contains(&node) => Some((node, stretch.from, stretch.to)),
+    let all = trace.fault_intervals.iter().filter_map(|interval| match interval.kind {
+        FaultIntervalKind::Down(node) if nodes.contains(&node) => {
+            Some((node, interval.from, interval.to))
+        }
         _ => None,
     });
     all.collect()

@@ -80,7 +80,7 @@ impl Visible {
         let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
         let interval_cost = bars + overlaps::shape_count(trace) + local_clock::shape_count(plot);
         let fixed_cost =
-            interval_cost + 4 * plot.lanes.shown + 4 * trace.stretches.len().min(SINGLES_MAX);
+            interval_cost + 4 * plot.lanes.shown + 4 * trace.fault_intervals.len().min(SINGLES_MAX);
         let clocked = |event: &&u32| plot.options.clocks && trace.record(**event).clock.is_some();
         let clocks = COST_CLOCK * events.iter().filter(clocked).count();
         let budget = ELEMENT_BUDGET.saturating_sub(fixed_cost);

@@ -7,7 +7,9 @@ use crate::labels;
 use crate::shapes::{Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
-use lesson::run::trace::{MessageRole, PropertyStatus, Record, RecordKind, Relation, StretchKind};
+use lesson::run::trace::{
+    FaultIntervalKind, MessageRole, PropertyStatus, Record, RecordKind, Relation,
+};
 use sim::sorted::SortedMap;
 
 /// The events that start or end a fault, by event number.
@@ -31,21 +33,21 @@ pub enum FaultTransition {
 /// Returns the events that start or end a fault in this run.
 pub fn fault_transitions(plot: &Plot<'_>) -> FaultTransitions {
     let mut transitions = FaultTransitions::new();
-    for stretch in &plot.trace.stretches {
-        if let Some(end) = stretch.to {
+    for interval in &plot.trace.fault_intervals {
+        if let Some(end) = interval.to {
             transitions.entry(end).or_insert(FaultTransition::Recovery);
         }
     }
     // Crashing a paused node ends one fault and starts another in the same event. Insert the starts
     // last, so that such an event is drawn as a start.
-    for stretch in &plot.trace.stretches {
-        let transition = match stretch.kind {
-            StretchKind::Paused(_) => FaultTransition::Pause,
-            StretchKind::Skewed(_) => FaultTransition::ClockSkew,
-            StretchKind::Slow(_) => FaultTransition::SlowDisk,
-            StretchKind::Down(_) | StretchKind::Cut(_) => FaultTransition::Crash,
+    for interval in &plot.trace.fault_intervals {
+        let transition = match interval.kind {
+            FaultIntervalKind::Paused(_) => FaultTransition::Pause,
+            FaultIntervalKind::Skewed(_) => FaultTransition::ClockSkew,
+            FaultIntervalKind::Slow(_) => FaultTransition::SlowDisk,
+            FaultIntervalKind::Down(_) | FaultIntervalKind::Cut(_) => FaultTransition::Crash,
         };
-        transitions.insert(stretch.from, transition);
+        transitions.insert(interval.from, transition);
     }
     transitions
 }

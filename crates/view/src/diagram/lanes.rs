@@ -4,25 +4,25 @@
 
 use super::layout::Plot;
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use sim::time::NodeId;
 
 /// Draws the visible lanes.
 pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {
-    let mut faults_by_node: Vec<Vec<&Stretch>> = vec![Vec::new(); plot.trace.cast.len()];
-    for stretch in &plot.trace.stretches {
-        let node = match stretch.kind {
-            StretchKind::Down(node) | StretchKind::Paused(node) => node,
-            StretchKind::Skewed(node) | StretchKind::Slow(node) => node,
-            StretchKind::Cut(_) => continue,
+    let mut faults_by_node: Vec<Vec<&FaultInterval>> = vec![Vec::new(); plot.trace.cast.len()];
+    for interval in &plot.trace.fault_intervals {
+        let node = match interval.kind {
+            FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => node,
+            FaultIntervalKind::Skewed(node) | FaultIntervalKind::Slow(node) => node,
+            FaultIntervalKind::Cut(_) => continue,
         };
-        faults_by_node[node.index()].push(stretch);
+        faults_by_node[node.index()].push(interval);
     }
     let shown = plot.lanes.all();
     shown.map(|node| Shape::Group(lane(plot, node, &faults_by_node[node.index()]))).collect()
 }
 
-fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
+fn lane(plot: &Plot<'_>, node: NodeId, fault_intervals: &[&FaultInterval]) -> Group {
     let y = plot.lane_y(node);
     let mut shapes = Vec::new();
     if let Some(name) = plot.lane_name(node) {
@@ -31,31 +31,31 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
     }
     let mut drawn_to = plot.scale.left;
     let mut status = String::new();
-    for stretch in stretches {
-        let (down, word) = match stretch.kind {
-            StretchKind::Skewed(_) => (false, ", its clock is not true"),
-            StretchKind::Slow(_) => (false, ", its disk is not as usual"),
-            StretchKind::Paused(_) => (false, ", paused"),
+    for interval in fault_intervals {
+        let (down, word) = match interval.kind {
+            FaultIntervalKind::Skewed(_) => (false, ", its clock is not true"),
+            FaultIntervalKind::Slow(_) => (false, ", its disk is not as usual"),
+            FaultIntervalKind::Paused(_) => (false, ", paused"),
             _ => (true, ", down"),
         };
-        if stretch.from <= plot.cursor && stretch.to.is_none_or(|end| end > plot.cursor) {
+        if interval.from <= plot.cursor && interval.to.is_none_or(|end| end > plot.cursor) {
             status.push_str(word);
         }
         let offset = (plot.gap * 0.12).clamp(1.5, 4.0);
-        match stretch.kind {
-            StretchKind::Skewed(_) => {
+        match interval.kind {
+            FaultIntervalKind::Skewed(_) => {
                 shapes.extend(fault_line(
                     plot,
-                    stretch,
+                    interval,
                     y - offset,
                     ["lane-skew", "lane-skew future"],
                 ));
                 continue;
             }
-            StretchKind::Slow(_) => {
+            FaultIntervalKind::Slow(_) => {
                 shapes.extend(fault_line(
                     plot,
-                    stretch,
+                    interval,
                     y + offset,
                     ["lane-disk", "lane-disk future"],
                 ));
@@ -69,11 +69,11 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
                 shapes.push(Shape::line(from, to, class));
             }
         };
-        let Some((left, right)) = visible_range(plot, stretch) else {
+        let Some((left, right)) = visible_range(plot, interval) else {
             continue;
         };
         line(drawn_to, left.max(drawn_to), "lane-line");
-        for (from, to, future) in split_at_playhead(plot, stretch, left.max(drawn_to), right) {
+        for (from, to, future) in split_at_playhead(plot, interval, left.max(drawn_to), right) {
             let class = match (down, future) {
                 (true, false) => "lane-line down",
                 (true, true) => "lane-line down future",
@@ -104,27 +104,27 @@ fn lane(plot: &Plot<'_>, node: NodeId, stretches: &[&Stretch]) -> Group {
 /// `classes` are for the past and the future part.
 fn fault_line(
     plot: &Plot<'_>,
-    stretch: &Stretch,
+    interval: &FaultInterval,
     y: f64,
     classes: [&'static str; 2],
 ) -> Vec<Shape> {
-    let Some((left, right)) = visible_range(plot, stretch) else { return Vec::new() };
+    let Some((left, right)) = visible_range(plot, interval) else { return Vec::new() };
     let half = |(from, to, future): (f64, f64, bool)| {
         let class = classes[usize::from(future)];
         Shape::line(Point::new(from, y), Point::new(to, y), class)
     };
-    split_at_playhead(plot, stretch, left, right).into_iter().map(half).collect()
+    split_at_playhead(plot, interval, left, right).into_iter().map(half).collect()
 }
 
 /// Returns the visible x-range of a fault interval, or `None` if none of it is visible.
-pub(super) fn visible_range(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, f64)> {
+pub(super) fn visible_range(plot: &Plot<'_>, interval: &FaultInterval) -> Option<(f64, f64)> {
     let (left, right) = (plot.scale.left, plot.revealed_x);
-    let from = plot.scale.x_event(plot.trace, stretch.from);
-    let to = match stretch.to.filter(|end| *end <= plot.last_revealed) {
+    let from = plot.scale.x_event(plot.trace, interval.from);
+    let to = match interval.to.filter(|end| *end <= plot.last_revealed) {
         Some(end) => plot.scale.x_event(plot.trace, end),
         None => right,
     };
-    if stretch.from > plot.last_revealed {
+    if interval.from > plot.last_revealed {
         return None;
     }
     let (from, to) = (from.max(left), to.min(right));
@@ -135,12 +135,15 @@ pub(super) fn visible_range(plot: &Plot<'_>, stretch: &Stretch) -> Option<(f64, 
 /// as (left, right, is in the future).
 pub(super) fn split_at_playhead(
     plot: &Plot<'_>,
-    stretch: &Stretch,
+    interval: &FaultInterval,
     left: f64,
     right: f64,
 ) -> Vec<(f64, f64, bool)> {
-    let now =
-        if stretch.from > plot.last_past { left } else { plot.now_x.clamp(left.min(right), right) };
+    let now = if interval.from > plot.last_past {
+        left
+    } else {
+        plot.now_x.clamp(left.min(right), right)
+    };
     let halves = [(left, now, false), (now, right, true)];
     halves.into_iter().filter(|(from, to, _)| to > from).collect()
 }

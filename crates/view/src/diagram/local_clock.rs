@@ -23,7 +23,7 @@ use crate::labels::{Face, SMALL, text_width};
 use crate::shapes::{Anchor, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::clocks::ClockInterval;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::time::{LocalTime, NodeId, Percent, Span, TRUE_RATE_PPM, Time};
 
 /// Number of minor intervals between two major ticks.
@@ -171,11 +171,12 @@ fn node_ticks(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
 
 /// Returns the x-ranges in which a node cannot read its clock, because it is paused or down.
 fn stopped_ranges(plot: &Plot<'_>, node: NodeId) -> Vec<(f64, f64)> {
-    let stops_node = |kind: &StretchKind| match kind {
-        StretchKind::Paused(stopped) | StretchKind::Down(stopped) => *stopped == node,
+    let stops_node = |kind: &FaultIntervalKind| match kind {
+        FaultIntervalKind::Paused(stopped) | FaultIntervalKind::Down(stopped) => *stopped == node,
         _ => false,
     };
-    let stretches = plot.trace.stretches.iter().filter(|stretch| stops_node(&stretch.kind));
+    let fault_intervals =
+        plot.trace.fault_intervals.iter().filter(|interval| stops_node(&interval.kind));
     let x = |event: u32| plot.scale.x_event(plot.trace, event);
-    stretches.map(|it| (x(it.from), it.to.map_or(f64::INFINITY, x))).collect()
+    fault_intervals.map(|it| (x(it.from), it.to.map_or(f64::INFINITY, x))).collect()
 }

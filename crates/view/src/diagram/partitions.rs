@@ -6,7 +6,7 @@ use super::layout::{Plot, RAIL};
 use crate::shapes::{Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::time::NodeId;
 
 /// Maximum number of arrows drawn for the links that a partition cuts in one direction only.
@@ -15,13 +15,13 @@ const ONE_WAY_MAX: usize = 4;
 /// Draws partitions as shaded bands across the lanes.
 pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
-    for stretch in &plot.trace.stretches {
-        let StretchKind::Cut(pairs) = &stretch.kind else { continue };
-        let end = stretch.to.filter(|end| *end <= plot.last_revealed);
-        let Some((left, right)) = visible_range(plot, stretch) else {
+    for interval in &plot.trace.fault_intervals {
+        let FaultIntervalKind::Cut(pairs) = &interval.kind else { continue };
+        let end = interval.to.filter(|end| *end <= plot.last_revealed);
+        let Some((left, right)) = visible_range(plot, interval) else {
             continue;
         };
-        let record = plot.trace.record(stretch.from);
+        let record = plot.trace.record(interval.from);
         let until = match end {
             Some(end) => format!(" until {}", plot.trace.record(end).time),
             None if plot.is_fully_revealed() => " until the end".to_string(),
@@ -34,7 +34,7 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
             _ => (RAIL, plot.bottom()),
         };
         let mut inner = Vec::new();
-        for (from, to, future) in split_at_playhead(plot, stretch, left, right) {
+        for (from, to, future) in split_at_playhead(plot, interval, left, right) {
             inner.push(Shape::Rect {
                 at: Point::new(from, top),
                 width: to - from,
@@ -43,14 +43,14 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
                 class: if future { "split-band future" } else { "split-band" }.into(),
             });
         }
-        if plot.scale.contains(plot.scale.x_event(plot.trace, stretch.from)) {
+        if plot.scale.contains(plot.scale.x_event(plot.trace, interval.from)) {
             inner.push(symbols::cross(Point::new(left, RAIL), 4.0, "cross"));
             inner.extend(cut_arrows(plot, &one_way, left));
         }
         let mut class =
             if one_way.is_empty() { "split".to_string() } else { "split one-way".to_string() };
-        let target = Target::Event(stretch.from);
-        plot.push_state_classes(&mut class, target, stretch.from, None);
+        let target = Target::Event(interval.from);
+        plot.push_state_classes(&mut class, target, interval.from, None);
         shapes.push(Shape::Group(Group {
             class: class.into(),
             target: Some(target),

@@ -3,7 +3,7 @@
 use super::kinds::{is_void, message_type};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{RecordKind, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind};
 use sim::lines::Lines;
 
 /// The kinds of events, by their names in JSON.
@@ -137,5 +137,8 @@ fn crashes_mid_step(trace: &Trace, event: u32) -> bool {
 }
 
 pub(super) fn goes_down(trace: &Trace, event: u32) -> bool {
-    trace.stretches.iter().any(|it| it.from == event && matches!(it.kind, StretchKind::Down(_)))
+    trace
+        .fault_intervals
+        .iter()
+        .any(|it| it.from == event && matches!(it.kind, FaultIntervalKind::Down(_)))
 }

@@ -7,7 +7,7 @@ use lesson::Direction;
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, Subject, things};
 use lesson::run::Trace;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Status};
 
 /// The start of the key of the sign "arrived".
@@ -37,9 +37,10 @@ pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Dire
 fn restarted(trace: &Trace, event: u32, direction: &Direction) -> Vec<NodeId> {
     let recent = direction.losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
     let mut nodes = Vec::new();
-    for stretch in trace.stretches.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to)))
+    for interval in
+        trace.fault_intervals.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to)))
     {
-        if let StretchKind::Down(node) = stretch.kind
+        if let FaultIntervalKind::Down(node) = interval.kind
             && !nodes.contains(&node)
             && trace.stage().statuses(event)[node.index()] == Status::Up
         {

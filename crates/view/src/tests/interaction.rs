@@ -8,7 +8,7 @@ use crate::diagram::{Axis, Ghost, SpacetimeOptions, sides, spacetime};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
 use crate::shapes::{Grip, Group, Point, Scene, Target};
 use lesson::run::cut::Cut;
-use lesson::run::trace::{Ending, Relation, StretchKind, Trace};
+use lesson::run::trace::{Ending, FaultIntervalKind, Relation, Trace};
 use sim::time::{NodeId, Time};
 use std::rc::Rc;
 
@@ -277,13 +277,13 @@ fn a_line_across_the_stage_splits_the_nodes() {
 fn one_way_cuts_are_marked() {
     for (link, trace) in runs() {
         let scene = spacetime(&trace, trace.last(), &SpacetimeOptions::default());
-        for stretch in &trace.stretches {
-            let StretchKind::Cut(pairs) = &stretch.kind else { continue };
+        for interval in &trace.fault_intervals {
+            let FaultIntervalKind::Cut(pairs) = &interval.kind else { continue };
             let one_way = pairs.iter().any(|(a, b)| !pairs.contains(&(*b, *a)));
-            let group = group_of(&scene, "split", Target::Event(stretch.from)).expect("drawn");
-            assert_eq!(has(&group, "one-way"), one_way, "{link}: {stretch:?}");
+            let group = group_of(&scene, "split", Target::Event(interval.from)).expect("drawn");
+            assert_eq!(has(&group, "one-way"), one_way, "{link}: {interval:?}");
             let arrow = group.shapes.iter().any(|shape| class_of(shape) == "cut-arrow");
-            assert_eq!(arrow, one_way, "{link}: {stretch:?}");
+            assert_eq!(arrow, one_way, "{link}: {interval:?}");
         }
     }
 }

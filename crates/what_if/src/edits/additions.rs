@@ -3,7 +3,9 @@
 use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{Ending, Message, PlannedIntervention, Source, Stretch, StretchKind};
+use lesson::run::trace::{
+    Ending, FaultInterval, FaultIntervalKind, Message, PlannedIntervention, Source,
+};
 use sim::fault::MessageFault;
 use sim::time::{NodeId, TRUE_RATE_PPM};
 
@@ -17,8 +19,8 @@ pub struct Addition {
     pub injected: u32,
     /// The event at which it takes effect. A message fault may wait for its message.
     pub event: u32,
-    /// The index of its interval in the run's stretches.
-    stretch_index: Option<usize>,
+    /// The index of its interval in the run's `fault_intervals`.
+    interval_index: Option<usize>,
 }
 
 impl Addition {
@@ -32,16 +34,22 @@ impl Addition {
         let due = trace.event_at(planned.time.unwrap_or_default());
         let injected = planned.event.unwrap_or(due);
         let description = planned.text.clone();
-        let stretch_index =
-            trace.stretches.iter().position(|it| begins(&intervention, injected, it));
-        let addition =
-            Addition { index, intervention, description, injected, event: injected, stretch_index };
+        let interval_index =
+            trace.fault_intervals.iter().position(|it| begins(&intervention, injected, it));
+        let addition = Addition {
+            index,
+            intervention,
+            description,
+            injected,
+            event: injected,
+            interval_index,
+        };
         Addition { event: addition.effect(trace).unwrap_or(injected), ..addition }
     }
 
     fn effect(&self, trace: &Trace) -> Option<u32> {
         let AnyIntervention::Message(_, fault) = self.intervention else {
-            return Some(self.stretch(trace)?.from);
+            return Some(self.fault_interval(trace)?.from);
         };
         let message = self.message(trace)?;
         match (fault, message.ending) {
@@ -57,8 +65,8 @@ impl Addition {
     }
 
     /// Returns the interval of the fault that it begins.
-    pub fn stretch<'t>(&self, trace: &'t Trace) -> Option<&'t Stretch> {
-        trace.stretches.get(self.stretch_index?)
+    pub fn fault_interval<'t>(&self, trace: &'t Trace) -> Option<&'t FaultInterval> {
+        trace.fault_intervals.get(self.interval_index?)
     }
 
     /// Returns the event that ends a lasting fault.
@@ -77,9 +85,9 @@ impl Addition {
             });
             return delivery.filter(|event| *event <= end);
         }
-        let stretch = self.stretch(trace)?;
-        if !matches!(stretch.kind, StretchKind::Cut(_)) {
-            return stretch.to;
+        let interval = self.fault_interval(trace)?;
+        if !matches!(interval.kind, FaultIntervalKind::Cut(_)) {
+            return interval.to;
         }
         // A further cut adds to this one, and only healing the network ends them.
         first_after(&|event| {
@@ -93,7 +101,7 @@ impl Addition {
             AnyIntervention::Message(name, MessageFault::Hold) => {
                 AnyIntervention::Message(*name, MessageFault::Deliver)
             }
-            _ if self.is_repair() || self.stretch(trace).is_none() => return None,
+            _ if self.is_repair() || self.fault_interval(trace).is_none() => return None,
             AnyIntervention::Crash(node) | AnyIntervention::CrashAfter(node, _) => {
                 AnyIntervention::Restart(node.clone())
             }
@@ -151,13 +159,13 @@ impl Addition {
     }
 }
 
-/// Whether `intervention`, which is injected at this event, may be the start of `stretch`.
-fn begins(intervention: &AnyIntervention, injected: u32, stretch: &Stretch) -> bool {
+/// Whether `intervention`, which is injected at this event, may be the start of `fault_interval`.
+fn begins(intervention: &AnyIntervention, injected: u32, interval: &FaultInterval) -> bool {
     match intervention {
         AnyIntervention::CrashAfter(Target::Node(node), _) => {
-            stretch.from >= injected && stretch.kind == StretchKind::Down(*node)
+            interval.from >= injected && interval.kind == FaultIntervalKind::Down(*node)
         }
         AnyIntervention::Command(..) | AnyIntervention::Message(..) => false,
-        _ => stretch.from == injected,
+        _ => interval.from == injected,
     }
 }

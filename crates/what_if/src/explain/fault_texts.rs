@@ -28,7 +28,9 @@ impl FaultTexts<'_> {
     pub fn title(self, fault: &Addition) -> String {
         let about = |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun(node)));
         match fault.intervention {
-            AnyIntervention::CrashAfter(Node(node), _) if fault.stretch(self.trace).is_none() => {
+            AnyIntervention::CrashAfter(Node(node), _)
+                if fault.fault_interval(self.trace).is_none() =>
+            {
                 about(node, "is set to crash")
             }
             AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
@@ -73,7 +75,7 @@ impl FaultTexts<'_> {
     fn disturbance(self, fault: &Addition) -> Option<Disturbance> {
         Some(match fault.intervention {
             AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
-                fault.stretch(self.trace).map(|_| Disturbance::Crash(node))?
+                fault.fault_interval(self.trace).map(|_| Disturbance::Crash(node))?
             }
             AnyIntervention::Restart(Node(node)) => Disturbance::Restart(node),
             AnyIntervention::Pause(Node(node)) => Disturbance::Pause(node),
@@ -88,7 +90,7 @@ impl FaultTexts<'_> {
 
     fn general_meaning(self, fault: &Addition) -> String {
         let sentence = match &fault.intervention {
-            AnyIntervention::CrashAfter(..) if fault.stretch(self.trace).is_none() => {
+            AnyIntervention::CrashAfter(..) if fault.fault_interval(self.trace).is_none() => {
                 "It never sends that many messages in this run, so it stays up."
             }
             AnyIntervention::Crash(_) | AnyIntervention::CrashAfter(..) => {

@@ -4,7 +4,9 @@
 use crate::edits::additions::Addition;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PlannedIntervention, RecordKind, Stretch, StretchKind};
+use lesson::run::trace::{
+    Ending, FaultInterval, FaultIntervalKind, Message, PlannedIntervention, RecordKind,
+};
 use sim::fault::MessageFault;
 use sim::simulation::Loss;
 use sim::sorted::sort_by_key;
@@ -33,19 +35,19 @@ pub(crate) fn hits<'t>(
     trace: &'t Trace,
     baseline: &Trace,
 ) -> Vec<(u32, Hit<'t>)> {
-    let Some(stretch) = fault.stretch(trace) else {
+    let Some(interval) = fault.fault_interval(trace) else {
         return Vec::from_iter(message_hit(fault, trace));
     };
     let mut all: Vec<_> =
-        trace.messages.iter().filter_map(|it| meets(trace, stretch, it)).collect();
-    for event in stretch.from + 1..stretch.to.unwrap_or(trace.last() + 1) {
-        all.extend(step_hit(trace, stretch, event).map(|hit| (event, hit)));
+        trace.messages.iter().filter_map(|it| meets(trace, interval, it)).collect();
+    for event in interval.from + 1..interval.to.unwrap_or(trace.last() + 1) {
+        all.extend(step_hit(trace, interval, event).map(|hit| (event, hit)));
     }
     all.extend(
         trace
             .interventions
             .iter()
-            .filter_map(|intervention| postponed(trace, baseline, stretch, intervention)),
+            .filter_map(|intervention| postponed(trace, baseline, interval, intervention)),
     );
     sort_by_key(&mut all, |(event, _)| *event);
     all
@@ -69,18 +71,17 @@ impl Hit<'_> {
 
 /// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
 pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> Option<&'t Message> {
-    let stretch = fault.stretch(trace)?;
+    let interval = fault.fault_interval(trace)?;
     let message = trace.messages.iter().find(|it| arrival(it) == Some(event))?;
     let sender = message.name.from;
-    let stops_sender =
-        matches!(stretch.kind, StretchKind::Down(id) | StretchKind::Paused(id) if id == sender);
-    (stops_sender && (message.sent_by..event).contains(&stretch.from)).then_some(message)
+    let stops_sender = matches!(interval.kind, FaultIntervalKind::Down(id) | FaultIntervalKind::Paused(id) if id == sender);
+    (stops_sender && (message.sent_by..event).contains(&interval.from)).then_some(message)
 }
 
 /// Whether `time` is in the interval of a fault.
-pub(crate) fn is_during(trace: &Trace, stretch: &Stretch, time: Time) -> bool {
-    time >= trace.record(stretch.from).time
-        && stretch.to.is_none_or(|end| time < trace.record(end).time)
+pub(crate) fn is_during(trace: &Trace, interval: &FaultInterval, time: Time) -> bool {
+    time >= trace.record(interval.from).time
+        && interval.to.is_none_or(|end| time < trace.record(end).time)
 }
 
 pub(crate) fn arrival(message: &Message) -> Option<u32> {
@@ -120,28 +121,36 @@ fn message_hit<'t>(fault: &Addition, trace: &'t Trace) -> Option<(u32, Hit<'t>)>
     }
 }
 
-fn meets<'t>(trace: &Trace, stretch: &Stretch, message: &'t Message) -> Option<(u32, Hit<'t>)> {
+fn meets<'t>(
+    trace: &Trace,
+    interval: &FaultInterval,
+    message: &'t Message,
+) -> Option<(u32, Hit<'t>)> {
     let name = message.name;
-    let end = stretch.to.unwrap_or(u32::MAX);
+    let end = interval.to.unwrap_or(u32::MAX);
     if message.sent_by >= end {
         return None;
     }
-    match (&stretch.kind, message.ending) {
-        (StretchKind::Down(node), Ending::Lost(event, Loss::Down)) if *node == name.to => {
-            (stretch.from..end).contains(&event).then_some((event, Hit::Lost(message)))
+    match (&interval.kind, message.ending) {
+        (FaultIntervalKind::Down(node), Ending::Lost(event, Loss::Down)) if *node == name.to => {
+            (interval.from..end).contains(&event).then_some((event, Hit::Lost(message)))
         }
-        (StretchKind::Cut(pairs), Ending::Lost(event, Loss::Cut)) if event > stretch.from => {
+        (FaultIntervalKind::Cut(pairs), Ending::Lost(event, Loss::Cut))
+            if event > interval.from =>
+        {
             pairs.contains(&(name.from, name.to)).then_some((event, Hit::Lost(message)))
         }
-        (StretchKind::Paused(node), _) if *node == name.to && waits(trace, stretch, message) => {
-            Some((message.sent_by.max(stretch.from), Hit::Queued(message)))
+        (FaultIntervalKind::Paused(node), _)
+            if *node == name.to && waits(trace, interval, message) =>
+        {
+            Some((message.sent_by.max(interval.from), Hit::Queued(message)))
         }
         _ => None,
     }
 }
 
 /// Whether `message` waits for the end of its receiver's `pause`.
-fn waits(trace: &Trace, pause: &Stretch, message: &Message) -> bool {
+fn waits(trace: &Trace, pause: &FaultInterval, message: &Message) -> bool {
     match (pause.to, message.ending) {
         (None, Ending::Open(None)) => message.held.is_none(),
         (Some(end), Ending::Arrived(event) | Ending::Lost(event, Loss::Down)) => {
@@ -151,14 +160,16 @@ fn waits(trace: &Trace, pause: &Stretch, message: &Message) -> bool {
     }
 }
 
-fn step_hit<'t>(trace: &'t Trace, stretch: &Stretch, event: u32) -> Option<Hit<'t>> {
+fn step_hit<'t>(trace: &'t Trace, interval: &FaultInterval, event: u32) -> Option<Hit<'t>> {
     let record = trace.record(event);
     let node = record.node?;
     match record.kind {
-        RecordKind::Command if stretch.kind == StretchKind::Down(node) => {
+        RecordKind::Command if interval.kind == FaultIntervalKind::Down(node) => {
             Some(Hit::Refused(node, &trace.interventions[record.intervention? as usize]))
         }
-        RecordKind::Fsynced if stretch.kind == StretchKind::Slow(node) => Some(Hit::Written(node)),
+        RecordKind::Fsynced if interval.kind == FaultIntervalKind::Slow(node) => {
+            Some(Hit::Written(node))
+        }
         _ => None,
     }
 }
@@ -167,15 +178,15 @@ fn step_hit<'t>(trace: &'t Trace, stretch: &Stretch, event: u32) -> Option<Hit<'
 fn postponed<'t>(
     trace: &Trace,
     baseline: &Trace,
-    stretch: &Stretch,
+    interval: &FaultInterval,
     intervention: &'t PlannedIntervention,
 ) -> Option<(u32, Hit<'t>)> {
     let due = intervention
         .time
-        .filter(|time| !intervention.skipped && is_during(trace, stretch, *time))?;
+        .filter(|time| !intervention.skipped && is_during(trace, interval, *time))?;
     let usual = baseline.record(usual_intervention(baseline, intervention)?.event?);
-    let node = usual.node.filter(|node| stretch.kind == StretchKind::Paused(*node))?;
+    let node = usual.node.filter(|node| interval.kind == FaultIntervalKind::Paused(*node))?;
     let waits =
-        usual.kind == RecordKind::Command && intervention.event.is_none_or(|it| it > stretch.from);
+        usual.kind == RecordKind::Command && intervention.event.is_none_or(|it| it > interval.from);
     waits.then(|| (trace.event_at(due), Hit::Postponed(node, intervention)))
 }

@@ -11,7 +11,7 @@ use lesson::kit::words::{capitalize, counted};
 use lesson::link::intervention::AnyIntervention;
 use lesson::live::duration;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, RecordKind, Stretch, StretchKind};
+use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind, Message, RecordKind};
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span};
 
@@ -24,7 +24,7 @@ pub struct NoChange<'t> {
 }
 
 /// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
-fn is_forestalled(trace: &Trace, cut: &Stretch, connections: &[(NodeId, NodeId)]) -> bool {
+fn is_forestalled(trace: &Trace, cut: &FaultInterval, connections: &[(NodeId, NodeId)]) -> bool {
     let sent = trace.messages.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
     let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
     crossing.any(|message| match message.ending {
@@ -70,8 +70,10 @@ impl NoChange<'_> {
     /// Says so if the run without `fault` has the same crash, only later.
     fn head_start(&self, fault: &Addition) -> Option<String> {
         let trace = self.texts.trace;
-        let own = fault.stretch(trace).filter(|it| matches!(it.kind, StretchKind::Down(_)))?;
-        let same = self.baseline.stretches.iter().filter(|it| it.kind == own.kind);
+        let own = fault
+            .fault_interval(trace)
+            .filter(|it| matches!(it.kind, FaultIntervalKind::Down(_)))?;
+        let same = self.baseline.fault_intervals.iter().filter(|it| it.kind == own.kind);
         let mut starts = same.map(|it| self.baseline.record(it.from).time);
         let usual = starts.find(|time| is_during(trace, own, *time))?;
         let lead = duration(usual.since(trace.record(own.from).time));
@@ -100,41 +102,43 @@ impl NoChange<'_> {
 
     fn without_hits(&self, fault: &Addition) -> Option<String> {
         let trace = self.texts.trace;
-        let Some(stretch) = fault.stretch(trace) else { return self.without_interval(fault) };
+        let Some(interval) = fault.fault_interval(trace) else {
+            return self.without_interval(fault);
+        };
         let mut noun = fault.noun().to_string();
-        let is_cut = |it: &&Stretch| matches!(it.kind, StretchKind::Cut(_));
-        if is_cut(&stretch) && trace.stretches.iter().filter(is_cut).count() > 1 {
-            noun = format!("cut at {}", duration(Span(trace.record(stretch.from).time.0)));
+        let is_cut = |it: &&FaultInterval| matches!(it.kind, FaultIntervalKind::Cut(_));
+        if is_cut(&interval) && trace.fault_intervals.iter().filter(is_cut).count() > 1 {
+            noun = format!("cut at {}", duration(Span(trace.record(interval.from).time.0)));
         }
-        let (node, subject) = match stretch.kind {
-            StretchKind::Skewed(node) => return Some(self.clock(node)),
-            StretchKind::Slow(node) => return Some(self.idle_disk(stretch, node)),
-            StretchKind::Cut(ref pairs) if is_forestalled(trace, stretch, pairs) => {
+        let (node, subject) = match interval.kind {
+            FaultIntervalKind::Skewed(node) => return Some(self.clock(node)),
+            FaultIntervalKind::Slow(node) => return Some(self.idle_disk(interval, node)),
+            FaultIntervalKind::Cut(ref pairs) if is_forestalled(trace, interval, pairs) => {
                 return Some(format!(
                     "Each message across your {noun} is stopped by another fault anyway."
                 ));
             }
-            StretchKind::Cut(_) if matches!(fault.intervention, AnyIntervention::Cut(..)) => {
+            FaultIntervalKind::Cut(_) if matches!(fault.intervention, AnyIntervention::Cut(..)) => {
                 (None, "message travels in the blocked direction".to_string())
             }
-            StretchKind::Cut(_) => (None, "message has to cross it".to_string()),
-            StretchKind::Down(node) | StretchKind::Paused(node) => {
+            FaultIntervalKind::Cut(_) => (None, "message has to cross it".to_string()),
+            FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => {
                 (Some(node), format!("message or request reaches {}", self.texts.noun(node)))
             }
         };
-        let first = if stretch.to.is_some() {
+        let first = if interval.to.is_some() {
             format!("While your {noun} lasts, no {subject}.")
         } else {
             format!("After your {noun}, no {subject}.")
         };
-        Some(first + &node.map(|node| self.silence(stretch, node)).unwrap_or_default())
+        Some(first + &node.map(|node| self.silence(interval, node)).unwrap_or_default())
     }
 
     /// Says what a stopped node would have sent.
-    fn silence(&self, stretch: &Stretch, node: NodeId) -> String {
+    fn silence(&self, interval: &FaultInterval, node: NodeId) -> String {
         let count_in = |run: &Trace| {
             let own = run.messages.iter().filter(|it| it.name.from == node);
-            own.filter(|it| is_during(self.texts.trace, stretch, it.sent)).count()
+            own.filter(|it| is_during(self.texts.trace, interval, it.sent)).count()
         };
         match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
             0 => " It has nothing to send in that time either.".to_string(),
@@ -173,13 +177,13 @@ impl NoChange<'_> {
         })
     }
 
-    fn idle_disk(&self, stretch: &Stretch, node: NodeId) -> String {
+    fn idle_disk(&self, interval: &FaultInterval, node: NodeId) -> String {
         let name = self.texts.noun(node);
         let writes = self.baseline.records.iter().filter(|it| it.kind == RecordKind::Fsynced);
         let mut own = writes.filter(|it| it.node == Some(node));
         if own.clone().next().is_none() {
             format!("No step of {name} waits for a disk in this simulated run.")
-        } else if own.any(|write| is_during(self.texts.trace, stretch, write.time)) {
+        } else if own.any(|write| is_during(self.texts.trace, interval, write.time)) {
             format!("Your fault holds up a write of {name}, but that alters no result.")
         } else {
             format!("{} has no disk write to wait for while your fault lasts.", capitalize(&name))

@@ -8,7 +8,7 @@ use crate::edits::additions::Addition;
 use lesson::live::duration;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{PlannedIntervention, Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, PlannedIntervention};
 use sim::time::{NodeId, Span};
 use std::mem::discriminant;
 
@@ -23,7 +23,7 @@ pub struct Clashes<'t> {
     baseline: &'t Trace,
     edits: &'t Edits,
     /// The intervals of the faults that are not the reader's.
-    scripted: Vec<&'t Stretch>,
+    scripted: Vec<&'t FaultInterval>,
     /// The events of the script's crashes and pauses of nodes that the reader has stopped already.
     preempted: Vec<u32>,
 }
@@ -34,8 +34,8 @@ impl<'t> Clashes<'t> {
         let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty());
         let Some(baseline) = baseline else { return Vec::new() };
         let trace = texts.trace;
-        let mut scripted: Vec<&Stretch> = trace.stretches.iter().collect();
-        for own in edits.faults.iter().filter_map(|fault| fault.stretch(trace)) {
+        let mut scripted: Vec<&FaultInterval> = trace.fault_intervals.iter().collect();
+        for own in edits.faults.iter().filter_map(|fault| fault.fault_interval(trace)) {
             scripted.retain(|it| *it != own);
         }
         let mut it = Clashes { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
@@ -52,9 +52,13 @@ impl<'t> Clashes<'t> {
 
     /// Says so if the reader's `repair` also ends a fault of the script.
     fn overreach(&self, repair: &Addition) -> Option<Clash> {
-        let is_ended = |it: &&Stretch| repair.is_repair() && it.to == Some(repair.event);
-        let own =
-            self.edits.faults.iter().filter_map(|it| it.stretch(self.trace)).find(is_ended)?;
+        let is_ended = |it: &&FaultInterval| repair.is_repair() && it.to == Some(repair.event);
+        let own = self
+            .edits
+            .faults
+            .iter()
+            .filter_map(|it| it.fault_interval(self.trace))
+            .find(is_ended)?;
         let is_covered = |event: &u32| {
             let node = self.trace.record(*event).node;
             (own.from..repair.event).contains(event) && node == self.trace.record(repair.event).node
@@ -95,13 +99,17 @@ impl<'t> Clashes<'t> {
     fn early_repair(&self, intervention: &PlannedIntervention) -> Option<Clash> {
         let event = self.newly_void(intervention)?;
         let usual_event = usual_intervention(self.baseline, intervention)?.event;
-        let usual = self.baseline.stretches.iter().find(|it| it.to == usual_event)?;
+        let usual = self.baseline.fault_intervals.iter().find(|it| it.to == usual_event)?;
         let mut same = self.scripted().filter(|it| it.kind == usual.kind);
         same.next().filter(|first| first.from > event)?;
         let (fault, repair) = match usual.kind {
-            StretchKind::Down(node) => (format!("crash of {}", self.texts.noun(node)), "restart"),
-            StretchKind::Paused(node) => (format!("pause of {}", self.texts.noun(node)), "repair"),
-            StretchKind::Cut(_) => ("cut".to_string(), "repair"),
+            FaultIntervalKind::Down(node) => {
+                (format!("crash of {}", self.texts.noun(node)), "restart")
+            }
+            FaultIntervalKind::Paused(node) => {
+                (format!("pause of {}", self.texts.noun(node)), "repair")
+            }
+            FaultIntervalKind::Cut(_) => ("cut".to_string(), "repair"),
             _ => return None,
         };
         let text = format!(
@@ -113,19 +121,24 @@ impl<'t> Clashes<'t> {
 
     /// Compares the numbers of faults of each kind, because a script may choose its node by role.
     fn omitted_fault(&self) -> Option<(u32, String)> {
-        let is_omitted = |usual: &&Stretch| {
-            let is_alike = |it: &&Stretch| discriminant(&it.kind) == discriminant(&usual.kind);
-            let expected = self.baseline.stretches.iter().filter(is_alike).count();
+        let is_omitted = |usual: &&FaultInterval| {
+            let is_alike =
+                |it: &&FaultInterval| discriminant(&it.kind) == discriminant(&usual.kind);
+            let expected = self.baseline.fault_intervals.iter().filter(is_alike).count();
             self.scripted().filter(is_alike).count() + self.preempted.len() < expected
                 && self.scripted().all(|it| it.kind != usual.kind)
         };
-        let usual = self.baseline.stretches.iter().rfind(is_omitted)?;
+        let usual = self.baseline.fault_intervals.iter().rfind(is_omitted)?;
         let action = match usual.kind {
-            StretchKind::Down(node) => format!("crashes {}", self.texts.noun(node)),
-            StretchKind::Paused(node) => format!("pauses {}", self.texts.noun(node)),
-            StretchKind::Cut(_) => "cuts the network".to_string(),
-            StretchKind::Skewed(node) => format!("sets the clock of {}", self.texts.noun(node)),
-            StretchKind::Slow(node) => format!("sets the disk speed of {}", self.texts.noun(node)),
+            FaultIntervalKind::Down(node) => format!("crashes {}", self.texts.noun(node)),
+            FaultIntervalKind::Paused(node) => format!("pauses {}", self.texts.noun(node)),
+            FaultIntervalKind::Cut(_) => "cuts the network".to_string(),
+            FaultIntervalKind::Skewed(node) => {
+                format!("sets the clock of {}", self.texts.noun(node))
+            }
+            FaultIntervalKind::Slow(node) => {
+                format!("sets the disk speed of {}", self.texts.noun(node))
+            }
         };
         Some((usual.from, action))
     }
@@ -140,14 +153,14 @@ impl<'t> Clashes<'t> {
 
     /// Whether a crash or a pause of the reader has stopped `node` at `event`.
     fn has_stopped(&self, node: NodeId, event: u32) -> bool {
-        let stops = |it: &Stretch| {
-            [StretchKind::Down(node), StretchKind::Paused(node)].contains(&it.kind)
+        let stops = |it: &FaultInterval| {
+            [FaultIntervalKind::Down(node), FaultIntervalKind::Paused(node)].contains(&it.kind)
                 && (it.from..it.to.unwrap_or(u32::MAX)).contains(&event)
         };
-        self.edits.faults.iter().any(|fault| fault.stretch(self.trace).is_some_and(stops))
+        self.edits.faults.iter().any(|fault| fault.fault_interval(self.trace).is_some_and(stops))
     }
 
-    fn scripted(&self) -> impl Iterator<Item = &Stretch> {
+    fn scripted(&self) -> impl Iterator<Item = &FaultInterval> {
         self.scripted.iter().copied()
     }
 

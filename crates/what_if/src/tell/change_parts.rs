@@ -69,7 +69,7 @@ impl Teller<'_> {
     /// Explains a repair that comes at the time of all the faults that it ends.
     fn instant_repair(&self, repair: &Addition) -> Option<String> {
         let now = self.trace.record(repair.event).time;
-        let mut ended = self.trace.stretches.iter().filter(|it| it.to == Some(repair.event));
+        let mut ended = self.trace.fault_intervals.iter().filter(|it| it.to == Some(repair.event));
         if !repair.is_repair() || ended.any(|it| self.trace.record(it.from).time < now) {
             return None;
         }

@@ -5,17 +5,17 @@ use super::{Teller, numbered};
 use crate::edits::additions::Addition;
 use crate::explain::fault_texts::FaultTexts;
 use lesson::link::intervention::{AnyIntervention, Target};
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::{Telling, ToldPart, label};
 
 const SCRIPTED_FAULT: &str = "other-fault";
 
-/// Returns the crash, the pause or the cut that begins `stretch`.
-fn intervention_of(stretch: &Stretch) -> Option<AnyIntervention> {
-    match &stretch.kind {
-        StretchKind::Down(node) => Some(AnyIntervention::Crash(Target::Node(*node))),
-        StretchKind::Paused(node) => Some(AnyIntervention::Pause(Target::Node(*node))),
-        StretchKind::Cut(pairs) => {
+/// Returns the crash, the pause or the cut that begins `interval`.
+fn intervention_of(interval: &FaultInterval) -> Option<AnyIntervention> {
+    match &interval.kind {
+        FaultIntervalKind::Down(node) => Some(AnyIntervention::Crash(Target::Node(*node))),
+        FaultIntervalKind::Paused(node) => Some(AnyIntervention::Pause(Target::Node(*node))),
+        FaultIntervalKind::Cut(pairs) => {
             let (sender, receiver) = *pairs.first()?;
             let blocked = pairs.iter().filter(|(from, _)| *from == sender);
             let far_side = blocked.map(|(_, to)| Target::Node(*to)).collect();
@@ -24,7 +24,7 @@ fn intervention_of(stretch: &Stretch) -> Option<AnyIntervention> {
             }
             Some(AnyIntervention::Cut(vec![Target::Node(sender)], far_side))
         }
-        StretchKind::Skewed(_) | StretchKind::Slow(_) => None,
+        FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => None,
     }
 }
 
@@ -35,7 +35,7 @@ impl Teller<'_> {
             return;
         }
         let texts = FaultTexts { story: self.story, trace: self.trace };
-        let untold = self.trace.stretches.iter().filter(|it| it.from > told);
+        let untold = self.trace.fault_intervals.iter().filter(|it| it.from > told);
         for (number, fault) in untold.filter_map(|it| self.fault_behind(it)).enumerate() {
             let id = numbered(SCRIPTED_FAULT, number);
             let part = ToldPart::new(id, fault.event, label(texts.title(&fault)));
@@ -44,12 +44,12 @@ impl Teller<'_> {
         }
     }
 
-    fn fault_behind(&self, stretch: &Stretch) -> Option<Addition> {
-        let index = self.trace.record(stretch.from).intervention? as usize;
+    fn fault_behind(&self, interval: &FaultInterval) -> Option<Addition> {
+        let index = self.trace.record(interval.from).intervention? as usize;
         Some(Addition::new(
             self.trace,
             index,
-            intervention_of(stretch)?,
+            intervention_of(interval)?,
             &self.trace.interventions[index],
         ))
     }

@@ -114,7 +114,9 @@ fn is_always_told(trace: &Trace, event: u32) -> bool {
     let is_void = record
         .intervention
         .is_some_and(|intervention| trace.interventions[intervention as usize].void.is_some());
-    record.kind == RecordKind::Fault || is_void || trace.stretches.iter().any(|it| it.from == event)
+    record.kind == RecordKind::Fault
+        || is_void
+        || trace.fault_intervals.iter().any(|it| it.from == event)
 }
 
 /// Whether the picture shows `event` with all that its subtitle names.

@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::lesson::Lesson;
-use crate::run::trace::{Ending, Message, StretchKind};
+use crate::run::trace::{Ending, FaultIntervalKind, Message};
 use sim::NodeId;
 use sim::fault::MessageFault;
 use sim::simulation::Loss;
@@ -52,17 +52,17 @@ pub enum Obstacle {
 impl<L: Lesson> Run<'_, L> {
     /// Returns the crash or the pause that has stopped `node` right after `event`.
     pub fn stoppage(&self, node: NodeId, event: u32) -> Option<Obstacle> {
-        if self.has_fault(event, &|kind| *kind == StretchKind::Down(node)) {
+        if self.has_fault(event, &|kind| *kind == FaultIntervalKind::Down(node)) {
             return Some(Obstacle::Down(node));
         }
-        let is_paused = self.has_fault(event, &|kind| *kind == StretchKind::Paused(node));
+        let is_paused = self.has_fault(event, &|kind| *kind == FaultIntervalKind::Paused(node));
         is_paused.then_some(Obstacle::Paused(node))
     }
 
     /// Whether messages from `from` to `to` are cut off right after `event`.
     pub fn is_cut_off(&self, from: NodeId, to: NodeId, event: u32) -> bool {
         self.has_fault(event, &|kind| match kind {
-            StretchKind::Cut(pairs) => pairs.contains(&(from, to)),
+            FaultIntervalKind::Cut(pairs) => pairs.contains(&(from, to)),
             _ => false,
         })
     }
@@ -83,7 +83,7 @@ impl<L: Lesson> Run<'_, L> {
 
     /// Returns the slow disk for which `node` is waiting right after `event`.
     pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<Obstacle> {
-        let is_waiting = self.has_fault(event, &|kind| *kind == StretchKind::Slow(node))
+        let is_waiting = self.has_fault(event, &|kind| *kind == FaultIntervalKind::Slow(node))
             && self.at(event, |shot| !shot.world.slot(node).forcing.is_empty());
         is_waiting.then_some(Obstacle::SlowDisk(node))
     }
@@ -97,8 +97,8 @@ impl<L: Lesson> Run<'_, L> {
         })
     }
 
-    fn has_fault(&self, event: u32, is_wanted: &dyn Fn(&StretchKind) -> bool) -> bool {
-        let mut begun = self.trace.stretches.iter().filter(|stretch| stretch.from <= event);
-        begun.any(|stretch| stretch.to.is_none_or(|to| to > event) && is_wanted(&stretch.kind))
+    fn has_fault(&self, event: u32, is_wanted: &dyn Fn(&FaultIntervalKind) -> bool) -> bool {
+        let mut begun = self.trace.fault_intervals.iter().filter(|interval| interval.from <= event);
+        begun.any(|interval| interval.to.is_none_or(|to| to > event) && is_wanted(&interval.kind))
     }
 }

@@ -25,8 +25,8 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
-    Actor, Announcement, Ending, Message, PlannedIntervention, PropertyStatus, Record, RecordKind,
-    Source, Stage, Stretch, Trace, Verdict,
+    Actor, Announcement, Ending, FaultInterval, Message, PlannedIntervention, PropertyStatus,
+    Record, RecordKind, Source, Stage, Trace, Verdict,
 };
 use sim::fault::Fault;
 use sim::machines::Devices;
@@ -42,7 +42,7 @@ pub(super) struct TraceBuilder {
     pub(super) cast: Vec<Actor>,
     pub(super) records: Vec<Record>,
     pub(super) interventions: Vec<PlannedIntervention>,
-    pub(super) stretches: Vec<Stretch>,
+    pub(super) fault_intervals: Vec<FaultInterval>,
     pub(super) clock_history: ClockHistory,
     pub(super) bars: Bars,
     pub(super) countdowns: CountdownHistory,
@@ -112,7 +112,7 @@ impl TraceBuilder {
         TraceBuilder {
             records: Vec::new(),
             interventions: Vec::new(),
-            stretches: Vec::new(),
+            fault_intervals: Vec::new(),
             clock_history: ClockHistory::default(),
             bars: Bars::default(),
             countdowns: CountdownHistory::new(cast.len()),
@@ -195,7 +195,7 @@ impl TraceBuilder {
 
     /// Records a step.
     pub(super) fn record_step(&mut self, step: &StepSummary<'_>, details: StepDetails) {
-        self.update_stretches(step);
+        self.update_fault_intervals(step);
         let fault_kind = match step.kind {
             StepKind::Fault(fault) => Some(FaultKind::of(fault, &self.cast)),
             StepKind::MessageFault(_, fault) => Some(FaultKind::of_message(fault)),
@@ -250,14 +250,14 @@ impl TraceBuilder {
         }
     }
 
-    fn update_stretches(&mut self, step: &StepSummary<'_>) {
-        for stretch in self.stretches.iter_mut().filter(|stretch| stretch.to.is_none()) {
-            if step.ends(&stretch.kind) {
-                stretch.to = Some(step.index);
+    fn update_fault_intervals(&mut self, step: &StepSummary<'_>) {
+        for interval in self.fault_intervals.iter_mut().filter(|interval| interval.to.is_none()) {
+            if step.ends(&interval.kind) {
+                interval.to = Some(step.index);
             }
         }
         if let Some(kind) = step.started_fault() {
-            self.stretches.push(Stretch { from: step.index, to: None, kind });
+            self.fault_intervals.push(FaultInterval { from: step.index, to: None, kind });
         }
     }
 
@@ -294,7 +294,7 @@ impl TraceBuilder {
             records: self.records,
             messages,
             titles: details.titles,
-            stretches: self.stretches,
+            fault_intervals: self.fault_intervals,
             dials: self.clock_history,
             bars: self.bars.all,
             parts,

@@ -31,7 +31,7 @@ mod trial;
 use super::countdowns::Countdown;
 use super::digest::Release;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
-use super::trace::{Actor, Message, Record, Stretch, StretchKind, Trace};
+use super::trace::{Actor, FaultInterval, FaultIntervalKind, Message, Record, Trace};
 use crate::lesson::narration::Finished;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
@@ -233,8 +233,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         if step.index == 0 {
             let clocks = (0..).map(NodeId).zip(world.slots().iter().map(|slot| &slot.clock));
             for (node, clock) in clocks.filter(|(_, clock)| **clock != Clock::default()) {
-                let kind = StretchKind::Skewed(node);
-                self.builder.stretches.push(Stretch { from: 0, to: None, kind });
+                let kind = FaultIntervalKind::Skewed(node);
+                self.builder.fault_intervals.push(FaultInterval { from: 0, to: None, kind });
                 self.builder.clock_history.set(node, (0, step.time), clock);
             }
         } else if let Some(node) = summary.clock_set() {

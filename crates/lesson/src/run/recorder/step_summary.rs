@@ -8,7 +8,7 @@
 use crate::lesson::cuts::describe_cut;
 use crate::lesson::text;
 use crate::run::digest::EventFacts;
-use crate::run::trace::{Actor, RecordKind, StretchKind};
+use crate::run::trace::{Actor, FaultIntervalKind, RecordKind};
 use sim::fault::{Fault, MessageFault, MessageName};
 use sim::lines::Lines;
 use sim::machines::Devices;
@@ -170,35 +170,35 @@ impl<'m> StepSummary<'m> {
     }
 
     /// Whether this step ends a fault interval of this kind.
-    pub(super) fn ends(&self, kind: &StretchKind) -> bool {
+    pub(super) fn ends(&self, kind: &FaultIntervalKind) -> bool {
         let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
             return false;
         };
         match fault {
-            Fault::Crash(node) | Fault::Resume(node) => *kind == StretchKind::Paused(*node),
-            Fault::Restart(node) => *kind == StretchKind::Down(*node),
-            Fault::Heal => matches!(kind, StretchKind::Cut(_)),
-            Fault::Clock(node, ..) => *kind == StretchKind::Skewed(*node),
-            Fault::Disk(node, _) => *kind == StretchKind::Slow(*node),
+            Fault::Crash(node) | Fault::Resume(node) => *kind == FaultIntervalKind::Paused(*node),
+            Fault::Restart(node) => *kind == FaultIntervalKind::Down(*node),
+            Fault::Heal => matches!(kind, FaultIntervalKind::Cut(_)),
+            Fault::Clock(node, ..) => *kind == FaultIntervalKind::Skewed(*node),
+            Fault::Disk(node, _) => *kind == FaultIntervalKind::Slow(*node),
             Fault::Pause(_) | Fault::Cut(_) | Fault::CrashAfter(..) => false,
         }
     }
 
     /// Returns the fault interval that this step begins, if any.
-    pub(super) fn started_fault(&self) -> Option<StretchKind> {
+    pub(super) fn started_fault(&self) -> Option<FaultIntervalKind> {
         let (StepKind::Fault(fault), Outcome::Done) = (&self.kind, self.outcome) else {
-            return self.crashed.map(StretchKind::Down);
+            return self.crashed.map(FaultIntervalKind::Down);
         };
         match fault {
-            Fault::Crash(node) => Some(StretchKind::Down(*node)),
-            Fault::Pause(node) => Some(StretchKind::Paused(*node)),
-            Fault::Cut(pairs) => Some(StretchKind::Cut(pairs.clone())),
+            Fault::Crash(node) => Some(FaultIntervalKind::Down(*node)),
+            Fault::Pause(node) => Some(FaultIntervalKind::Paused(*node)),
+            Fault::Cut(pairs) => Some(FaultIntervalKind::Cut(pairs.clone())),
             Fault::Clock(_, 0, TRUE_RATE_PPM) => None,
-            Fault::Clock(node, ..) => Some(StretchKind::Skewed(*node)),
+            Fault::Clock(node, ..) => Some(FaultIntervalKind::Skewed(*node)),
             Fault::Disk(_, None) => None,
-            Fault::Disk(node, Some(_)) => Some(StretchKind::Slow(*node)),
+            Fault::Disk(node, Some(_)) => Some(FaultIntervalKind::Slow(*node)),
             Fault::Restart(_) | Fault::Resume(_) | Fault::Heal | Fault::CrashAfter(..) => {
-                self.crashed.map(StretchKind::Down)
+                self.crashed.map(FaultIntervalKind::Down)
             }
         }
     }

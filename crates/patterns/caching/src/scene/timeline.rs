@@ -7,7 +7,7 @@ use crate::engine::message::{Note, Price, Token};
 use crate::engine::protocol::CACHE;
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Room, Shape, things};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::sort_by_key;
 use pieces::scene::Tile;
 use sim::{Span, Time};
@@ -80,7 +80,8 @@ pub(super) fn item(view: &View<'_>) -> Item {
 /// Replays the run's notes and the cache's crashes so far.
 fn steps(view: &View<'_>) -> Vec<Step> {
     let trace = view.shot.trace;
-    let crashes = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(CACHE));
+    let crashes =
+        trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(CACHE));
     let mut events: Vec<_> = view.shot.notes().iter().map(|it| (it.0, Some(it.2))).collect();
     events.extend(crashes.filter(|it| it.from <= view.shot.event).map(|it| (it.from, None)));
     sort_by_key(&mut events, |(event, note)| (*event, note.is_none()));

@@ -106,7 +106,7 @@ fn subject(shot: &DetectorShot<'_>) -> NodeId {
 
 /// Returns whether the close-up would fail to show what a fault does to the node `id`.
 fn is_hidden_in_close_up(shot: &DetectorShot<'_>, id: NodeId) -> bool {
-    let has_fault = shot.trace.stretches.iter().any(|fault| fault.from <= shot.event);
+    let has_fault = shot.trace.fault_intervals.iter().any(|fault| fault.from <= shot.event);
     if !has_fault || id == MONITOR {
         false
     } else if id.0 < FIRST {

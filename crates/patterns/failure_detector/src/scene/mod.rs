@@ -24,7 +24,7 @@ mod traffic;
 use super::{Detector, FailureDetector};
 use lesson::Shot;
 use lesson::draw::{Color, Room, Scene, Sign};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::NodeId;
 
 pub(super) use fleet::shown_gaps;
@@ -112,9 +112,11 @@ pub(super) fn draw(
 /// Returns the event index and node of the latest crash or pause so far. Ignores nodes whose id is
 /// below `first`.
 fn latest_outage(shot: &DetectorShot<'_>, first: u16) -> Option<(u32, NodeId)> {
-    let begun = shot.trace.stretches.iter().filter(|stretch| stretch.from <= shot.event);
-    let outages = begun.filter_map(|stretch| match stretch.kind {
-        StretchKind::Down(node) | StretchKind::Paused(node) => Some((stretch.from, node)),
+    let begun = shot.trace.fault_intervals.iter().filter(|interval| interval.from <= shot.event);
+    let outages = begun.filter_map(|interval| match interval.kind {
+        FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => {
+            Some((interval.from, node))
+        }
         _ => None,
     });
     outages.filter(|(_, node)| node.0 >= first).max()

@@ -158,7 +158,7 @@ fn the_requests_follow_the_route_and_the_state_of_their_destination() {
         assert!(scene_at(&trace, event).item(key).is_some(), "{key} at {event}");
     }
     let trace = run("do=11s.crash.B");
-    let crash = trace.stretches[0].from;
+    let crash = trace.fault_intervals[0].from;
     assert!(scene_at(&trace, crash).item("detour-3-failing").is_some());
 }
 

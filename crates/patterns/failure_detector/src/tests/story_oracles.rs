@@ -1,12 +1,12 @@
 //! Checks the stories of the monitor and of SWIM against their traces.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Bar, StretchKind};
+use lesson::run::trace::{Bar, FaultIntervalKind};
 use lesson::{Durability, Row, Tone};
 use sim::{NodeId, Status};
 use testing::story_oracles::queries::{
-    announced, announces, arrivals, downtimes, end_if_positive, first_bar, first_sent,
-    first_stretch, metric_value, name_of,
+    announced, announces, arrivals, downtimes, end_if_positive, first_bar, first_fault_interval,
+    first_sent, metric_value, name_of,
 };
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 
@@ -29,7 +29,9 @@ const MONITOR: &[Oracle] = &[
 
 const SWIM: &[Oracle] = &[
     ("probe", |trace| announced(trace, "pings").next()),
-    ("member-crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("member-crash", |trace| {
+        first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Down(_)))
+    }),
     ("ask-others", |trace| announced(trace, "asks-others").next()),
     ("suspect", |trace| announced(trace, "suspects").next()),
     ("second", |trace| announced(trace, "suspects-too").next()),
@@ -37,7 +39,9 @@ const SWIM: &[Oracle] = &[
     ("all-know", crash_known_to_all),
     ("new-instance", |trace| announced(trace, "new-instance").next()),
     ("joins", |trace| first_sent(trace, |message| name_of(message) == "WELCOME")),
-    ("pause", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Paused(_)))),
+    ("pause", |trace| {
+        first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Paused(_)))
+    }),
     ("refutes", |trace| announced(trace, "refutes").next()),
     ("false-death", |trace| end_if_positive(trace, "false_deaths")),
     ("was-paused", |trace| announced(trace, "was-paused").next()),
@@ -102,8 +106,9 @@ fn fully_recovered(trace: &Trace) -> Option<u32> {
 /// Returns an event at which all members know of the first crash, provided that the crashed member
 /// stayed down.
 fn crash_known_to_all(trace: &Trace) -> Option<u32> {
-    let restarted = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
-    let restarted = trace.stretches.iter().any(|one| restarted(&one.kind) && one.to.is_some());
+    let restarted = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
+    let restarted =
+        trace.fault_intervals.iter().any(|one| restarted(&one.kind) && one.to.is_some());
     end_if_positive(trace, "known").filter(|_| !restarted)
 }
 

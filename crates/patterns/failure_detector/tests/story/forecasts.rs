@@ -1,7 +1,7 @@
 //! Tests the row about the next crash, by crashing the process of every running service.
 
 use lesson::link::Link;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Span};
 use testing::stories::{Forecast, Sequel};
 
@@ -10,8 +10,8 @@ pub const ALL: &[Forecast] = &[Forecast { key: "next-crash", check: next_crash }
 fn next_crash(sequel: &Sequel) -> Result<(), String> {
     let before = sequel.trace;
     let is_running = |id: NodeId| {
-        let outages = [StretchKind::Down(id), StretchKind::Paused(id)];
-        before.stretches.iter().all(|it| it.to.is_some() || !outages.contains(&it.kind))
+        let outages = [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)];
+        before.fault_intervals.iter().all(|it| it.to.is_some() || !outages.contains(&it.kind))
     };
     let mut stops = Vec::new();
     for (id, actor) in (0..).map(NodeId).zip(&before.cast) {

@@ -5,7 +5,7 @@ mod forecasts;
 use lesson::draw::{Item, Room};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 use lesson::telling::{Telling, ToldPart};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
@@ -216,9 +216,11 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 /// Both further runs are about a paused service that was treated as dead.
 fn has_problem(trace: &Trace, _further_run: &str) -> bool {
-    let is_crash =
-        |kind: &StretchKind| Some(kind) == trace.node("S3").map(StretchKind::Down).as_ref();
-    let crash = trace.stretches.iter().find(|it| is_crash(&it.kind)).map_or(u32::MAX, |it| it.from);
+    let is_crash = |kind: &FaultIntervalKind| {
+        Some(kind) == trace.node("S3").map(FaultIntervalKind::Down).as_ref()
+    };
+    let crash =
+        trace.fault_intervals.iter().find(|it| is_crash(&it.kind)).map_or(u32::MAX, |it| it.from);
     events(trace, "orders-failover", "Service 3").iter().any(|at| *at < crash)
 }
 

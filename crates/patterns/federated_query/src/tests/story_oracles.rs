@@ -1,10 +1,11 @@
 //! Checks the federated query story against the queries, sub-queries and results in the trace.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message};
 use sim::{NodeId, Time};
 use testing::story_oracles::queries::{
-    announced, end_if_positive, first_sent, first_stretch, first_violation, metric_value, name_of,
+    announced, end_if_positive, first_fault_interval, first_sent, first_violation, metric_value,
+    name_of,
 };
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 
@@ -66,7 +67,7 @@ fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
 /// replica was asked, and the replica received no update while processing the sub-query.
 fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
     // Message times do not determine ages when clocks are skewed.
-    if first_stretch(trace, |kind| matches!(kind, StretchKind::Skewed(_))).is_some() {
+    if first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Skewed(_))).is_some() {
         return None;
     }
     let jumps: Vec<(NodeId, Time)> = trace

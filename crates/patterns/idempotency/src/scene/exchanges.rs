@@ -7,7 +7,7 @@
 use super::View;
 use crate::engine::message::{Answer, Message, Request};
 use crate::engine::protocol::SERVICE;
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 
 /// One request and its replies so far.
 pub(super) struct Exchange {
@@ -36,8 +36,8 @@ impl Exchange {
 
 /// Returns whether the service crashed at or after the event `start`, and before the event `end`.
 fn has_crashed(view: &View<'_>, start: u32, end: u32) -> bool {
-    let mut faults = view.shot.trace.stretches.iter();
-    faults.any(|it| it.kind == StretchKind::Down(SERVICE) && (start..end).contains(&it.from))
+    let mut faults = view.shot.trace.fault_intervals.iter();
+    faults.any(|it| it.kind == FaultIntervalKind::Down(SERVICE) && (start..end).contains(&it.from))
 }
 
 /// Returns the exchanges so far, in the order in which their requests were sent.

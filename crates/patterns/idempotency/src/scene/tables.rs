@@ -11,7 +11,7 @@ use crate::engine::protocol::SERVICE;
 use crate::settings::Backoff;
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Anchor, Color, Item, Rect, Shape, Sign};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use pieces::scene::panel;
 
 /// A table row: its name, the detail below the name, its value, and the value's color.
@@ -117,7 +117,8 @@ pub(super) fn backoff_table(view: &View<'_>) -> Option<Item> {
 fn outbox_table(view: &View<'_>) -> Option<Item> {
     let (shot, id) = (view.shot, *view.charges().first()?);
     let row = |name, value, color| (name, Detail::Blank, value, color);
-    let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+    let crashes =
+        shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
     // The narrow layout has space for only three rows.
     let crashes = crashes.filter(|_| !view.layout.is_narrow());
     let crashes = crashes.map(|it| (it.from, row("Crash", "still in outbox", Color::Answer)));

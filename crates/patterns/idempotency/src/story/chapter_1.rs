@@ -120,7 +120,7 @@ fn charged_twice(story: &mut Telling, payment: &Payment) {
 fn two_bad_choices(run: &Run, story: &mut Telling) {
     // The events that a fault adds to the run must not delay the summary.
     let told = story.parts.last().map_or(0, |part| part.event);
-    let event = if run.trace.stretches.is_empty() {
+    let event = if run.trace.fault_intervals.is_empty() {
         run.trace.last()
     } else {
         run.trace.last().min(told + 1)

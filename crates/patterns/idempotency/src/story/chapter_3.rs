@@ -7,7 +7,7 @@ use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::engine::protocol::SERVICE;
 use crate::scene::TWO_WRITES;
-use lesson::run::trace::{RecordKind, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind};
 use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 pub(super) const LIMIT: Plot<Idempotency> =
@@ -70,7 +70,8 @@ fn two_systems(run: &Run, story: &mut Telling) {
 /// which is another reply if the charge is slow.
 fn crash_before_charge(run: &Run, story: &mut Telling, payment: &Payment) -> Option<()> {
     let is_mid_step = |event| run.trace.record(event).kind != RecordKind::Fault;
-    let mut outages = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+    let mut outages =
+        run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
     let outage = outages.find(|outage| is_mid_step(outage.from))?;
     let crash = outage.from;
     if Charge::first(run).is_some_and(|charge| charge.at <= crash) {

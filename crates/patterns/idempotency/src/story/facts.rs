@@ -6,7 +6,7 @@ use crate::engine::message::{Answer, ChargeId, Message, Note, PRICE, Request};
 use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::settings::Backoff;
 use lesson::kit::words::dollars;
-use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::run::trace::{self, Ending, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use sim::{OpId, Status};
 
@@ -181,7 +181,11 @@ impl Charge {
 
     /// Returns the service's first crash after it has saved this charge.
     pub(crate) fn next_crash(self, run: &Run) -> Option<u32> {
-        let outages = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(SERVICE));
+        let outages = run
+            .trace
+            .fault_intervals
+            .iter()
+            .filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
         outages.map(|outage| outage.from).find(|crash| *crash >= self.at)
     }
 

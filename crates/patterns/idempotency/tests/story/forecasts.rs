@@ -11,7 +11,7 @@ fn later_purchase(sequel: &Sequel) -> Result<(), String> {
     let happens =
         |fact| trace.records.iter().any(|it| it.time >= sequel.start() && has_fact(it, fact));
     // The crash of chapter 3 waits for the service's first message, so it may still be to come.
-    let has_new_fault = trace.stretches.len() > sequel.trace.stretches.len();
+    let has_new_fault = trace.fault_intervals.len() > sequel.trace.fault_intervals.len();
     let got = match ["pays", "charged", "confirmed", "ships"].map(happens) {
         [false, ..] => "Cannot start",
         [_, false, false, _] => "No charge, no reply",

@@ -9,7 +9,7 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::settings::Level;
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::run::trace::{self, Ending, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{hindrance, holdups, messages};
 use sim::{NodeId, Status, Time};
@@ -66,14 +66,16 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
     let start = run.orders().iter().find(|it| it.node == clerk)?.due;
     let is_awaited = |resume| resume < run.trace.last() && run.span(resume, resume + 1).0 == 0;
-    let begun = run.trace.stretches.iter().filter(|it| it.from <= event);
-    let stop = begun.rev().filter(|it| it.to.is_none_or(|end| end > start)).find_map(|stretch| {
-        let verb = match stretch.kind {
-            StretchKind::Down(id) if id == clerk => "crashed",
-            StretchKind::Paused(id) if id == clerk && stretch.to.is_none_or(is_awaited) => "paused",
+    let begun = run.trace.fault_intervals.iter().filter(|it| it.from <= event);
+    let stop = begun.rev().filter(|it| it.to.is_none_or(|end| end > start)).find_map(|interval| {
+        let verb = match interval.kind {
+            FaultIntervalKind::Down(id) if id == clerk => "crashed",
+            FaultIntervalKind::Paused(id) if id == clerk && interval.to.is_none_or(is_awaited) => {
+                "paused"
+            }
             _ => return None,
         };
-        let is_back = stretch.to.is_some_and(|end| end <= event);
+        let is_back = interval.to.is_some_and(|end| end <= event);
         let sequel = if is_back { " and come back" } else { "" };
         Some(format!("{}'s computer has {verb}{sequel}.", name(clerk)))
     });

@@ -9,7 +9,7 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use lesson::kit::words::{capitalize, listed};
 use lesson::pluralize;
-use lesson::run::trace::{PlannedIntervention, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, PlannedIntervention};
 use lesson::telling::Outcome;
 use pieces::causes::{barrier, clause};
 use sim::{NodeId, Span};
@@ -101,8 +101,9 @@ fn decided(run: &Run, request: &Request) -> u32 {
     if !request.is_open() && request.progress != Progress::Forgotten {
         return request.event;
     }
-    let stops = [StretchKind::Down(request.tx.clerk), StretchKind::Paused(request.tx.clerk)];
-    let stop = run.trace.stretches.iter().rfind(|it| stops.contains(&it.kind));
+    let stops =
+        [FaultIntervalKind::Down(request.tx.clerk), FaultIntervalKind::Paused(request.tx.clerk)];
+    let stop = run.trace.fault_intervals.iter().rfind(|it| stops.contains(&it.kind));
     stop.map_or(request.event, |stop| stop.from.max(request.event))
 }
 

@@ -10,7 +10,7 @@ use crate::engine::note::Note;
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Anchor, Color, Dash, Item, Point, Rect, Shape};
 use lesson::live::duration;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Span, Time};
 
@@ -127,7 +127,9 @@ impl Chart<'_> {
             }
         }
         let stored = changes.clone();
-        for outage in shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(id)) {
+        for outage in
+            shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(id))
+        {
             let before = stored.iter().rfind(|(event, _)| *event <= outage.from);
             changes.push((outage.from, None));
             changes.extend(outage.to.zip(before).map(|(restart, it)| (restart, it.1.clone())));

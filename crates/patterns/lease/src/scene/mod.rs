@@ -40,7 +40,7 @@ use crate::text::cards::harmful_write;
 use layout::Layout;
 use lesson::Shot;
 use lesson::draw::{Color, Room, Scene};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Span, Status, Time};
 use trades::Trade;
 
@@ -152,8 +152,8 @@ impl<'s> SceneContext<'s> {
     /// Returns the start of a node's latest pause, and its end if it is over.
     fn pause(&self, id: NodeId) -> Option<(Time, Option<Time>)> {
         let (trace, event) = (self.shot.trace, self.shot.event);
-        let mut begun = trace.stretches.iter().filter(|it| it.from <= event);
-        let pause = begun.rfind(|it| it.kind == StretchKind::Paused(id))?;
+        let mut begun = trace.fault_intervals.iter().filter(|it| it.from <= event);
+        let pause = begun.rfind(|it| it.kind == FaultIntervalKind::Paused(id))?;
         let end = pause.to.filter(|to| *to <= event);
         Some((trace.record(pause.from).time, end.map(|to| trace.record(to).time)))
     }

@@ -10,7 +10,7 @@
 use crate::Lease;
 use crate::engine::message::{Loss, Note};
 use lesson::Shot;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{LocalTime, NodeId, Span, Status, Time};
 
 /// How far back to look for terms, in multiples of the lease duration.
@@ -127,7 +127,8 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
 /// Returns the event and time at which the node that measures `term` crashed. Only a crash between
 /// the term's last renewal and its end counts.
 fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
-    let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(term.by));
+    let crashes =
+        shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(term.by));
     let event =
         crashes.map(|it| it.from).find(|at| (term.renewal_event..=shot.event).contains(at))?;
     Some((event, shot.trace.record(event).time)).filter(|(_, time)| *time < term.to)

@@ -3,7 +3,7 @@
 
 use super::facts::leases::{Grant, Margin, has_clock_fault, has_renewed, time_left, true_term};
 use super::facts::requests::{Fate, Trade, Update};
-use super::facts::{first_event, next_stretch};
+use super::facts::{first_event, next_fault_interval};
 use super::wording::{
     NODE_A, NODE_B, TRADERS, drift, grantor, grantor_focus, marked_token, rounded, second_token,
     without_fencing,
@@ -16,7 +16,7 @@ use crate::engine::roles::{A, B};
 use crate::engine::safety_margin::true_span;
 use crate::scene::cue;
 use lesson::kit::words::capitalize;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Plot, Telling, ToldPart};
 use sim::Span;
 use sim::sorted::sort_by_key;
@@ -46,7 +46,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     // The settings decide the order of the first renewal and the requests.
     sort_by_key(&mut story.parts, |part| part.event);
     // An early crash ends the parts about the first holder, unless that node restarts.
-    let crash = next_stretch(run, grant.at, &StretchKind::Down(A)).filter(|it| it.to.is_none());
+    let crash = next_fault_interval(run, grant.at, &FaultIntervalKind::Down(A))
+        .filter(|it| it.to.is_none());
     story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.from));
     takeover::tell(run, story)?;
     told.into_iter().collect()
@@ -255,7 +256,7 @@ fn renews(run: &Run, story: &mut Telling) -> Option<()> {
 /// Tells that Node A reaches its deadline before any node or connection has failed.
 fn lapses(run: &Run, story: &mut Telling) -> Option<()> {
     let lease = run.settings;
-    let is_early = |event: &u32| run.trace.stretches.iter().all(|fault| fault.from > *event);
+    let is_early = |event: &u32| run.trace.fault_intervals.iter().all(|fault| fault.from > *event);
     let is_lapse = |by, it: &Note| by == A && matches!(it, Note::Lost { why: Loss::Expired, .. });
     let lapse = first_event(run, 0, &is_lapse).filter(is_early)?;
     let again = Grant::after(run, lapse).filter(|it| it.to == A && is_early(&it.at));

@@ -2,7 +2,7 @@
 
 use super::facts::leases::{Margin, expires, has_renewed, overlap, time_left};
 use super::facts::requests::{Fate, Trade, Update};
-use super::facts::{first_event, next_stretch};
+use super::facts::{first_event, next_fault_interval};
 use super::wording::{NODE_A, NODE_B, TRADERS, drift, marked_token, rounded, without_fencing};
 use super::{Run, chapter_scripts};
 use crate::Lease;
@@ -10,7 +10,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
 use crate::scene::cue;
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::{Plot, Question, Telling, ToldPart};
 
 /// Expands to the link query of the third chapter, prefixed with the extra parameters `$params`.
@@ -49,7 +49,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     }
     from_the_start(run, story);
     let late = Update::find(run, A, 95)?;
-    let pause = next_stretch(run, late.began, &StretchKind::Paused(A))?;
+    let pause = next_fault_interval(run, late.began, &FaultIntervalKind::Paused(A))?;
     if late.fate == Fate::NoLease {
         story.part("worst-pause", pause.from, "A pause without a write").focus(NODE_A).say(
             "[[Node A]] [[pauses]], as any program can for seconds. But it has rejected the \
@@ -94,7 +94,7 @@ fn from_the_start(run: &Run, story: &mut Telling) {
     }
 }
 
-fn worst_pause(lease: &Lease, story: &mut Telling, pause: &Stretch) {
+fn worst_pause(lease: &Lease, story: &mut Telling, pause: &FaultInterval) {
     let checks = if lease.is_enabled(Line::CheckFirst) {
         "checks that its lease is valid"
     } else {
@@ -109,7 +109,7 @@ fn worst_pause(lease: &Lease, story: &mut Telling, pause: &Stretch) {
     );
 }
 
-fn harmless_pause(run: &Run, story: &mut Telling, pause: &Stretch, write: Update) {
+fn harmless_pause(run: &Run, story: &mut Telling, pause: &FaultInterval, write: Update) {
     let part = story.part("worst-pause", pause.from, "A pause after the write").focus(NODE_A);
     part.say("[[Node A]] [[pauses]], as any program can for seconds.");
     if write.fate == Fate::Stored && !expires(run, 0, write.ended) {
@@ -119,7 +119,12 @@ fn harmless_pause(run: &Run, story: &mut Telling, pause: &Stretch, write: Update
     }
 }
 
-fn others_move_on(run: &Run, story: &mut Telling, pause: &Stretch, newer: Update) -> Option<()> {
+fn others_move_on(
+    run: &Run,
+    story: &mut Telling,
+    pause: &FaultInterval,
+    newer: Update,
+) -> Option<()> {
     let is_paused = |event: &u32| pause.to.is_none_or(|resumed| *event < resumed);
     let traded = Trade::after(run, newer.ended, B).filter(|it| it.paid.is_some());
     let at = traded.map(|it| it.ended).filter(is_paused).unwrap_or(newer.ended);
@@ -144,7 +149,7 @@ fn others_move_on(run: &Run, story: &mut Telling, pause: &Stretch, newer: Update
     Some(())
 }
 
-fn old_holder(run: &Run, story: &mut Telling, pause: &Stretch, sent: u32) -> Option<()> {
+fn old_holder(run: &Run, story: &mut Telling, pause: &FaultInterval, sent: u32) -> Option<()> {
     let length = rounded(run.span(pause.from, pause.to?));
     let part = story.part("old-holder", sent, "The old holder resumes").focus(NODE_A);
     part.say(format!(

@@ -6,7 +6,7 @@ use super::facts::leases::{
     Grant, Margin, expires, has_clock_fault, overlap, time_left, unheard_grants,
 };
 use super::facts::requests::{Trade, Update};
-use super::facts::{first_event, next_stretch};
+use super::facts::{first_event, next_fault_interval};
 use super::wording::{
     NODE_A, drift, grantor, grantor_focus, marked_token, node_key, rounded, second_token,
 };
@@ -15,7 +15,7 @@ use crate::engine::roles::{A, B};
 use crate::scene::cue;
 use crate::text::node;
 use lesson::kit::words::{capitalize, counted};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
 use sim::Span;
 
@@ -32,7 +32,7 @@ const OTHER_WAIT: Question =
 
 pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let told = story.parts.last()?.event;
-    let Some(crash) = next_stretch(run, told, &StretchKind::Down(A)) else {
+    let Some(crash) = next_fault_interval(run, told, &FaultIntervalKind::Down(A)) else {
         return cut_off(run, story);
     };
     holder_crashes(run, story, crash.from);
@@ -169,8 +169,9 @@ fn successor_writes<'s>(
 fn cut_off(run: &Run, story: &mut Telling) -> Option<()> {
     let lease = run.settings;
     let connection = (A, lease.coordinator_ids().next()?);
-    let is_cut = |kind: &_| matches!(kind, StretchKind::Cut(all) if all.contains(&connection));
-    let cut = run.trace.stretches.iter().find(|it| is_cut(&it.kind))?.from;
+    let is_cut =
+        |kind: &_| matches!(kind, FaultIntervalKind::Cut(all) if all.contains(&connection));
+    let cut = run.trace.fault_intervals.iter().find(|it| is_cut(&it.kind))?.from;
     if Margin::of(lease) != Margin::Exceeded || lease.coordinators() > 1 {
         return None;
     }

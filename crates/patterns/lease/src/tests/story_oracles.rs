@@ -1,7 +1,7 @@
 //! Checks the story of leases against the announcements, messages and intervals of the trace.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Message, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Message};
 use sim::NodeId;
 use testing::story_oracles::queries::{announced, arrivals, end_if_positive, first_sent, name_of};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
@@ -16,13 +16,16 @@ fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
 
 /// Returns the first event at which a fault hit a lease holder that did not step down in the same
 /// event. `node_of` selects the faults, and returns the node that each one hits.
-fn fault_on_holder(trace: &Trace, node_of: fn(&StretchKind) -> Option<NodeId>) -> Option<u32> {
-    let found = trace.stretches.iter().find(|stretch| {
-        let (Some(node), at) = (node_of(&stretch.kind), stretch.from) else { return false };
+fn fault_on_holder(
+    trace: &Trace,
+    node_of: fn(&FaultIntervalKind) -> Option<NodeId>,
+) -> Option<u32> {
+    let found = trace.fault_intervals.iter().find(|interval| {
+        let (Some(node), at) = (node_of(&interval.kind), interval.from) else { return false };
         let stepped_down = trace.record(at).notes.iter().any(|it| it.fact == "stops");
         !stepped_down && holds(trace, node, at.saturating_sub(1), at)
     });
-    found.map(|stretch| stretch.from)
+    found.map(|interval| interval.from)
 }
 
 /// Returns the first event at which a node acquired the lease while another node still held it.
@@ -91,13 +94,13 @@ const ORACLES: &[Oracle] = &[
     ("renewal", |trace| announced(trace, "is-renewed").next()),
     ("crash", |trace| {
         fault_on_holder(trace, |kind| match kind {
-            StretchKind::Down(node) => Some(*node),
+            FaultIntervalKind::Down(node) => Some(*node),
             _ => None,
         })
     }),
     ("pause", |trace| {
         fault_on_holder(trace, |kind| match kind {
-            StretchKind::Paused(node) => Some(*node),
+            FaultIntervalKind::Paused(node) => Some(*node),
             _ => None,
         })
     }),

@@ -5,7 +5,7 @@ use crate::engine::message::{Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
 use lesson::Shot;
-use lesson::run::trace::{Message, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Message};
 use sim::sorted::sort_by_key;
 
 type Now<'s> = Shot<'s, MessageQueue>;
@@ -67,13 +67,13 @@ fn cause(settings: &MessageQueue, shot: &Now<'_>, order: Order) -> Option<[Strin
         return Some([format!("{short}, so {order} was handed out again"), short.to_string()]);
     }
     let node = earlier.name.to;
-    let had = |kind: StretchKind| {
-        let mut faults = shot.trace.stretches.iter().filter(|it| it.kind == kind);
+    let had = |kind: FaultIntervalKind| {
+        let mut faults = shot.trace.fault_intervals.iter().filter(|it| it.kind == kind);
         faults.any(|it| it.from < later.sent_by && it.to.is_none_or(|to| to > earlier.sent_by))
     };
-    let fate = if had(StretchKind::Down(node)) {
+    let fate = if had(FaultIntervalKind::Down(node)) {
         "crashed"
-    } else if had(StretchKind::Paused(node)) {
+    } else if had(FaultIntervalKind::Paused(node)) {
         "paused"
     } else {
         "lost its partition"

@@ -116,7 +116,7 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
 
 /// Whether a lasting fault cuts every packer off from the broker while all of them still run.
 fn is_cut_first(run: &Run) -> bool {
-    run.trace.stretches.iter().filter(|it| it.to.is_none()).any(|fault| {
+    run.trace.fault_intervals.iter().filter(|it| it.to.is_none()).any(|fault| {
         run.settings.packer_ids().map(|it| run.settings.node_of(it)).all(|node| {
             let is_cut = |event| run.is_cut_off(node, BROKER, event);
             is_cut(fault.from)

@@ -12,7 +12,7 @@ use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster};
 use crate::scene::KEY;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Plot, Question, Telling};
 use sim::Span;
 
@@ -250,8 +250,8 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
         );
         return Some(());
     }
-    let begun = run.trace.stretches.iter().filter(|it| it.from <= at);
-    let crashes = begun.filter(|it| matches!(it.kind, StretchKind::Down(_))).count();
+    let begun = run.trace.fault_intervals.iter().filter(|it| it.from <= at);
+    let crashes = begun.filter(|it| matches!(it.kind, FaultIntervalKind::Down(_))).count();
     let which = if crashes > 1 { "[[Packer 1]]’s" } else { "The" };
     part.say(format!("{which} crash cost time, but no order was lost."));
     if run.settings.is_on(Line::Dedup) {

@@ -9,7 +9,7 @@ use crate::engine::note::{Cause, Note};
 use crate::engine::protocol::{BROKER, Cluster, DELAY, RESEND, SHOP};
 use lesson::kit::words::capitalize;
 use lesson::live::duration;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Obstacle;
 use pieces::causes::{barrier, because, clause, hindrance, holdups, messages, noun, setbacks};
 use sim::{NodeId, Time};
@@ -106,16 +106,17 @@ impl Journey {
     /// Tells the last crash or pause on the way that has ended.
     fn outage(&self, run: &Run) -> Option<String> {
         let start = run.trace.record(self.began).time;
-        run.trace.stretches.iter().rev().find_map(|stretch| {
-            let (node, verb) = match stretch.kind {
-                StretchKind::Down(node) => (node, "restarts"),
-                StretchKind::Paused(node) => (node, "resumes"),
+        run.trace.fault_intervals.iter().rev().find_map(|interval| {
+            let (node, verb) = match interval.kind {
+                FaultIntervalKind::Down(node) => (node, "restarts"),
+                FaultIntervalKind::Paused(node) => (node, "resumes"),
                 _ => return None,
             };
             let until = self.needs_until(run, node)?;
             let end =
-                stretch.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
-            let is_packer = stretch.kind == StretchKind::Down(run.settings.node_of(self.packer));
+                interval.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
+            let is_packer =
+                interval.kind == FaultIntervalKind::Down(run.settings.node_of(self.packer));
             if is_packer && !run.settings.queue {
                 let pause = holdups(run, Time(0), self.began).first().map(|it| it.obstacle);
                 let why = because(run, pause, self.shipped);
@@ -123,7 +124,7 @@ impl Journey {
                     "By luck, the call arrives only after Packer 1 has restarted{why}."
                 ));
             }
-            let span = duration(Some(run.span(stretch.from, end)).filter(|it| it.0 > 0)?);
+            let span = duration(Some(run.span(interval.from, end)).filter(|it| it.0 > 0)?);
             if node == run.settings.node_of(self.packer) && !run.settings.is_on(Line::Rebalance) {
                 return Some(format!(
                     "Nobody replaces {}, so no other packer gets its orders. They wait until it \
@@ -260,7 +261,8 @@ fn stranded_copy(run: &Run, parcels: &[Order]) -> Option<String> {
         let shipper = run.settings.node_of(packer_of(run, shipped(run, *order)?)?);
         let fault = obstacle(run, node, run.settings.dock()).filter(|_| shipper != node)?;
         // A packer that crashes while it runs is no zombie, and would not have repeated anything.
-        let was_paused = run.trace.stretches.iter().any(|it| it.kind == StretchKind::Paused(node));
+        let was_paused =
+            run.trace.fault_intervals.iter().any(|it| it.kind == FaultIntervalKind::Paused(node));
         was_paused.then(|| format!("By luck, {order} is not repeated, because in the end {fault}."))
     })
 }

@@ -6,7 +6,7 @@ use crate::engine::message::{Customer, Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
 use crate::engine::packer::Job;
 use crate::engine::protocol::Cluster;
-use lesson::run::trace::{Ending, Stretch, StretchKind};
+use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind};
 use sim::Status;
 use sim::simulation::Loss;
 
@@ -63,9 +63,9 @@ pub(super) fn job_before(run: &Run, packer: PackerId, event: u32) -> Option<Job>
 }
 
 /// Returns the first crash of `packer` from event `from` on.
-pub(super) fn crash<'r>(run: &Run<'r>, packer: PackerId, from: u32) -> Option<&'r Stretch> {
-    let kind = StretchKind::Down(run.settings.node_of(packer));
-    run.trace.stretches.iter().find(|it| it.kind == kind && it.from >= from)
+pub(super) fn crash<'r>(run: &Run<'r>, packer: PackerId, from: u32) -> Option<&'r FaultInterval> {
+    let kind = FaultIntervalKind::Down(run.settings.node_of(packer));
+    run.trace.fault_intervals.iter().find(|it| it.kind == kind && it.from >= from)
 }
 
 /// The rebalance that removes Packer 1 from the group.
@@ -99,10 +99,10 @@ pub(super) struct Pause {
 
 impl Pause {
     pub(crate) fn find(run: &Run) -> Option<Pause> {
-        let kind = StretchKind::Paused(run.settings.node_of(PACKER_1));
-        let stretch = run.trace.stretches.iter().find(|it| it.kind == kind)?;
-        let from = stretch.from;
-        let to = stretch.to.filter(|end| !is_down(run, PACKER_1, *end))?;
+        let kind = FaultIntervalKind::Paused(run.settings.node_of(PACKER_1));
+        let interval = run.trace.fault_intervals.iter().find(|it| it.kind == kind)?;
+        let from = interval.from;
+        let to = interval.to.filter(|end| !is_down(run, PACKER_1, *end))?;
         let job = job_before(run, PACKER_1, from)?;
         let removal = Removal::find(run).filter(|removal| (from..to).contains(&removal.at));
         run.settings.queue.then_some(Pause { from, to, job, removal })

@@ -10,7 +10,7 @@ use crate::engine::record::{Copy, clinic as name, letter};
 use crate::text::names::entry_count;
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Color, Dash, Item, Rect, Room, Shape, Sign, things};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Status};
 
 /// Minimum width at which a clinic has a window and a door.
@@ -106,8 +106,8 @@ pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
 
 /// Whether the story asks to show restarts, and clinic `id` has been down.
 pub(super) fn has_restarted(ctx: &SceneContext<'_>, id: NodeId) -> bool {
-    let mut outages = ctx.shot.trace.stretches.iter().filter(|it| it.from <= ctx.shot.event);
-    ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == StretchKind::Down(id))
+    let mut outages = ctx.shot.trace.fault_intervals.iter().filter(|it| it.from <= ctx.shot.event);
+    ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == FaultIntervalKind::Down(id))
 }
 
 /// Returns the first line of a clipboard, and wordings for the second one, from long to short. The

@@ -14,7 +14,7 @@ use crate::engine::chart::{is_add, is_chart};
 use crate::engine::message::{Message, Note, OpKind};
 use crate::engine::record::{Copy, Version};
 use lesson::Shot;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, OpId};
 
 /// The progress of a request.
@@ -191,7 +191,11 @@ impl Request {
         for (event, _, note) in shot.notes() {
             request.apply(*event, note);
         }
-        let crashes = shot.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(op.at));
+        let crashes = shot
+            .trace
+            .fault_intervals
+            .iter()
+            .filter(|it| it.kind == FaultIntervalKind::Down(op.at));
         let crash = crashes.map(|it| it.from).find(|at| (request.began..=shot.event).contains(at));
         if let Some(crash) = crash.filter(|_| request.is_open()) {
             (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));

@@ -1,7 +1,7 @@
 //! Judges the chapters' answers and remedies by the messages and notes of the untyped trace.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 use sim::NodeId;
 use testing::stories::Asked;
 
@@ -44,7 +44,8 @@ fn has_write(trace: &Trace, clinic: NodeId, event: u32) -> bool {
 }
 
 fn is_down(trace: &Trace, clinic: NodeId, event: u32) -> bool {
-    let mut outages = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(clinic));
+    let mut outages =
+        trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(clinic));
     outages.any(|it| it.from <= event && it.to.is_none_or(|to| event < to))
 }
 

@@ -77,7 +77,7 @@ pub(super) fn join_begins(run: &Run, story: &mut Telling) -> Option<()> {
     let told = story.parts.last()?.event;
     let join = Join::find(run).filter(|join| join.at > told)?;
     // A later fault leaves the parts before it as they are.
-    run.trace.stretches.iter().find(|fault| fault.from <= join.at)?;
+    run.trace.fault_intervals.iter().find(|fault| fault.from <= join.at)?;
     let part = story.part("join-begins", join.at, "A new node is added").focus(&["coordinator"]);
     part.say(format!(
         "The [[coordinator]] starts adding {}. It sends out a new list of nodes, which gives {} a \

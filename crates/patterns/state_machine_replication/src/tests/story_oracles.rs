@@ -4,7 +4,7 @@
 use crate::engine::message::Why;
 use lesson::Tone;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, Ending, StretchKind};
+use lesson::run::trace::{Announcement, Ending, FaultIntervalKind};
 use sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
@@ -126,9 +126,9 @@ fn commits(note: &Announcement) -> Option<u32> {
 
 /// Returns the nodes that are neither down nor paused at event `at`.
 fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
-    use lesson::run::trace::StretchKind::{Down, Paused};
+    use lesson::run::trace::FaultIntervalKind::{Down, Paused};
     let is_unavailable = |id: &NodeId| {
-        trace.stretches.iter().any(|it| {
+        trace.fault_intervals.iter().any(|it| {
             let is_active = it.from <= at && it.to.is_none_or(|to| at < to);
             is_active && matches!(it.kind, Down(node) | Paused(node) if node == *id)
         })
@@ -459,9 +459,9 @@ const ANNOUNCED: [&str; 9] =
 /// counting itself.
 fn best_reach(trace: &Trace, at: u32) -> usize {
     let is_cut = |pair: (NodeId, NodeId)| {
-        trace.stretches.iter().any(|it| {
+        trace.fault_intervals.iter().any(|it| {
             let lasts = it.from <= at && it.to.is_none_or(|to| at < to);
-            lasts && matches!(&it.kind, StretchKind::Cut(pairs) if pairs.contains(&pair))
+            lasts && matches!(&it.kind, FaultIntervalKind::Cut(pairs) if pairs.contains(&pair))
         })
     };
     let up = nodes_up(trace, at);

@@ -6,7 +6,7 @@ use crate::engine::message::Note;
 use crate::engine::record::Tx;
 use lesson::Shot;
 use lesson::live::duration;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Span};
 use std::fmt;
 
@@ -65,8 +65,8 @@ fn erasure(shot: &Shot<'_, TwoPhaseCommit>, tx: Tx, node: NodeId, locked: u32) -
     if own.any(|(.., note)| matches!(note, Note::Voted { .. } | Note::InDoubt { .. })) {
         return None;
     }
-    let mut later = shot.trace.stretches.iter().filter(|it| it.from >= locked);
-    let crash = later.find(|it| it.kind == StretchKind::Down(node))?.from;
+    let mut later = shot.trace.fault_intervals.iter().filter(|it| it.from >= locked);
+    let crash = later.find(|it| it.kind == FaultIntervalKind::Down(node))?.from;
     (shot.trace.record(crash).time <= shot.now()).then_some(crash)
 }
 

@@ -3,7 +3,7 @@
 
 use super::run;
 use crate::text::cards::wording as words;
-use lesson::run::trace::{RecordKind, StretchKind, Trace};
+use lesson::run::trace::{FaultIntervalKind, RecordKind, Trace};
 use lesson::{Card, Durability, Tone};
 use sim::NodeId;
 
@@ -21,7 +21,10 @@ fn log(card: &Card) -> Vec<(String, String, Durability, Tone)> {
 /// records that the disk finished writing during the crash.
 #[track_caller]
 fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
-    let down = trace.stretches.iter().find(|stretch| stretch.kind == StretchKind::Down(node));
+    let down = trace
+        .fault_intervals
+        .iter()
+        .find(|interval| interval.kind == FaultIntervalKind::Down(node));
     let down = down.unwrap_or_else(|| panic!("{link}: no crash"));
     let card = trace.stage().card(down.from, node);
     assert!(card.rows.iter().all(|row| row.keep == Durability::Durable), "{link}: {:?}", card.rows);

@@ -4,7 +4,7 @@
 
 use super::run;
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind};
 use sim::time::parse_us;
 use sim::{NodeId, Time};
 
@@ -91,9 +91,9 @@ fn a_slow_disk_is_reported_and_drawn() {
         ]
     );
     let slow = |node: u16| {
-        let kind = StretchKind::Slow(NodeId(node));
-        let stretch = trace.stretches.iter().find(|stretch| stretch.kind == kind);
-        stretch.map(|stretch| stretch.to.map(|end| trace.record(end).time.0))
+        let kind = FaultIntervalKind::Slow(NodeId(node));
+        let interval = trace.fault_intervals.iter().find(|interval| interval.kind == kind);
+        interval.map(|interval| interval.to.map(|end| trace.record(end).time.0))
     };
     assert_eq!([slow(0), slow(1), slow(2)], [None, Some(Some(600_000)), Some(None)]);
     let duration = |us: u64| {

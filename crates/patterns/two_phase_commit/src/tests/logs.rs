@@ -6,7 +6,7 @@ use crate::TwoPhaseCommit;
 use crate::checks::guarantees::TERMINATION;
 use crate::engine::message::Message;
 use crate::engine::record::{Log, Record, Tx};
-use lesson::run::trace::{StretchKind, Trace};
+use lesson::run::trace::{FaultIntervalKind, Trace};
 use lesson::{Durability, Tone};
 use testing::{assert_holds, metric, moments};
 
@@ -62,8 +62,8 @@ fn a_crash_loses_exactly_the_volatile_cells() {
                 format!("latency=constant&concurrent=2&do={us}us.crash.{node}~1s.restart.{node}");
             let trace = run(&query);
             let node_index = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
-            let down = StretchKind::Down(trace.node(node).expect("a node"));
-            let outage = trace.stretches.iter().find(|it| it.kind == down).expect("a crash");
+            let down = FaultIntervalKind::Down(trace.node(node).expect("a node"));
+            let outage = trace.fault_intervals.iter().find(|it| it.kind == down).expect("a crash");
             let before = log_cells(&trace, outage.from - 1, node_index);
             // A coordinator may write records at boot, so compare only those from before the crash.
             let after = log_cells(&trace, outage.to.expect("a restart"), node_index);

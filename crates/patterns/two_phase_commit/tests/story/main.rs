@@ -6,7 +6,7 @@ mod rows;
 use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{AnyStory, Telling};
 use lesson::{Direction, Lesson};
 use sim::NodeId;
@@ -172,7 +172,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 /// Whether a request for the decision has found the coordinator down.
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     assert_eq!(further_run, "remedies");
-    let mut outages = trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(COORDINATOR));
+    let mut outages =
+        trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(COORDINATOR));
     outages.any(|outage| {
         (outage.from..outage.to.unwrap_or(trace.last())).any(|at| {
             let text = &trace.record(at).text;

@@ -7,7 +7,7 @@ use crate::engine::message::{Comparison, CountedClick, MergeAction, Note};
 use crate::engine::slot::{PostClock, Slot};
 use crate::settings::USERS;
 use crate::{Disk, Merge, VectorClocks};
-use lesson::run::trace::{Ending, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind};
 use sim::{LocalTime, NodeId};
 
 pub(super) type Run<'r> = lesson::telling::Run<'r, VectorClocks>;
@@ -241,16 +241,16 @@ impl<'r> Facts<'r> {
     }
 
     pub(super) fn is_down(&self, server: NodeId, event: u32) -> bool {
-        let mut downtimes = self.run.trace.stretches.iter();
+        let mut downtimes = self.run.trace.fault_intervals.iter();
         downtimes.any(|it| {
             let has_ended = it.to.is_some_and(|end| end <= event);
-            it.kind == StretchKind::Down(server) && it.from <= event && !has_ended
+            it.kind == FaultIntervalKind::Down(server) && it.from <= event && !has_ended
         })
     }
 
     fn has_crash_by(&self, event: u32) -> bool {
-        let mut stretches = self.run.trace.stretches.iter();
-        stretches.any(|it| matches!(it.kind, StretchKind::Down(_)) && it.from <= event)
+        let mut fault_intervals = self.run.trace.fault_intervals.iter();
+        fault_intervals.any(|it| matches!(it.kind, FaultIntervalKind::Down(_)) && it.from <= event)
     }
 
     /// Whether the receiver of `copy` sends an ACK that arrives.

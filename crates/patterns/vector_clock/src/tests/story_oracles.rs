@@ -1,10 +1,12 @@
 //! Checks the story of vector clocks against the versions on the cards.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Message, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Message};
 use sim::NodeId;
 use std::collections::BTreeMap;
-use testing::story_oracles::queries::{announced, arrivals, first_sent, first_stretch, name_of};
+use testing::story_oracles::queries::{
+    announced, arrivals, first_fault_interval, first_sent, name_of,
+};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 
 /// The version vector on a card, without zero entries.
@@ -23,7 +25,10 @@ const ORACLES: &[Oracle] = &[
     }),
     ("split", |trace| {
         let separates = |cut: &[(NodeId, NodeId)]| cut.iter().any(|(from, to)| from != to);
-        first_stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if separates(cut)))
+        first_fault_interval(
+            trace,
+            |kind| matches!(kind, FaultIntervalKind::Cut(cut) if separates(cut)),
+        )
     }),
     ("restart", |trace| announced(trace, "restarts").next()),
 ];

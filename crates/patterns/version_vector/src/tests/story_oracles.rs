@@ -3,10 +3,10 @@
 use crate::checks::guarantees::KEEPS;
 use lesson::Card;
 use lesson::run::Trace;
-use lesson::run::trace::{Message, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Message};
 use sim::NodeId;
 use testing::story_oracles::queries::{
-    announced, arrivals, first_bar, first_sent, first_stretch, name_of, violation,
+    announced, arrivals, first_bar, first_fault_interval, first_sent, name_of, violation,
 };
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 
@@ -35,7 +35,10 @@ const ORACLES: &[Oracle] = &[
     }),
     ("split", |trace| {
         let separates = |cut: &[(NodeId, NodeId)]| cut.iter().any(|(from, to)| from != to);
-        first_stretch(trace, |kind| matches!(kind, StretchKind::Cut(cut) if separates(cut)))
+        first_fault_interval(
+            trace,
+            |kind| matches!(kind, FaultIntervalKind::Cut(cut) if separates(cut)),
+        )
     }),
     ("restart", |trace| announced(trace, "restarts").next()),
     ("rejected", |trace| announced(trace, "rejects").next()),

@@ -14,7 +14,7 @@
 
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{RecordKind, StoryPart, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind, StoryPart};
 
 pub(super) struct Moment<'t> {
     kind: &'t str,
@@ -85,8 +85,8 @@ fn ends_message(trace: &Trace, event: u32, ends: &str) -> bool {
 fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {
     if kind == "crash" {
         // A node can also crash in the middle of a step.
-        let mut begun = trace.stretches.iter().filter(|stretch| stretch.from == event);
-        return begun.any(|stretch| matches!(stretch.kind, StretchKind::Down(_)));
+        let mut begun = trace.fault_intervals.iter().filter(|interval| interval.from == event);
+        return begun.any(|interval| matches!(interval.kind, FaultIntervalKind::Down(_)));
     }
     let own = match (trace.record(event).kind, trace.fault_kind(event)) {
         (RecordKind::Command, _) => "request",

@@ -75,7 +75,7 @@ fn is_remedy(fault: &Addition) -> bool {
 /// Says who ends a fault at `event`. Returns `None` if another fault of the reader replaces it.
 fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
     let is_by_reader = edits.faults.iter().any(|fault| fault.injected == event);
-    if trace.stretches.iter().any(|stretch| stretch.from == event) {
+    if trace.fault_intervals.iter().any(|interval| interval.from == event) {
         return (!is_by_reader).then_some(Repaired { event, label: "Ended by the chapter" });
     }
     let label = if is_by_reader {

@@ -6,7 +6,7 @@ use super::controls::can_affect;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{Message, Source, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Message, Source};
 use sim::Time;
 use sim::fault::{MessageFault, MessageName};
 
@@ -137,8 +137,8 @@ impl Session {
     /// restarted.
     fn crash_in_step(&self, intervention: &AnyIntervention) -> Option<u32> {
         let AnyIntervention::CrashAfter(target, _) = intervention else { return None };
-        let down = StretchKind::Down(target.node()?);
-        let crashes = self.trace.stretches.iter().filter(|it| it.kind == down);
+        let down = FaultIntervalKind::Down(target.node()?);
+        let crashes = self.trace.fault_intervals.iter().filter(|it| it.kind == down);
         crashes.map(|it| it.from).find(|event| *event >= self.cursor)
     }
 

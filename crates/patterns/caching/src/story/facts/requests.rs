@@ -5,7 +5,7 @@ use crate::Caching;
 use crate::checks::history::Outcome;
 use crate::engine::message::{Dollars, Message, Note, Price, Source};
 use lesson::Shot;
-use lesson::run::trace::{RecordKind, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind};
 use sim::{NodeId, OpId, Span};
 
 /// The last moment of a run.
@@ -149,6 +149,7 @@ pub(crate) fn first_event(
 
 /// Returns the first event from `from` on at which `node` crashes.
 pub(crate) fn first_crash(end: &End<'_>, node: NodeId, from: u32) -> Option<u32> {
-    let outages = end.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(node));
+    let outages =
+        end.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
     outages.map(|outage| outage.from).find(|crash| *crash >= from)
 }

@@ -3,7 +3,7 @@
 use crate::engine::message::Message;
 use crate::story::Run;
 use crate::story::facts::order::Order;
-use lesson::run::trace::{self, StretchKind};
+use lesson::run::trace::{self, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{self, hindrance, messages};
 use sim::{NodeId, Span, Time};
@@ -54,8 +54,10 @@ pub(super) fn delay(
     is_wanted: &dyn Fn(Message) -> bool,
 ) -> Option<String> {
     let messages = messages(run, event, &|_, it| is_wanted(*it));
-    for pause in &run.trace.stretches {
-        let (StretchKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else { continue };
+    for pause in &run.trace.fault_intervals {
+        let (FaultIntervalKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else {
+            continue;
+        };
         let is_needed = messages.iter().any(|(it, _)| it.name.from == *node || it.name.to == *node);
         if is_needed && end <= event && run.trace.record(end).time > due {
             return Some(causes::clause(run, Obstacle::Paused(*node), end));

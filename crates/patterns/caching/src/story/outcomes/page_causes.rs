@@ -13,7 +13,7 @@ use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::{Page, Read, first_crash, first_event};
 use lesson::kit::words::capitalize;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Obstacle;
 
 /// Whether `message` is a Get of `read`, or the reply to one.
@@ -247,7 +247,8 @@ fn last_removal(run: &Run, miss: u32) -> (u32, &'static str) {
         };
         last = (*event, sentence);
     }
-    let crashes = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(CACHE));
+    let crashes =
+        run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(CACHE));
     let restart = crashes.filter_map(|it| it.to).rfind(|event| (last.0..miss).contains(event));
     restart.map_or(last, |event| (event, "The cache answers again, but has restarted empty."))
 }

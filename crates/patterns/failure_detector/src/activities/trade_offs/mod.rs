@@ -17,7 +17,7 @@ use lesson::kit::trade_offs::{
     has_fact,
 };
 use lesson::run::Trace;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::{Lesson, Value, Values};
 use sim::{NodeId, Time};
 
@@ -347,8 +347,8 @@ fn missed(played: &Played<'_>) -> Outcome {
 fn is_alive(trace: &Trace, service: NodeId, event: u32) -> bool {
     let notes = trace.records[..event as usize].iter().rev().flat_map(|it| it.notes.iter().rev());
     let mut facts = notes.filter(|it| it.node == service).map(|it| it.fact);
-    let is_down = trace.stretches.iter().any(|it| {
-        it.kind == StretchKind::Down(service)
+    let is_down = trace.fault_intervals.iter().any(|it| {
+        it.kind == FaultIntervalKind::Down(service)
             && it.from < event
             && it.to.is_none_or(|to| event <= to)
     });

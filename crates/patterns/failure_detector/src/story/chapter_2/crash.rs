@@ -40,7 +40,7 @@ pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) ->
     back_to_normal(facts, story, &alarm, back)?;
     // Another fault would pass for the price of the settings.
     let is_undisturbed =
-        facts.run.trace.stretches.is_empty() && facts.is_prompt(&alarm, takeover.at);
+        facts.run.trace.fault_intervals.is_empty() && facts.is_prompt(&alarm, takeover.at);
     let delay = delay.filter(|_| is_undisturbed);
     if let Some(text) = delay.and_then(|delay| price(facts, delay, &alarm, &takeover)) {
         story.part("price", back, "What it cost").focus(MONITOR).say(text);
@@ -92,7 +92,7 @@ fn back_to_normal(facts: &Facts, story: &mut Telling, alarm: &Alarm, back: u32) 
     let (_, Note::Heard { learning, .. }) = facts.next_heartbeat_of(S3, alarm.at)? else {
         return None;
     };
-    let mut faults = facts.run.trace.stretches.iter();
+    let mut faults = facts.run.trace.fault_intervals.iter();
     let is_normal = facts.outages.iter().all(|it| back < it.from || it.to <= back)
         && faults.all(|it| back < it.from || it.to.is_some_and(|to| to <= back));
     let is_skewed = *learning == GapHandling::Learns && facts.settings.model != Model::Timeout;

@@ -14,7 +14,7 @@ pub(super) use pause::PauseEnd;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, MONITOR, Note, Site};
 use crate::{Action, FailureDetector, Latency, Model};
-use lesson::run::trace::{Ending, Message, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message};
 use sim::{NodeId, Span, World};
 
 pub(super) type Run<'r> = lesson::telling::Run<'r, FailureDetector>;
@@ -84,14 +84,14 @@ impl<'r> Facts<'r> {
     pub(super) fn find(run: &'r Run<'r>) -> Facts<'r> {
         let mut facts =
             Facts { run, settings: run.settings, outages: Vec::new(), alarms: Vec::new() };
-        for stretch in &run.trace.stretches {
-            let (node, kind) = match stretch.kind {
-                StretchKind::Down(node) => (node, Trouble::Crash),
-                StretchKind::Paused(node) => (node, Trouble::Pause),
+        for interval in &run.trace.fault_intervals {
+            let (node, kind) = match interval.kind {
+                FaultIntervalKind::Down(node) => (node, Trouble::Crash),
+                FaultIntervalKind::Paused(node) => (node, Trouble::Pause),
                 _ => continue,
             };
-            let to = stretch.to.unwrap_or(NEVER);
-            facts.outages.push(Outage { node, kind, from: stretch.from, to });
+            let to = interval.to.unwrap_or(NEVER);
+            facts.outages.push(Outage { node, kind, from: interval.from, to });
         }
         facts.read_notes();
         facts

@@ -6,7 +6,7 @@ use crate::checks::swim::guarantees::{LEARN, bound};
 use crate::tests::count;
 use lesson::Lesson;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, PropertyStatus};
 use rand_pcg::Pcg32;
 use sim::random::{Random, Tag, below};
 use testing::{assert_no_violations, badges, property_status, run};
@@ -67,8 +67,8 @@ fn guarantees_hold_under_random_faults() {
             let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
             assert!(!broken, "{query}\n{}: {:?}", verdict.name, verdict.standing);
         }
-        let is_down = |one: &Stretch| matches!(one.kind, StretchKind::Down(_));
-        let crashed = trace.stretches.iter().any(is_down);
+        let is_down = |one: &FaultInterval| matches!(one.kind, FaultIntervalKind::Down(_));
+        let crashed = trace.fault_intervals.iter().any(is_down);
         checked += u32::from(crashed && *property_status(&trace, LEARN) == PropertyStatus::Held);
         deaths += u32::from(count(&trace, "declares-dead") > 0);
     }

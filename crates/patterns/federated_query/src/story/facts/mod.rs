@@ -15,7 +15,7 @@ pub(super) fn is_central(run: &Run) -> bool {
 
 /// Returns the first crash or pause of `node` that begins between two events, with its event.
 pub(super) fn interruption(run: &Run, node: NodeId, from: u32, to: u32) -> Option<(u32, Obstacle)> {
-    let starts = run.trace.stretches.iter().map(|stretch| stretch.from);
+    let starts = run.trace.fault_intervals.iter().map(|interval| interval.from);
     let mut between = starts.filter(|event| (from..=to).contains(event));
     between.find_map(|event| Some((event, run.stoppage(node, event)?)))
 }

@@ -13,7 +13,7 @@ use crate::story::facts::query::{Origin, Query, sent_by};
 use crate::story::facts::{interruption, is_central};
 use crate::story::script::FALL;
 use lesson::kit::words::{capitalize, listed};
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{self, clause, outage};
 use sim::{Span, Time};
@@ -264,12 +264,13 @@ fn follows_fall(run: &Run, query: &Query) -> bool {
 /// Says that the followed feed's replica has the fallen prices, if it serves them after a cut.
 fn caught_up(run: &Run, query: &Query) -> Option<String> {
     let read = query.read(run.settings.last_feed())?;
-    let is_healed_cut = |fault: &Stretch| {
-        matches!(fault.kind, StretchKind::Cut(_)) && fault.to.is_some_and(|to| to < query.planned)
+    let is_healed_cut = |fault: &FaultInterval| {
+        matches!(fault.kind, FaultIntervalKind::Cut(_))
+            && fault.to.is_some_and(|to| to < query.planned)
     };
     let has_caught_up = query.origin(run, read) == Origin::Replica
         && follows_fall(run, query)
-        && run.trace.stretches.iter().any(is_healed_cut);
+        && run.trace.fault_intervals.iter().any(is_healed_cut);
     let replica = causes::noun(run, read.from);
     has_caught_up.then(|| format!("By then every cut has healed, so {replica} has the new prices."))
 }

@@ -11,7 +11,7 @@ use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
 use lesson::kit::words::{capitalize, dollars};
-use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::run::trace::{self, Ending, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{self, barrier, because, clause, messages, noun, outage};
 use sim::{NodeId, Time};
@@ -132,8 +132,8 @@ fn price_origin(
 
 /// Says so if `feed` has been stopped before `event` for long enough to miss a change of prices.
 fn standstill(run: &Run, feed: NodeId, event: u32) -> Option<String> {
-    let stops = [StretchKind::Down(feed), StretchKind::Paused(feed)];
-    let mut own = run.trace.stretches.iter().filter(|it| stops.contains(&it.kind));
+    let stops = [FaultIntervalKind::Down(feed), FaultIntervalKind::Paused(feed)];
+    let mut own = run.trace.fault_intervals.iter().filter(|it| stops.contains(&it.kind));
     let is_long = |from, to| to < event && run.span(from, to) >= run.settings.tick;
     let stop = own.find(|it| it.to.is_some_and(|to| is_long(it.from, to)))?;
     let obstacle = outage(run.trace, feed, stop.from, stop.from)?;

@@ -5,7 +5,7 @@ use crate::engine::protocol::SERVICE;
 use crate::story::Run;
 use crate::story::facts::{Charge, Payment, messages};
 use lesson::kit::words::{capitalize, listed};
-use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::run::trace::{self, Ending, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{clause, hindrance, is_one_way, noun};
 use sim::NodeId;
@@ -110,13 +110,13 @@ impl Setbacks<'_, '_> {
 
     /// Adds the crashes and pauses of `node` between two events.
     fn stops(&mut self, node: NodeId, from: u32, to: u32) {
-        for stretch in &self.run.trace.stretches {
-            if stretch.from > to || stretch.to.is_some_and(|end| end < from) {
+        for interval in &self.run.trace.fault_intervals {
+            if interval.from > to || interval.to.is_some_and(|end| end < from) {
                 continue;
             }
-            if stretch.kind == StretchKind::Paused(node) {
+            if interval.kind == FaultIntervalKind::Paused(node) {
                 self.add_obstacle(Obstacle::Paused(node), "");
-            } else if stretch.kind == StretchKind::Down(node) && stretch.to != Some(from) {
+            } else if interval.kind == FaultIntervalKind::Down(node) && interval.to != Some(from) {
                 self.add_obstacle(Obstacle::Down(node), "");
             }
         }

@@ -13,7 +13,7 @@ use crate::story::Run;
 use crate::story::facts::leader_waits;
 use crate::story::facts::requests::{End, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{because, clause, outage, timed};
 
@@ -123,8 +123,11 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
 
 /// Returns the event at which the first leader restarts, if every order is due before that.
 fn leaders_return(run: &Run, orders: &[Order]) -> Option<u32> {
-    let crash =
-        run.trace.stretches.iter().rfind(|it| it.kind == StretchKind::Down(FIRST_LEADER))?;
+    let crash = run
+        .trace
+        .fault_intervals
+        .iter()
+        .rfind(|it| it.kind == FaultIntervalKind::Down(FIRST_LEADER))?;
     crash.to.filter(|restart| orders.iter().all(|order| order.due < *restart))
 }
 

@@ -5,7 +5,7 @@ pub(super) mod requests;
 
 use super::Run;
 use crate::engine::message::Note;
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use sim::NodeId;
 
 /// Returns the first event from `from` on that has a wanted note.
@@ -18,10 +18,10 @@ pub(super) fn first_event(
 }
 
 /// Returns the first crash or pause of this kind that begins after `event`.
-pub(super) fn next_stretch<'r>(
+pub(super) fn next_fault_interval<'r>(
     run: &Run<'r>,
     event: u32,
-    kind: &StretchKind,
-) -> Option<&'r Stretch> {
-    run.trace.stretches.iter().find(|it| it.kind == *kind && it.from > event)
+    kind: &FaultIntervalKind,
+) -> Option<&'r FaultInterval> {
+    run.trace.fault_intervals.iter().find(|it| it.kind == *kind && it.from > event)
 }

@@ -10,7 +10,7 @@ use crate::story::facts::leases::{Margin, time_left};
 use crate::story::wording::drift;
 use crate::text::node;
 use lesson::kit::words::capitalize;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, because, clause, holdups, one_way_barrier, outage};
 use sim::NodeId;
@@ -37,8 +37,9 @@ fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
 /// Returns the fault that has cost the node its lease by `event`. A crash or pause is not to blame
 /// if an earlier fault has already left the node without one, or if it has missed a renewal.
 fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
-    let stops = [StretchKind::Down(id), StretchKind::Paused(id)];
-    let stop = run.trace.stretches.iter().rfind(|it| it.from <= event && stops.contains(&it.kind));
+    let stops = [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)];
+    let stop =
+        run.trace.fault_intervals.iter().rfind(|it| it.from <= event && stops.contains(&it.kind));
     let before = stop.and_then(|it| it.from.checked_sub(1));
     let lease = run.settings;
     let earlier = before.and_then(|at| match time_left(run, id, at + 1) {

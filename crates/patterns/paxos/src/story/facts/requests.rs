@@ -4,7 +4,7 @@ use crate::Paxos;
 use crate::engine::ballot::{Ballot, Paint};
 use crate::engine::message::Note;
 use lesson::Shot;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, OpId};
 
 /// A command that a robot has begun to work on.
@@ -71,7 +71,8 @@ impl Request {
 
     /// Creates a request with the fate that it has if its robot neither paints nor gives up.
     fn unfinished(end: &Shot<'_, Paxos>, began: u32, id: OpId, own_color: Paint) -> Request {
-        let outages = end.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(id.at));
+        let outages =
+            end.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(id.at));
         let crash = outages.map(|outage| outage.from).filter(|crash| *crash >= began).min();
         let fate = if crash.is_some() { Fate::Crashed } else { Fate::Open };
         Request { id, own_color, tries: 0, ballot: None, fate, ended: crash.unwrap_or(end.event) }

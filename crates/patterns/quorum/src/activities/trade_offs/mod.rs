@@ -400,7 +400,7 @@ fn copies_when_confirmed(trace: &Trace) -> Option<f64> {
 /// Says how the only request of a run ends.
 fn tell_request(run: &Played<'_>) -> Outcome {
     let design = Design::of(run.values);
-    let up = design.n.saturating_sub(run.trace.stretches.len() as u16);
+    let up = design.n.saturating_sub(run.trace.fault_intervals.len() as u16);
     let request = run.trace.records.iter().find(|record| record.kind == RecordKind::Command);
     let wait = |event| {
         Unit::Millis.text(request.map(|it| run.trace.record(event).time.since(it.time).as_ms()))

@@ -7,7 +7,7 @@ use crate::story::phrases::{
     all_clinics, counted, focus_on, form, setting, spelled, subject, why_too_few,
 };
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{Source, StretchKind};
+use lesson::run::trace::{FaultIntervalKind, Source};
 use lesson::telling::{Telling, label};
 
 pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
@@ -40,11 +40,11 @@ pub(super) fn scripted_crash(run: &Run, story: &mut Telling) {
         .interventions
         .iter()
         .filter(|intervention| !matches!(intervention.source, Source::Link(_)));
-    for stretch in &run.trace.stretches {
-        if let StretchKind::Down(id) = stretch.kind
-            && script.clone().any(|intervention| intervention.event == Some(stretch.from))
+    for interval in &run.trace.fault_intervals {
+        if let FaultIntervalKind::Down(id) = interval.kind
+            && script.clone().any(|intervention| intervention.event == Some(interval.from))
         {
-            let part = story.part("to-every-clinic", stretch.from, "The chapter’s own crash");
+            let part = story.part("to-every-clinic", interval.from, "The chapter’s own crash");
             part.focus(focus_on(&[], "clinic", Clinics::only(id)));
             part.say(format!(
                 "{} has [[crashed]], as it always does in this chapter.",

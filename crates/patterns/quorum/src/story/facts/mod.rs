@@ -16,7 +16,7 @@ use super::Run;
 use crate::Quorum;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Message, Note};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 
 /// Whether N, R and W are those that the chapters open with.
 pub(super) fn is_original(quorum: &Quorum) -> bool {
@@ -35,8 +35,10 @@ pub(super) fn takes_newest(quorum: &Quorum) -> bool {
 
 /// Returns the clinics that have crashed at some time before `event`.
 pub(super) fn crashed_before(run: &Run, event: u32) -> Clinics {
-    let earlier = || run.trace.stretches.iter().filter(|stretch| stretch.from < event);
-    Clinics::matching(run, &|id| earlier().any(|stretch| stretch.kind == StretchKind::Down(id)))
+    let earlier = || run.trace.fault_intervals.iter().filter(|interval| interval.from < event);
+    Clinics::matching(run, &|id| {
+        earlier().any(|interval| interval.kind == FaultIntervalKind::Down(id))
+    })
 }
 
 /// The read repair that follows one read.

@@ -26,7 +26,7 @@ pub(crate) fn would_succeed(run: &Run, r: u16, w: u16) -> bool {
 /// from then on, because other sizes shift the requests in time.
 fn reliable_clinics(run: &Run, request: &Request) -> Clinics {
     let own = request.op.at;
-    let faults = run.trace.stretches.iter().map(|it| it.from.max(request.begin));
+    let faults = run.trace.fault_intervals.iter().map(|it| it.from.max(request.begin));
     let stays = |id| faults.clone().all(|event| barrier(run, own, id, event).is_none());
     let deadline = run.trace.record(request.begin).time.after(run.settings.timeout);
     let deadline = run.trace.event_at(deadline);

@@ -9,7 +9,7 @@ use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{Ending, Source, StretchKind};
+use lesson::run::trace::{Ending, FaultIntervalKind, Source};
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{because, messages};
 use sim::NodeId;
@@ -89,7 +89,8 @@ fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
 
 /// Whether the chapter's script ends the first outage of `clinic`.
 fn is_restarted_by_script(run: &Run, clinic: NodeId) -> bool {
-    let outage = run.trace.stretches.iter().find(|it| it.kind == StretchKind::Down(clinic));
+    let outage =
+        run.trace.fault_intervals.iter().find(|it| it.kind == FaultIntervalKind::Down(clinic));
     let restart = outage.and_then(|it| run.trace.record(it.to?).intervention);
     restart.is_some_and(|intervention| {
         matches!(run.trace.interventions[intervention as usize].source, Source::Script(_))
@@ -159,8 +160,8 @@ fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<Str
         return Some("No later read succeeds, so none repairs the old charts.".to_string());
     };
     let why = why_silent(run, read, stale, last);
-    let mut outages = run.trace.stretches.iter().filter(|it| it.from > read.begin);
-    if why.is_empty() && outages.any(|it| it.kind == StretchKind::Down(read.op.at)) {
+    let mut outages = run.trace.fault_intervals.iter().filter(|it| it.from > read.begin);
+    if why.is_empty() && outages.any(|it| it.kind == FaultIntervalKind::Down(read.op.at)) {
         return Some(
             "The read’s coordinator crashes and forgets to repair old charts.".to_string(),
         );

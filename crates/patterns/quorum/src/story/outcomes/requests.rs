@@ -14,7 +14,7 @@ use crate::story::phrases::{
     why_silent, why_too_few,
 };
 use crate::text::names::change_text;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{outage, timed};
 
@@ -249,12 +249,14 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
     if let Status::Failed { had, needs } = request.status {
         return (request.end, shortfall(run, request, had, needs));
     }
-    for stretch in run.trace.stretches.iter().filter(|stretch| stretch.from >= request.begin) {
-        if stretch.kind == StretchKind::Down(order.clinic) {
-            return stopped(stretch.from, "crashes and forgets the request");
+    for interval in
+        run.trace.fault_intervals.iter().filter(|interval| interval.from >= request.begin)
+    {
+        if interval.kind == FaultIntervalKind::Down(order.clinic) {
+            return stopped(interval.from, "crashes and forgets the request");
         }
-        if stretch.kind == StretchKind::Paused(order.clinic) && stretch.to.is_none() {
-            return stopped(stretch.from, "stays paused and counts no more replies");
+        if interval.kind == FaultIntervalKind::Paused(order.clinic) && interval.to.is_none() {
+            return stopped(interval.from, "stays paused and counts no more replies");
         }
     }
     if run.settings.is_enabled(Line::GiveUp) {

@@ -3,12 +3,14 @@
 mod captions;
 
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, StretchKind};
-use testing::story_oracles::queries::{announced, downtimes, first_stretch, of_kind};
+use lesson::run::trace::{FaultIntervalKind, RecordKind};
+use testing::story_oracles::queries::{announced, downtimes, first_fault_interval, of_kind};
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 
 const ORACLES: &[Oracle] = &[
-    ("crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("crash", |trace| {
+        first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Down(_)))
+    }),
     ("write", |trace| announced(trace, "writes").next()),
     ("confirmed", |trace| announced(trace, "confirmed").next()),
     ("write-fails", |trace| announced(trace, "write-fails").next()),

@@ -9,7 +9,7 @@ use super::Run;
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
-use lesson::run::trace::{self, StretchKind};
+use lesson::run::trace::{self, FaultIntervalKind};
 use sim::NodeId;
 
 /// Returns the first message that is wanted.
@@ -23,7 +23,8 @@ pub(super) fn first_message<'r>(
 
 /// Returns the first crash of `node` from the event `from` on.
 pub(super) fn first_crash(run: &Run, node: NodeId, from: u32) -> Option<u32> {
-    let outages = run.trace.stretches.iter().filter(|it| it.kind == StretchKind::Down(node));
+    let outages =
+        run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
     outages.map(|outage| outage.from).find(|crash| *crash >= from)
 }
 

@@ -65,7 +65,7 @@ pub(crate) fn queue_timeouts(run: &Run) -> Vec<u32> {
         let (served, node) = visit.served(run)?;
         let is_late =
             run.span(visit.arrival(run, node)?, served) > long && visit.loss(run).is_none();
-        (is_late && run.trace.stretches.is_empty()).then_some(visit.ended)
+        (is_late && run.trace.fault_intervals.is_empty()).then_some(visit.ended)
     };
     let visits = visits(run, Origin::Traffic);
     let failed = visits.iter().filter(|visit| visit.answer.is_none());

@@ -6,7 +6,7 @@ mod pictures;
 use lesson::kit::trade_offs::{
     Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
-use lesson::run::trace::{Record, StretchKind, Trace};
+use lesson::run::trace::{FaultIntervalKind, Record, Trace};
 use lesson::text::pluralize;
 use lesson::{Value, Values};
 use pictures::{replication_picture, size_picture, timeout_picture};
@@ -51,9 +51,10 @@ fn replaces_live_leader(trace: &Trace, at: u32) -> bool {
     let leads = |event: &u32| has_fact(trace, *event, "leads");
     let Some(since) = leads(&at).then(|| (0..at).rfind(leads)).flatten() else { return false };
     let old = trace.record(since).node;
-    let mut stretches = trace.stretches.iter().filter(|it| (since..at).contains(&it.from));
+    let mut fault_intervals =
+        trace.fault_intervals.iter().filter(|it| (since..at).contains(&it.from));
     old != trace.record(at).node
-        && !stretches.any(|it| Some(&it.kind) == old.map(StretchKind::Down).as_ref())
+        && !fault_intervals.any(|it| Some(&it.kind) == old.map(FaultIntervalKind::Down).as_ref())
 }
 
 /// Whether a client retries or is answered, for the first time since its request is 1 s old.
@@ -226,7 +227,7 @@ fn hasty_timeout_effects(change: &Change<'_>, votes: &str) -> Effects {
 
 /// Returns the event at which a node becomes the leader after the first fault, and that node.
 fn successor<'p>(run: &Played<'p>) -> Option<(u32, &'p str)> {
-    let since = run.trace.stretches.first().map_or(0, |it| it.from);
+    let since = run.trace.fault_intervals.first().map_or(0, |it| it.from);
     let event = (since..=run.end()).find(|it| has_fact(run.trace, *it, "leads"))?;
     Some((event, run.trace.name(run.trace.record(event).node?)))
 }
@@ -236,7 +237,7 @@ fn tell_pause(run: &Played<'_>) -> Outcome {
         let text = format!("The pause looks like a crash: {name} wins a needless election.");
         return Outcome::new(event, "election", text);
     }
-    let resumed = run.trace.stretches.last().and_then(|it| it.to).unwrap_or(run.end());
+    let resumed = run.trace.fault_intervals.last().and_then(|it| it.to).unwrap_or(run.end());
     Outcome::new(resumed, "still leads", "Node A resumes in time and stays the leader.")
 }
 
@@ -342,7 +343,7 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
 
 fn tell_alert(run: &Played<'_>) -> Outcome {
     let size = voters(run.values);
-    let running = size - run.trace.stretches.len() as u32;
+    let running = size - run.trace.fault_intervals.len() as u32;
     match run.first("alert-answered") {
         Some(event) => {
             let text = format!("{running} of {size} nodes are a majority, so the machine stops.");

@@ -7,7 +7,7 @@ use crate::engine::run_end::connected;
 use crate::engine::state::Server;
 use crate::engine::voters::{Change, Voters};
 use crate::story::Run;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use sim::NodeId;
 
 /// The event of a note, and the node that made it.
@@ -127,8 +127,10 @@ pub(crate) struct Crash {
 }
 
 pub(crate) fn crashes(run: &Run) -> Vec<Crash> {
-    let all = run.trace.stretches.iter().filter_map(|stretch| match stretch.kind {
-        StretchKind::Down(node) => Some(Crash { at: stretch.from, node, restart: stretch.to }),
+    let all = run.trace.fault_intervals.iter().filter_map(|interval| match interval.kind {
+        FaultIntervalKind::Down(node) => {
+            Some(Crash { at: interval.from, node, restart: interval.to })
+        }
         _ => None,
     });
     all.collect()

@@ -6,7 +6,7 @@ use crate::engine::machine::Action;
 use crate::engine::message::{Note, Why};
 use crate::engine::voters::{Change, Voters};
 use crate::story::Run;
-use lesson::run::trace::{Stretch, StretchKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 
 /// The partition during which a sensor raises the alert.
 pub(crate) struct Partition {
@@ -20,21 +20,22 @@ impl Partition {
     pub(crate) fn find(run: &Run) -> Option<Partition> {
         let alert = Request::first(run, Action::Alert)?;
         let ordered = alert.ordered(run);
-        let cuts = run.trace.stretches.iter().filter(|it| cut_size(it) > 0);
+        let cuts = run.trace.fault_intervals.iter().filter(|it| cut_size(it) > 0);
         // The reader may have cut a few connections too.
         let at =
             cuts.clone().filter(|cut| cut.from < ordered).max_by_key(|cut| cut_size(cut))?.from;
-        let covers = |cut: &Stretch, event| cut.from <= event && cut.to.is_none_or(|to| event < to);
+        let covers =
+            |cut: &FaultInterval, event| cut.from <= event && cut.to.is_none_or(|to| event < to);
         let healed =
             (at..=run.trace.last()).find(|it| !cuts.clone().any(|cut| covers(cut, *it)))?;
         (ordered < healed).then_some(Partition { at, healed, alert })
     }
 }
 
-/// Returns the number of connections that `stretch` cuts.
-fn cut_size(stretch: &Stretch) -> usize {
-    match &stretch.kind {
-        StretchKind::Cut(pairs) => pairs.len(),
+/// Returns the number of connections that `interval` cuts.
+fn cut_size(interval: &FaultInterval) -> usize {
+    match &interval.kind {
+        FaultIntervalKind::Cut(pairs) => pairs.len(),
         _ => 0,
     }
 }

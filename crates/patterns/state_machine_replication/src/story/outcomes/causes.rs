@@ -169,7 +169,7 @@ fn outnumbered(run: &Run, faults: &[Obstacle], event: u32) -> Option<String> {
 fn election(run: &Run, from: u32, to: u32) -> Option<String> {
     let win = wins(run, from, to).pop()?;
     let wins_term = format!("{} wins term {}", text::node(win.node), win.term);
-    let ends = run.trace.stretches.iter().filter_map(|it| it.to);
+    let ends = run.trace.fault_intervals.iter().filter_map(|it| it.to);
     let mut repairs = ends.filter(|at| (from + 1..win.at).contains(at));
     if repairs.any(|at| !run.before(at, |world| run.settings.has_majority(world))) {
         return Some(format!(" No side had a majority at first. Then {wins_term}."));

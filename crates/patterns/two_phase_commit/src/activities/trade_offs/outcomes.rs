@@ -23,7 +23,7 @@ fn locked(trace: &Trace, event: u32) -> f64 {
 }
 
 pub(super) fn locked_at_crash(trace: &Trace) -> Option<f64> {
-    Some(trace.stretches.first().map_or(0.0, |crash| locked(trace, crash.from)))
+    Some(trace.fault_intervals.first().map_or(0.0, |crash| locked(trace, crash.from)))
 }
 
 pub(super) fn locked_at_end(trace: &Trace) -> Option<f64> {

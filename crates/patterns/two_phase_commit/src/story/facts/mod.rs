@@ -10,7 +10,7 @@ use crate::checks::balances::{bank_state, initial_total};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Tx};
-use lesson::run::trace::{self, Ending, StretchKind};
+use lesson::run::trace::{self, Ending, FaultIntervalKind};
 use sim::NodeId;
 
 pub(crate) type Run<'r> = lesson::telling::Run<'r, TwoPhaseCommit>;
@@ -152,8 +152,8 @@ pub(crate) struct Outage {
 impl Outage {
     /// Finds the first crash from event `from` on.
     pub(crate) fn find(run: &Run, from: u32) -> Option<Outage> {
-        let mut stretches = run.trace.stretches.iter().filter(|it| it.from >= from);
-        let down = stretches.find(|it| it.kind == StretchKind::Down(COORDINATOR))?;
+        let mut fault_intervals = run.trace.fault_intervals.iter().filter(|it| it.from >= from);
+        let down = fault_intervals.find(|it| it.kind == FaultIntervalKind::Down(COORDINATOR))?;
         Some(Outage { crash: down.from, restart: down.to })
     }
 

@@ -8,7 +8,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, account, node};
 use crate::story::facts::Outage;
 use lesson::kit::words::capitalize;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use pieces::causes::clause;
 use sim::NodeId;
 
@@ -118,8 +118,8 @@ impl Transaction<'_> {
 
     /// Says why a message that does not wait for the disk does no harm, or returns an empty text.
     pub(super) fn why_harmless(&self) -> &'static str {
-        let stretches = &self.run.trace.stretches;
-        let crashes = |id| stretches.iter().any(|it| it.kind == StretchKind::Down(id));
+        let fault_intervals = &self.run.trace.fault_intervals;
+        let crashes = |id| fault_intervals.iter().any(|it| it.kind == FaultIntervalKind::Down(id));
         let senders = match skipped_line(self.run) {
             Some(Line::LogThenVote | Line::LogThenAck) => self.participants(),
             Some(Line::CommitPoint) => vec![COORDINATOR],

@@ -4,11 +4,11 @@ mod captions;
 
 use lesson::Durability;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, Message, RecordKind, StretchKind};
+use lesson::run::trace::{Announcement, FaultIntervalKind, Message, RecordKind};
 use sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
-    announced, announces, arrivals, downtimes, first_sent, first_stretch, name_of, of_kind,
+    announced, announces, arrivals, downtimes, first_fault_interval, first_sent, name_of, of_kind,
 };
 use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 use testing::support::{link, stories};
@@ -28,7 +28,9 @@ const ORACLES: &[Oracle] = &[
     ("commit-point", committed),
     ("abort", |trace| announced(trace, "aborts").next()),
     ("broken-rule", skipped_rule),
-    ("crash", |trace| first_stretch(trace, |kind| matches!(kind, StretchKind::Down(_)))),
+    ("crash", |trace| {
+        first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Down(_)))
+    }),
     ("doubt", |trace| {
         first_sent(trace, |message| name_of(message) == "DECISION" && message.name.to == C)
     }),
@@ -37,9 +39,9 @@ const ORACLES: &[Oracle] = &[
     ("waits", |trace| announced(trace, "waits-for-lock").next()),
     ("lock-free", lock_after_waiting),
     ("restart", |trace| {
-        let mut all = trace.stretches.iter();
-        let back = |kind: &StretchKind| matches!(kind, StretchKind::Down(_));
-        all.find_map(|stretch| stretch.to.filter(|_| back(&stretch.kind)))
+        let mut all = trace.fault_intervals.iter();
+        let back = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
+        all.find_map(|interval| interval.to.filter(|_| back(&interval.kind)))
     }),
     ("carried-out", |trace| {
         let all = ["commits", "aborts"].map(|fact| announced(trace, fact).next());
@@ -173,8 +175,8 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let mut settled = BTreeSet::new();
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
     for at in 0..=trace.last() {
-        let crashes = |stretch: &lesson::run::trace::Stretch| {
-            stretch.from == at && stretch.kind == StretchKind::Down(C)
+        let crashes = |interval: &lesson::run::trace::FaultInterval| {
+            interval.from == at && interval.kind == FaultIntervalKind::Down(C)
         };
         let received = arrived.get(&at).filter(|message| message.name.to == C);
         if let Some(message) = received {
@@ -194,7 +196,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
             }
         }
         settled.extend(vote_timeout(trace, at));
-        if trace.stretches.iter().any(crashes) {
+        if trace.fault_intervals.iter().any(crashes) {
             settled.extend(asked.keys().copied());
         }
     }

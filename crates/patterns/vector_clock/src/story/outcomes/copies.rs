@@ -77,7 +77,7 @@ pub(super) fn why_behind(run: &Run, id: NodeId) -> Option<String> {
     if reasons.is_empty() {
         return Some(format!("{} never sends its latest copy to {name}.", server(first.origin)));
     }
-    let is_repaired = run.trace.stretches.iter().all(|fault| fault.to.is_some());
+    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.to.is_some());
     let lacks_retry = is_repaired && run.settings.gossip_period().is_none();
     let retry = if lacks_retry { " Servers do not retry here." } else { "" };
     Some(format!("{name} misses {}, because {}.{retry}", likes_of(&users), listed(&reasons)))

@@ -9,7 +9,7 @@ use crate::engine::message::{Comparison, MergeAction, Note};
 use crate::engine::slot::{likes, server};
 use crate::story::facts::Run;
 use crate::{Disk, Merge};
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Outcome;
 use pieces::causes::holdups;
 use sim::{NodeId, Status};
@@ -175,8 +175,9 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     });
     let is_exact = count(run, id) == steps.sum::<i128>();
     let is_spared = is_exact && (news.had == 0 || copies::why_behind(run, id).is_some());
-    let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
-    let has_fault = !run.trace.stretches.is_empty() || copies::is_kept_behind(run, id);
+    let is_skewed =
+        run.trace.fault_intervals.iter().any(|it| matches!(it.kind, FaultIntervalKind::Skewed(_)));
+    let has_fault = !run.trace.fault_intervals.is_empty() || copies::is_kept_behind(run, id);
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,
         Merge::Add if is_spared && has_fault => NO_DOUBLE_COUNT,

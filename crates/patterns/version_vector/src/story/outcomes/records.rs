@@ -10,7 +10,7 @@ use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
 use crate::text::names::letters;
 use lesson::kit::words::listed;
-use lesson::run::trace::StretchKind;
+use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Outcome;
 use pieces::causes::clause;
 use sim::NodeId;
@@ -121,7 +121,7 @@ fn why_untrue(run: &Run, requests: &[Request]) -> String {
         let requests = disturbed_requests(run, requests).unwrap_or_default();
         return format!("{requests} {}", why_wrong(run)).trim().to_string();
     }
-    let is_repaired = run.trace.stretches.iter().all(|fault| fault.to.is_some());
+    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.to.is_some());
     if is_repaired && run.settings.sync_period().is_none() && reasons.len() == 1 {
         reasons[0] += " Syncs are not repeated here.";
     }
@@ -136,7 +136,8 @@ fn why_untrue(run: &Run, requests: &[Request]) -> String {
 /// Explains a wrong stock that no further sync would correct.
 fn why_wrong(run: &Run) -> &'static str {
     let history = run.end.world.history();
-    let is_skewed = run.trace.stretches.iter().any(|it| matches!(it.kind, StretchKind::Skewed(_)));
+    let is_skewed =
+        run.trace.fault_intervals.iter().any(|it| matches!(it.kind, FaultIntervalKind::Skewed(_)));
     if history.acknowledged().any(|dot| history.is_reused(dot)) {
         "A restarted warehouse reuses a number, so a new write looks like an old one."
     } else if history.losses() == 0 {

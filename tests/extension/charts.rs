@@ -234,12 +234,12 @@ fn levels_and_shades_are_where_they_belong() {
 fn what_lasts_is_told_and_drawn() {
     let trace = Entry::<Ring>::new().run(&Link::parse("token-ring?rounds=1"));
     let bars: Vec<(u16, &str, bool)> = trace
-        .bars
+        .state_intervals
         .iter()
         .map(|bar| (bar.node.0, bar.what.words.as_str(), bar.to.is_some()))
         .collect();
     assert_eq!(bars, [(0, "token 1", true), (1, "token 2", true), (2, "token 3", true)]);
-    for bar in &trace.bars {
+    for bar in &trace.state_intervals {
         assert_eq!(trace.record(bar.from).node, Some(bar.node));
         assert!(bar.to.is_none_or(|to| trace.record(to).node == Some(bar.node)));
     }

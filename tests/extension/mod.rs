@@ -16,7 +16,7 @@ mod trees;
 
 use patternscope::lesson::{
     About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Experiment, Group,
-    Lasting, Lesson, Level, Line, MessageRole, Metric, Moment, Param, Params, Row, Run, Shade,
+    Lesson, Level, Line, MessageRole, Metric, Moment, NodeState, Param, Params, Row, Run, Shade,
     Sweep, Theory, Tone, Tree, Value, Values, choice,
 };
 use patternscope::sim::protocol::{judged, promised};
@@ -241,9 +241,9 @@ impl Lesson for Ring {
     }
 
     /// What lasts is drawn as a bar under the lane.
-    fn lasting(&self, world: &World<Ring>, node: NodeId) -> Vec<Lasting> {
+    fn node_states(&self, world: &World<Ring>, node: NodeId) -> Vec<NodeState> {
         let words = world.node(node).holds.map(|number| format!("token {number}"));
-        words.map(|words| Lasting::new(words, Tone::Active)).into_iter().collect()
+        words.map(|words| NodeState::new(words, Tone::Active)).into_iter().collect()
     }
 
     /// What has a value at every moment is drawn over time, under the diagram.

@@ -138,7 +138,7 @@ fn check_state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), S
         return ensure(status == word, || format!("it is {status}"));
     }
     if let Some(label) = fact.strip_prefix("lasts ") {
-        let all: Vec<String> = stage.lasting(at, node).into_iter().map(|it| it.words).collect();
+        let all: Vec<String> = stage.node_states(at, node).into_iter().map(|it| it.words).collect();
         return ensure(all.iter().any(|it| it.contains(label)), || format!("{all:?}"));
     }
     let card = stage.card(at, node);

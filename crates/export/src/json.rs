@@ -311,13 +311,13 @@ impl<'t> Document<'t> {
             name: &actor.name,
             kind: actor.kind,
         });
-        let state_intervals = trace.bars.iter().map(|bar| StateIntervalLine {
-            node: code(bar.node),
-            what: &bar.what.words,
-            strands: &bar.what.strands,
-            from: bar.from,
-            to: bar.to,
-            until_us: bar.what.until.map(|until| until.0),
+        let state_intervals = trace.state_intervals.iter().map(|interval| StateIntervalLine {
+            node: code(interval.node),
+            what: &interval.what.words,
+            strands: &interval.what.strands,
+            from: interval.from,
+            to: interval.to,
+            until_us: interval.what.until.map(|until| until.0),
         });
         // Entries may only be appended, so the parts of `Lesson::beats` come first.
         let (declared, added): (Vec<_>, Vec<_>) =

@@ -43,7 +43,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
                     if trace
                         .overlaps()
                         .iter()
-                        .any(|it| trace.bars[it.bars.1 as usize].from == at) =>
+                        .any(|it| trace.state_intervals[it.intervals.1 as usize].from == at) =>
                 {
                     Some("It gets the lease too")
                 }

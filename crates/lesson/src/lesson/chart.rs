@@ -42,7 +42,7 @@ pub struct Line {
 }
 
 /// Selects the time intervals to shade: those in which a node is in a given state, as reported by
-/// [`Lesson::lasting`](super::Lesson::lasting).
+/// [`Lesson::node_states`](super::Lesson::node_states).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shade {
     /// The node that has the state, such as the monitor that suspects a server.

@@ -36,7 +36,7 @@ pub enum Durability {
 
 /// An ongoing state of a node, such as "in doubt: t1" or "holds the lease".
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Lasting {
+pub struct NodeState {
     /// A short label. A state that recurs uses the same label.
     pub words: String,
     /// The state's tone.
@@ -51,16 +51,16 @@ pub struct Lasting {
     pub sole: Option<&'static str>,
 }
 
-impl Lasting {
+impl NodeState {
     /// Creates a state that is drawn as a bar.
-    pub fn new(words: impl ToString, tone: Tone) -> Lasting {
+    pub fn new(words: impl ToString, tone: Tone) -> NodeState {
         let words = words.to_string();
-        Lasting { words, tone, strands: Vec::new(), until: None, sole: None }
+        NodeState { words, tone, strands: Vec::new(), until: None, sole: None }
     }
 
     /// Whether `later` is the same state, ignoring its expiry time.
-    pub fn is_same_state(&self, later: &Lasting) -> bool {
-        let Lasting { words, tone, strands, until: _, sole } = self;
+    pub fn is_same_state(&self, later: &NodeState) -> bool {
+        let NodeState { words, tone, strands, until: _, sole } = self;
         (words, tone, strands, sole) == (&later.words, &later.tone, &later.strands, &later.sole)
     }
 }

@@ -4,7 +4,7 @@ use super::about::About;
 use super::algorithm::Algorithm;
 use super::chart::{Chart, Distribution};
 use super::experiment::Experiment;
-use super::inspect::{Card, Lasting, Symbol, Tone};
+use super::inspect::{Card, NodeState, Symbol, Tone};
 use super::message_role::MessageRole;
 use super::metric::{Costs, Metric, Milestone, Theory};
 use super::narration::Narration;
@@ -72,7 +72,7 @@ pub struct Run<'r, L: Lesson> {
 /// | Stage | Topology, groups and countdowns | [`linked`], [`outlines`], [`awaits`] |
 /// | | Faster cards, better form defaults | [`glance`], [`usual_node`] |
 /// | | Amounts that a node can supply | [`largest_number`] |
-/// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`symbols`], [`lasting`] |
+/// | Diagram | Flags and state bars | [`flag`], [`flag_tone`], [`symbols`], [`node_states`] |
 /// | | Heartbeats in the background | [`is_routine`] |
 /// | | Vector and physical clocks | [`clock`], [`keeps_time`] |
 /// | Pseudocode | Code that follows the run | [`algorithm`] |
@@ -122,7 +122,7 @@ pub struct Run<'r, L: Lesson> {
 /// [`flag`]: Self::flag
 /// [`flag_tone`]: Self::flag_tone
 /// [`symbols`]: Self::symbols
-/// [`lasting`]: Self::lasting
+/// [`node_states`]: Self::node_states
 /// [`is_routine`]: Self::is_routine
 /// [`clock`]: Self::clock
 /// [`keeps_time`]: Self::keeps_time
@@ -440,7 +440,7 @@ pub trait Lesson: Protocol {
     ///
     /// This is called only after events at the node itself. The result must therefore depend only
     /// on the node's own state and on whether it is up.
-    fn lasting(&self, _world: &World<Self>, _node: NodeId) -> Vec<Lasting> {
+    fn node_states(&self, _world: &World<Self>, _node: NodeId) -> Vec<NodeState> {
         Vec::new()
     }
 

@@ -39,7 +39,9 @@ pub use direction::Direction;
 pub use erased::{AnyLesson, Entry};
 pub use experiment::SETUP;
 pub use experiment::{Experiment, Shows};
-pub use inspect::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Symbol, Tone, clock_cells};
+pub use inspect::{
+    Card, Cell, Durability, Mark, NodeState, Picture, Row, Symbol, Tone, clock_cells,
+};
 pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;

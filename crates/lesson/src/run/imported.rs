@@ -12,7 +12,7 @@ use super::titles::Titles;
 use super::trace::{Actor, FaultInterval, Message, Record, Stage, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
-use crate::lesson::inspect::{Card, Lasting};
+use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::metric::Costs;
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
@@ -89,7 +89,7 @@ impl ImportedRun {
             titles: Titles::none(),
             fault_intervals: self.fault_intervals,
             dials: ClockHistory::default(),
-            bars: Vec::new(),
+            state_intervals: Vec::new(),
             parts: Vec::new(),
             verdicts: Vec::new(),
             interventions: Vec::new(),
@@ -161,7 +161,7 @@ impl Stage for EmptyStage {
         Card::default()
     }
 
-    fn lasting(&self, _: u32, _: NodeId) -> Vec<Lasting> {
+    fn node_states(&self, _: u32, _: NodeId) -> Vec<NodeState> {
         Vec::new()
     }
 

@@ -12,12 +12,12 @@
 //! ```
 
 use super::trace::Trace;
-use crate::lesson::inspect::Lasting;
+use crate::lesson::inspect::NodeState;
 use sim::time::{NodeId, Time};
 
 /// An interval of a node's state, such as holding a lease.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Bar {
+pub struct StateInterval {
     /// The node.
     pub node: NodeId,
     /// The event that began the interval.
@@ -25,13 +25,13 @@ pub struct Bar {
     /// The event that closed the interval, or `None` if it is still open at the end of the run.
     ///
     /// A state such as a lease can expire between two events. In that case, `to` is the node's
-    /// first event after the expiry, and `Bar::end` gives the exact time.
+    /// first event after the expiry, and `StateInterval::end` gives the exact time.
     pub to: Option<u32>,
     /// The state, as of the node's last step in the interval.
-    pub what: Lasting,
+    pub what: NodeState,
 }
 
-impl Bar {
+impl StateInterval {
     /// Returns the time at which the interval ended: the time of event `to`, or the state's expiry
     /// time if that is earlier. Returns `None` if the run ended first.
     pub fn end(&self, trace: &Trace) -> Option<Time> {
@@ -45,8 +45,9 @@ impl Bar {
 /// An overlap of two intervals that should be mutually exclusive.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub struct Overlap {
-    /// The two intervals, as indexes into [`Trace::bars`]. The one that started first comes first.
-    pub bars: (u32, u32),
+    /// The two intervals, as indexes into [`Trace::intervals`]. The one that started first comes
+    /// first.
+    pub intervals: (u32, u32),
     /// The start of the overlap.
     pub from: Time,
     /// The end of the overlap.
@@ -59,15 +60,20 @@ impl Trace {
         let last = self.record(self.last()).time;
         let mut open: Vec<(u32, Time)> = Vec::new();
         let mut found = Vec::new();
-        for (number, bar) in (0..).zip(&self.bars).filter(|(_, bar)| bar.what.sole.is_some()) {
-            let from = self.record(bar.from).time;
-            let end = bar.end(self).unwrap_or(last);
+        for (number, interval) in
+            (0..).zip(&self.state_intervals).filter(|(_, interval)| interval.what.sole.is_some())
+        {
+            let from = self.record(interval.from).time;
+            let end = interval.end(self).unwrap_or(last);
             open.retain(|(_, until)| *until > from);
             for (other, until) in &open {
-                let earlier = &self.bars[*other as usize];
+                let earlier = &self.state_intervals[*other as usize];
                 let to = end.min(*until);
-                if earlier.what.sole == bar.what.sole && earlier.node != bar.node && to > from {
-                    found.push(Overlap { bars: (*other, number), from, to });
+                if earlier.what.sole == interval.what.sole
+                    && earlier.node != interval.node
+                    && to > from
+                {
+                    found.push(Overlap { intervals: (*other, number), from, to });
                 }
             }
             open.push((number, end));

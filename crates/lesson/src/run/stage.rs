@@ -5,7 +5,7 @@ use super::trace::Trace;
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::Direction;
 use crate::lesson::chart::{Chart, Distribution, Walk};
-use crate::lesson::inspect::{Card, Lasting};
+use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::tree::{Detail, Tree};
@@ -23,7 +23,7 @@ pub trait Stage {
     /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;
     /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
-    fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting>;
+    fn node_states(&self, at: u32, node: NodeId) -> Vec<NodeState>;
     /// Returns the largest numeric argument for the command `verb`, if the node's state after event
     /// `at` limits it.
     fn largest_number(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {

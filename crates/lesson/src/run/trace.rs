@@ -5,7 +5,7 @@ use super::cache::Cache;
 use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::imported::ImportedData;
-pub use super::intervals::Bar;
+pub use super::intervals::StateInterval;
 pub use super::stage::Stage;
 use super::titles::Titles;
 pub use super::verdict::{PropertyStatus, Verdict};
@@ -278,7 +278,7 @@ pub struct Trace {
     pub dials: ClockHistory,
     /// The intervals during which a node is in some state, such as holding a lease, in order of
     /// their start.
-    pub bars: Vec<Bar>,
+    pub state_intervals: Vec<StateInterval>,
     /// The story's parts: those that occurred, in event order, then those that did not.
     pub parts: Vec<StoryPart>,
     /// The verdict of every property.

@@ -22,7 +22,7 @@ fn runs() -> Vec<(Link, Trace)> {
 /// Removes the parts of a trace that only the pattern can provide and that no export contains:
 /// badges, flags, bars, violated properties and the settings of the nodes' own clocks.
 fn without_pattern_details(mut trace: Trace) -> Trace {
-    trace.bars.clear();
+    trace.state_intervals.clear();
     trace.dials = ClockHistory::default();
     for record in &mut trace.records {
         (record.chip, record.breaks) = (None, Vec::new());

@@ -45,8 +45,8 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lasting, Lesson,
-    MessageRole, Metric, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory,
+    About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lesson, MessageRole,
+    Metric, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory,
     Tone, Values,
 };
 use pieces::Tables;
@@ -263,10 +263,10 @@ impl Lesson for FailureDetector {
         }
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
         match self.detector {
-            Detector::Phi => text::cards::lasting(self, world, node),
-            Detector::Swim => text::swim::cards::lasting(world, node),
+            Detector::Phi => text::cards::node_states(self, world, node),
+            Detector::Swim => text::swim::cards::node_states(world, node),
         }
     }
 

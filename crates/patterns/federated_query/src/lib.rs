@@ -65,7 +65,7 @@ use settings::{
 
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::inspect::Lasting;
+use lesson::inspect::NodeState;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
@@ -268,8 +268,8 @@ impl Lesson for Federation {
         text::cards::badge(self, world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(world, node)
     }
 
     fn tree_name(&self) -> Option<&'static str> {

@@ -27,8 +27,8 @@ use lesson::kit::trade_offs::TradeOffs;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment,
-    NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
+    NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -127,8 +127,8 @@ impl Lesson for Idempotency {
         text::cards::badge(world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(world, node)
     }
 
     fn linked(&self, a: NodeId, b: NodeId) -> bool {

@@ -50,9 +50,9 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lasting, Lesson,
-    MessageRole, Metric, Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study,
-    Sweep, Theory, Tone, Values,
+    About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lesson, MessageRole,
+    Metric, Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep,
+    Theory, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -249,8 +249,8 @@ impl Lesson for Lease {
         text::cards::badge(self, world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(self, world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(self, world, node)
     }
 
     /// Returns the timer that counts down the remaining lease at a holder or a coordinator.

@@ -25,8 +25,8 @@ use lesson::draw::{Item, Room, Scene};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Card, CommandSpec, Cue, Lasting, Lesson, Metric, Moment, NarrationTable,
-    Params, Run, Shot, Study, Tone, Values,
+    About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
+    NodeState, Params, Run, Shot, Study, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -84,8 +84,8 @@ impl Lesson for MessageQueue {
         text::cards::badge(world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(world, node)
     }
 
     fn metrics(&self, run: &Run<'_, Self>) -> Vec<Metric> {

@@ -28,8 +28,8 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
     Values,
 };
 use pieces::Tables;
@@ -135,8 +135,8 @@ impl Lesson for Sharding {
         text::cards::badge(world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(world, node)
     }
 
     fn look(message: &Message) -> MessageRole {

@@ -41,8 +41,8 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lasting, Lesson, MessageRole, Metric,
-    Milestone, Moment, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone,
+    About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone,
     Values,
 };
 use pieces::Tables;
@@ -228,8 +228,8 @@ impl Lesson for VectorClocks {
         text::cards::badge(self, world, node)
     }
 
-    fn lasting(&self, world: &World<Self>, node: NodeId) -> Vec<Lasting> {
-        text::cards::lasting(world, node)
+    fn node_states(&self, world: &World<Self>, node: NodeId) -> Vec<NodeState> {
+        text::cards::node_states(world, node)
     }
 
     fn clock(&self, world: &World<Self>, node: NodeId) -> Option<VectorClock> {

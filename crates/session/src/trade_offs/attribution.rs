@@ -9,7 +9,7 @@ use lesson::Tone;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{Bar, PlannedIntervention, RecordKind, Source};
+use lesson::run::trace::{PlannedIntervention, RecordKind, Source, StateInterval};
 use sim::{NodeId, Time};
 use what_if::Addition;
 use what_if::scripts::script_in;
@@ -84,10 +84,10 @@ fn label_of<'t>(fault: &Addition, trace: &'t Trace) -> Option<&'t str> {
 /// Whether one of `nodes` has an active role just before `event`, such as that of the leader.
 /// Returns `None` if no node has one.
 fn has_active_role(trace: &Trace, nodes: &[NodeId], event: u32) -> Option<bool> {
-    let is_active = |bar: &&Bar| {
+    let is_active = |bar: &&StateInterval| {
         bar.what.tone == Tone::Active && bar.from < event && bar.to.is_none_or(|to| to >= event)
     };
-    trace.bars.iter().filter(is_active).map(|bar| nodes.contains(&bar.node)).max()
+    trace.state_intervals.iter().filter(is_active).map(|bar| nodes.contains(&bar.node)).max()
 }
 
 /// Returns the faults of nodes and connections that take effect, each with its node's code.

@@ -1,7 +1,7 @@
 //! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Bar, Ending, FaultIntervalKind, Message, PropertyStatus};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StateInterval};
 use sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
@@ -54,8 +54,8 @@ pub fn first_fault_interval(
 }
 
 /// Returns the start of the first bar that satisfies `predicate`.
-pub fn first_bar(trace: &Trace, predicate: impl Fn(&Bar) -> bool) -> Option<u32> {
-    trace.bars.iter().find(|bar| predicate(bar)).map(|bar| bar.from)
+pub fn first_bar(trace: &Trace, predicate: impl Fn(&StateInterval) -> bool) -> Option<u32> {
+    trace.state_intervals.iter().find(|interval| predicate(interval)).map(|interval| interval.from)
 }
 
 /// Returns the nodes of the given kind.

@@ -68,7 +68,7 @@ pub fn texts(trace: &Trace) -> Vec<String> {
         all.extend(record.notes.iter().map(|note| note.text.clone()));
     }
     all.extend(trace.parts.iter().map(|part| part.text.clone()));
-    all.extend(trace.bars.iter().map(|bar| bar.what.words.clone()));
+    all.extend(trace.state_intervals.iter().map(|bar| bar.what.words.clone()));
     for verdict in &trace.verdicts {
         all.extend(verdict.promised.clone().err());
         if let PropertyStatus::Broken(_, why) | PropertyStatus::Unjudged(why) = &verdict.standing {

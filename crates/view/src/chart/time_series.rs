@@ -21,7 +21,7 @@ use crate::shapes::{Anchor, Group, Point, Scene, Shape, Target};
 use crate::svg::path::PathData;
 use lesson::chart::{Chart, Curve, Level, Line};
 use lesson::format_number;
-use lesson::run::trace::{Bar, Trace};
+use lesson::run::trace::{StateInterval, Trace};
 use sim::time::Time;
 
 /// Horizontal distance between the samples of a curve.
@@ -232,7 +232,7 @@ impl Frame<'_> {
     /// Shades the intervals in which a node is in one of the states that `line.shades` lists. The
     /// shading is drawn under the line's curve and in its row of event marks.
     fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
-        let shaded = |bar: &&Bar| {
+        let shaded = |bar: &&StateInterval| {
             let same = |shade: &&lesson::chart::Shade| {
                 shade.node == bar.node && shade.words == bar.what.words
             };
@@ -241,7 +241,7 @@ impl Frame<'_> {
         let pieces = self.polylines(curve);
         let x = |event: u32| self.scale.x_event(self.trace, event);
         let mut shapes = Vec::new();
-        for bar in self.trace.bars.iter().filter(shaded) {
+        for bar in self.trace.state_intervals.iter().filter(shaded) {
             let left = x(bar.from).max(self.scale.left);
             let right = bar.to.map_or(x(self.trace.last()), x).min(self.scale.right);
             if right <= left {

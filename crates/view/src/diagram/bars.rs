@@ -20,7 +20,7 @@ use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, SMALL, fit, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
-use lesson::run::trace::Bar;
+use lesson::run::trace::StateInterval;
 use sim::time::Time;
 
 /// Maximum number of bars. The first ones within the window are drawn.
@@ -49,7 +49,7 @@ const FULL_HEIGHT_GAP: f64 = 46.0;
 
 /// A bar that is at least partly within the window.
 pub struct VisibleBar<'t> {
-    bar: &'t Bar,
+    bar: &'t StateInterval,
     row: usize,
     /// Its end time. `None` if it never ends, or if the diagram does not show that part of the run
     /// yet.
@@ -62,12 +62,12 @@ pub struct VisibleBar<'t> {
 
 /// Returns the bars that are at least partly within the window.
 pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
-    let rows = rows(&plot.trace.bars, plot.trace.cast.len());
-    let all = plot.trace.bars.iter().zip(rows);
+    let rows = rows(&plot.trace.state_intervals, plot.trace.cast.len());
+    let all = plot.trace.state_intervals.iter().zip(rows);
     all.filter_map(|(bar, row)| visible_bar(plot, bar, row)).take(BARS_MAX).collect()
 }
 
-fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t Bar, row: usize) -> Option<VisibleBar<'t>> {
+fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t StateInterval, row: usize) -> Option<VisibleBar<'t>> {
     let (scale, discreet) = (&plot.scale, plot.options.discreet);
     plot.lanes.row(bar.node)?;
     // While the story waits for a prediction, reveal nothing after the cursor, not even the bar's
@@ -116,7 +116,7 @@ pub fn bars(plot: &Plot<'_>, bars: &[VisibleBar<'_>], placer: &mut Placer) -> Ve
 
 /// Returns the number of shapes needed to draw `bar`, assuming that the playhead does not split it
 /// into a past and a future part.
-pub fn shape_count(bar: &Bar) -> usize {
+pub fn shape_count(bar: &StateInterval) -> usize {
     match bar.what.strands.len().min(STRANDS_MAX) {
         0 => 4,
         strands => 2 + 3 * strands,
@@ -124,11 +124,11 @@ pub fn shape_count(bar: &Bar) -> usize {
 }
 
 /// Returns the row of each bar: the first row under its node that is free when the bar begins.
-fn rows(bars: &[Bar], nodes: usize) -> Vec<usize> {
+fn rows(bars: &[StateInterval], nodes: usize) -> Vec<usize> {
     // For each node and row, the event at which the row becomes free again. A bar that never ends
     // never frees its row.
     let mut free = vec![[0_u32; ROWS]; nodes];
-    let row = |bar: &Bar| {
+    let row = |bar: &StateInterval| {
         let free = &mut free[bar.node.index()];
         let until = bar.to.unwrap_or(u32::MAX);
         if !bar.what.strands.is_empty() {
@@ -247,13 +247,13 @@ impl Label<'_> {
 /// Returns the time at which `bar` is due to end, such as the expiry time of a lease. The time
 /// comes from the node's state at the playhead. Returns `None` unless the bar is open at the
 /// playhead and has such a time.
-fn expected_end(plot: &Plot<'_>, bar: &Bar) -> Option<Time> {
+fn expected_end(plot: &Plot<'_>, bar: &StateInterval) -> Option<Time> {
     let at = plot.cursor;
     let open = bar.from <= at && bar.to.is_none_or(|to| to > at);
     if !open || bar.what.until.is_none() {
         return None;
     }
-    let states = plot.trace.stage().lasting(at, bar.node);
+    let states = plot.trace.stage().node_states(at, bar.node);
     let until = states.iter().find(|what| bar.what.is_same_state(what))?.until?;
     (until > plot.trace.record(at).time).then_some(until)
 }
@@ -271,7 +271,7 @@ fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Sha
 }
 
 /// Returns the y-coordinate of the top of `bar` in the given row, and its height.
-fn top_and_height(plot: &Plot<'_>, bar: &Bar, row: usize) -> (f64, f64) {
+fn top_and_height(plot: &Plot<'_>, bar: &StateInterval, row: usize) -> (f64, f64) {
     let height = match plot.gap {
         FULL_HEIGHT_GAP.. => 14.0,
         LABELED_GAP.. => 11.0,
@@ -293,7 +293,7 @@ fn bar_rects((top, height): (f64, f64), (left, now, right): (f64, f64, f64)) -> 
 
 /// Returns the offset of a fork's first strand from its lane, the spacing of the strands, and the
 /// number drawn.
-fn strands(gap: f64, bar: &Bar) -> (f64, f64, usize) {
+fn strands(gap: f64, bar: &StateInterval) -> (f64, f64, usize) {
     let roomy = gap >= FORK_LABELED_GAP;
     let step = if roomy { 13.0 } else { (gap * 0.12).clamp(2.0, 5.0) };
     let first = if roomy { 15.0 } else { 1.6 * step };

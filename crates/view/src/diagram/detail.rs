@@ -77,7 +77,8 @@ impl Visible {
             record.chip.is_some() || record.notes.iter().any(|note| note.flag.is_some())
         };
         let tags = events.iter().filter(tagged).count();
-        let bars: usize = trace.bars.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
+        let bars: usize =
+            trace.state_intervals.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
         let interval_cost = bars + overlaps::shape_count(trace) + local_clock::shape_count(plot);
         let fixed_cost =
             interval_cost + 4 * plot.lanes.shown + 4 * trace.fault_intervals.len().min(SINGLES_MAX);

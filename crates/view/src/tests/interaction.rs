@@ -294,7 +294,8 @@ fn concurrent_versions_fork_the_lane() {
     let catalog = crate::patterns::catalog();
     let link = lesson::link::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
-    let fork = trace.bars.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
+    let fork =
+        trace.state_intervals.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
     assert_eq!(fork.what.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");
     let end = fork.to.expect("a later write ends it");
     for (cursor, paths) in [(fork.from, 2), (end - 1, 4), (end, 2), (trace.last(), 2)] {

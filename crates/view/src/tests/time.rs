@@ -180,7 +180,8 @@ fn two_holders_are_shaded_and_one_is_not() {
 #[test]
 fn a_lease_is_drawn_until_its_node_expects_it_to_end() {
     let trace = run("lease?latency=constant&skip=all&do=1s.pause.A~8s.resume.A");
-    let bar = trace.bars.iter().find(|bar| bar.what.words == "holds, token 33").expect("held");
+    let bar =
+        trace.state_intervals.iter().find(|bar| bar.what.words == "holds, token 33").expect("held");
     // The lease expires at 3.3 s by A's clock, and A notices when it resumes.
     assert_eq!(bar.end(&trace).map(|end| end.0), Some(3_300_000));
     assert_eq!(trace.record(bar.to.expect("it wakes")).time.0, 8_000_000);

@@ -4,7 +4,7 @@
 //!
 //! This is the half of the recorder that does not depend on the pattern's types.
 
-use super::intervals::Bars;
+use super::intervals::StateIntervals;
 use super::interventions;
 use super::step_summary::{StepKind, StepSummary};
 use super::story::Story;
@@ -44,7 +44,7 @@ pub(super) struct TraceBuilder {
     pub(super) interventions: Vec<PlannedIntervention>,
     pub(super) fault_intervals: Vec<FaultInterval>,
     pub(super) clock_history: ClockHistory,
-    pub(super) bars: Bars,
+    pub(super) state_intervals: StateIntervals,
     pub(super) countdowns: CountdownHistory,
     pub(super) complaints: Vec<Complaint>,
     pub(super) corrections: Corrections,
@@ -114,7 +114,7 @@ impl TraceBuilder {
             interventions: Vec::new(),
             fault_intervals: Vec::new(),
             clock_history: ClockHistory::default(),
-            bars: Bars::default(),
+            state_intervals: StateIntervals::default(),
             countdowns: CountdownHistory::new(cast.len()),
             complaints: Vec::new(),
             corrections: Corrections::default(),
@@ -296,7 +296,7 @@ impl TraceBuilder {
             titles: details.titles,
             fault_intervals: self.fault_intervals,
             dials: self.clock_history,
-            bars: self.bars.all,
+            state_intervals: self.state_intervals.all,
             parts,
             verdicts: details.verdicts,
             interventions: self.interventions,

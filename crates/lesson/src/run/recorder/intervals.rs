@@ -2,44 +2,44 @@
 //! node is in some state, such as holding a lease. Renewing the state continues the same bar,
 //! unless the state has already expired.
 
-use crate::lesson::inspect::Lasting;
-use crate::run::trace::Bar;
+use crate::lesson::inspect::NodeState;
+use crate::run::trace::StateInterval;
 use sim::sorted::SortedMap;
 use sim::time::{NodeId, Time};
 
 /// The intervals recorded so far. Those without an end are open.
 #[derive(Clone, Default)]
-pub(super) struct Bars {
-    pub(super) all: Vec<Bar>,
+pub(super) struct StateIntervals {
+    pub(super) all: Vec<StateInterval>,
     /// Indexes of each node's open intervals, to avoid scanning all intervals.
     open: SortedMap<NodeId, Vec<u32>>,
 }
 
-impl Bars {
+impl StateIntervals {
     /// Updates the intervals of `node` after event `at`, which happened at `time`. `states` lists
     /// the states that the node is in after that event. Opens an interval for each new state, and
     /// closes the intervals of states that have ended.
-    pub(super) fn update(&mut self, states: Vec<Lasting>, node: NodeId, (at, time): (u32, Time)) {
+    pub(super) fn update(&mut self, states: Vec<NodeState>, node: NodeId, (at, time): (u32, Time)) {
         if states.is_empty() && !self.open.contains_key(&node) {
             return;
         }
         let all = &mut self.all;
         let open = self.open.entry(node).or_default();
         // Fast path: usually nothing has changed.
-        let is_unchanged = |(index, state): (&u32, &Lasting)| all[*index as usize].what == *state;
+        let is_unchanged = |(index, state): (&u32, &NodeState)| all[*index as usize].what == *state;
         if open.len() == states.len() && open.iter().zip(&states).all(is_unchanged) {
             return;
         }
         open.retain(|index| {
-            let bar = &mut all[*index as usize];
+            let interval = &mut all[*index as usize];
             // Close an interval whose expiry time has passed, even if the node now reports the same
             // state with a later expiry.
-            let has_expired = bar.what.until.is_some_and(|until| until < time);
+            let has_expired = interval.what.until.is_some_and(|until| until < time);
             let continued =
-                states.iter().find(|state| !has_expired && bar.what.is_same_state(state));
+                states.iter().find(|state| !has_expired && interval.what.is_same_state(state));
             match continued {
-                Some(state) => bar.what.until = state.until,
-                None => bar.to = Some(at),
+                Some(state) => interval.what.until = state.until,
+                None => interval.to = Some(at),
             }
             continued.is_some()
         });
@@ -50,7 +50,7 @@ impl Bars {
                 continue;
             }
             open.push(index.copied().unwrap_or_else(|| {
-                all.push(Bar { node, from: at, to: None, what: state });
+                all.push(StateInterval { node, from: at, to: None, what: state });
                 all.len() as u32 - 1
             }));
         }

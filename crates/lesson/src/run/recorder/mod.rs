@@ -207,7 +207,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         };
         for node in nodes {
             let now = (step.index, step.time);
-            self.builder.bars.update(self.lesson.lasting(world, node), node, now);
+            self.builder.state_intervals.update(self.lesson.node_states(world, node), node, now);
             let timer = self.lesson.awaits(world, node);
             let countdown = timer.and_then(|timer| {
                 let (start, due) = simulation.armed(node, timer)?;

@@ -8,7 +8,7 @@
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::Lesson;
 use crate::lesson::chart::{Chart, Distribution, Walk};
-use crate::lesson::inspect::{Card, Lasting};
+use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::story::Moment;
@@ -295,8 +295,8 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, |world| self.with_badge(world, node, self.lesson.card(world, node)))
     }
 
-    fn lasting(&self, at: u32, node: NodeId) -> Vec<Lasting> {
-        self.after(at, |world| self.lesson.lasting(world, node))
+    fn node_states(&self, at: u32, node: NodeId) -> Vec<NodeState> {
+        self.after(at, |world| self.lesson.node_states(world, node))
     }
 
     fn largest_number(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {

@@ -1,7 +1,7 @@
 //! Checks the stories of the monitor and of SWIM against their traces.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Bar, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, StateInterval};
 use lesson::{Durability, Row, Tone};
 use sim::{NodeId, Status};
 use testing::story_oracles::queries::{
@@ -73,7 +73,7 @@ fn gc_pauses(trace: &Trace) -> Vec<(u32, u32)> {
 
 /// Whether `bar` shows a slow or jittery connection. The only other warning bar of a service is a
 /// GC pause.
-fn is_link_condition(trace: &Trace, bar: &Bar) -> bool {
+fn is_link_condition(trace: &Trace, bar: &StateInterval) -> bool {
     trace.cast[bar.node.index()].kind == "service"
         && bar.what.tone == Tone::Warn
         && !announces(trace, bar.from, &["pauses"])
@@ -93,7 +93,8 @@ fn new_instance(trace: &Trace) -> Option<u32> {
 /// Returns the last event if a service crashed or was suspected, and everything has recovered.
 fn fully_recovered(trace: &Trace) -> Option<u32> {
     let up = trace.stage().statuses(trace.last()).iter().all(|status| *status == Status::Up);
-    let is_settled = trace.bars.iter().all(|bar| bar.to.is_some() || is_link_condition(trace, bar));
+    let is_settled =
+        trace.state_intervals.iter().all(|bar| bar.to.is_some() || is_link_condition(trace, bar));
     // No replacement may be pending either. The monitor keeps each open incident on its disk.
     let rows = trace.stage().card(trace.last(), monitor(trace)).rows;
     let is_open_incident = |row: &Row| row.keep == Durability::Durable && row.tone == Tone::Active;

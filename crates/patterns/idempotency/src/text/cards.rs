@@ -6,7 +6,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::phone::{Phase, Phone};
 use crate::engine::protocol::{ANA, Node};
 use crate::engine::service::Service;
-use lesson::{Card, Lasting, Row, Tone, pluralize};
+use lesson::{Card, NodeState, Row, Tone, pluralize};
 use pieces::cards::{LISTED_MAX, recent};
 use sim::{NodeId, Status, World};
 
@@ -81,14 +81,16 @@ fn service_rows(settings: &Idempotency, service: &Service) -> Vec<Row> {
 }
 
 /// Returns the state that the diagram draws as a bar on the node's lane.
-pub(crate) fn lasting(world: &World<Idempotency>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &World<Idempotency>, node: NodeId) -> Vec<NodeState> {
     let is_sleeping =
         |phone: &Phone| phone.purchases.last().is_some_and(|it| it.phase == Phase::Sleeping);
     match world.node(node) {
         _ if world.slot(node).status == Status::Down => Vec::new(),
-        Node::Service(it) if !it.running.is_empty() => vec![Lasting::new("charging", Tone::Active)],
+        Node::Service(it) if !it.running.is_empty() => {
+            vec![NodeState::new("charging", Tone::Active)]
+        }
         Node::Phone(phone) if node == ANA && is_sleeping(phone) => {
-            vec![Lasting::new("waits to retry", Tone::Warn)]
+            vec![NodeState::new("waits to retry", Tone::Warn)]
         }
         _ => Vec::new(),
     }

@@ -10,7 +10,7 @@ use crate::engine::protocol::{Cluster, Node};
 use crate::engine::replica::{PendingRequest, Replica};
 use crate::engine::user::User;
 use lesson::kit::cards::with_status;
-use lesson::{Card, Lasting, Row, Tone};
+use lesson::{Card, NodeState, Row, Tone};
 use sim::{NodeId, Status};
 
 /// Maximum number of log entries that the inspector lists.
@@ -28,11 +28,11 @@ pub(crate) fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
 }
 
 /// Returns the states that the diagram draws as bars.
-pub(crate) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &Cluster, id: NodeId) -> Vec<NodeState> {
     match world.node(id) {
         Node::Replica(replica) if world.slot(id).status != Status::Down => {
-            let leads = replica.is_leader.then(|| Lasting::new("leads", Tone::Active));
-            let holds = replica.reads.first().map(|_| Lasting::new("holds a read", Tone::Warn));
+            let leads = replica.is_leader.then(|| NodeState::new("leads", Tone::Active));
+            let holds = replica.reads.first().map(|_| NodeState::new("holds a read", Tone::Warn));
             leads.into_iter().chain(holds).collect()
         }
         _ => Vec::new(),

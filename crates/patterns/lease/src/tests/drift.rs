@@ -152,7 +152,7 @@ fn a_clock_that_is_set_later_does_not_extend_a_lease() {
     let held = |query: &str| {
         let trace = run(query);
         let a = trace.node("A").expect("a node");
-        let own_bars = trace.bars.iter().filter(|bar| bar.node == a);
+        let own_bars = trace.state_intervals.iter().filter(|bar| bar.node == a);
         own_bars.map(|bar| bar.end(&trace)).collect::<Vec<_>>()
     };
     let usual = held(&format!("{paused}~8s.resume.A"));

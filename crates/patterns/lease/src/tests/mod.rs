@@ -92,7 +92,7 @@ fn observe_experiment(id: &str) -> Observed {
 /// is the node's short name.
 fn bars(trace: &Trace, code: &str) -> Vec<(String, u64, u64)> {
     let node = trace.node(code).expect("a node");
-    let own_bars = trace.bars.iter().filter(|bar| bar.node == node);
+    let own_bars = trace.state_intervals.iter().filter(|bar| bar.node == node);
     let time = |at: u32| trace.record(at).time.0;
     own_bars
         .map(|bar| {

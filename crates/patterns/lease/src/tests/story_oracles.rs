@@ -10,7 +10,7 @@ use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 /// that its clock keeps the settings that it had at `at`.
 fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
     let time = trace.record(then).time;
-    let intervals = trace.stage().lasting(at, node);
+    let intervals = trace.stage().node_states(at, node);
     intervals.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
 }
 
@@ -30,8 +30,9 @@ fn fault_on_holder(
 
 /// Returns the first event at which a node acquired the lease while another node still held it.
 fn two_holders(trace: &Trace) -> Option<u32> {
-    let bar = |at: u32| &trace.bars[at as usize];
-    let all = trace.overlaps().into_iter().map(|it| (bar(it.bars.0).node, bar(it.bars.1).from));
+    let bar = |at: u32| &trace.state_intervals[at as usize];
+    let all =
+        trace.overlaps().into_iter().map(|it| (bar(it.intervals.0).node, bar(it.intervals.1).from));
     // A later clock change moves the end of an interval that was measured on that clock.
     all.into_iter().find(|(other, at)| holds(trace, *other, *at, *at)).map(|(_, at)| at)
 }

@@ -6,7 +6,7 @@ use crate::engine::message::Customer;
 use crate::engine::packer::{Packer, Stage};
 use crate::engine::protocol::{Cluster, Node};
 use crate::engine::shop::Shop;
-use lesson::{Card, Lasting, Row, Tone, pluralize};
+use lesson::{Card, NodeState, Row, Tone, pluralize};
 use pieces::cards::{self, recent};
 use sim::{NodeId, World};
 
@@ -76,10 +76,10 @@ fn packer_rows(settings: &MessageQueue, packer: &Packer) -> Vec<Row> {
     rows
 }
 
-pub(crate) fn lasting(world: &World<MessageQueue>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &World<MessageQueue>, node: NodeId) -> Vec<NodeState> {
     let packing = world.job(node).filter(|job| job.stage == Stage::Packing);
     packing
-        .map(|job| Lasting::new(format!("packs {}", job.order), Tone::Active))
+        .map(|job| NodeState::new(format!("packs {}", job.order), Tone::Active))
         .into_iter()
         .collect()
 }

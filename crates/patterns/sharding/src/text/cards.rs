@@ -7,7 +7,7 @@ use crate::engine::placement::{Key, Map, NodeSet, letter, name};
 use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
 use lesson::kit::cards::with_status;
-use lesson::{Card, Lasting, Row, Tone, pluralize};
+use lesson::{Card, NodeState, Row, Tone, pluralize};
 use sim::{NodeId, Status, World};
 
 /// Maximum number of carts whose contents a card lists.
@@ -61,7 +61,7 @@ fn shard_rows(shard: &Shard) -> Vec<Row> {
     rows
 }
 
-pub(crate) fn lasting(world: &World<Sharding>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &World<Sharding>, node: NodeId) -> Vec<NodeState> {
     let (label, tone) = match world.node(node) {
         _ if world.slot(node).status == Status::Down => return Vec::new(),
         Node::Coordinator(it) if !it.pending.is_empty() => ("changing the map", Tone::Active),
@@ -69,7 +69,7 @@ pub(crate) fn lasting(world: &World<Sharding>, node: NodeId) -> Vec<Lasting> {
         Node::Shard(shard) if !shard.outgoing.is_empty() => ("hands off", Tone::Active),
         _ => return Vec::new(),
     };
-    vec![Lasting::new(label, tone)]
+    vec![NodeState::new(label, tone)]
 }
 
 fn describe(map: Map) -> String {

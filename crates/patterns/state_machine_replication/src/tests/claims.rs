@@ -10,7 +10,7 @@ use crate::engine::message::{Item, Note, Source, Why};
 use crate::text::cards::wording as words;
 use lesson::Latency;
 use lesson::run::Trace;
-use lesson::run::trace::{Bar, PropertyStatus};
+use lesson::run::trace::{PropertyStatus, StateInterval};
 use sim::NodeId;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
@@ -115,8 +115,8 @@ fn claim_1_without_replication_nodes_diverge() {
     let trace = run(link("apart"));
     assert_eq!(machines(&trace), [Status::ShutDown, Status::Running].map(words::machine));
     assert!(has_part(&trace, "apart"));
-    let bars = trace.bars.iter().filter(|bar| bar.what.words == words::SHUT_DOWN);
-    let kept: Vec<&Bar> = bars.collect();
+    let bars = trace.state_intervals.iter().filter(|bar| bar.what.words == words::SHUT_DOWN);
+    let kept: Vec<&StateInterval> = bars.collect();
     assert_eq!((kept.len(), kept[0].node), (1, trace.node("A").unwrap()));
     assert!(promised(&trace, STOPPED).is_err());
     // A client that asks both nodes sees two different states, which violates linearizability.

@@ -178,7 +178,7 @@ fn a_read_by_lease_costs_no_message_between_the_nodes() {
 fn a_lease_is_shown_until_it_expires() {
     let trace = run(&format!("{}~450ms.cut.A,B,D,E-C", link("read-lease")));
     let c = trace.node("C").expect("a node of this code");
-    let bars = trace.bars.iter().filter(|bar| bar.what.words == words::ANSWERS_ALONE);
+    let bars = trace.state_intervals.iter().filter(|bar| bar.what.words == words::ANSWERS_ALONE);
     let bars: Vec<_> = bars.filter(|bar| bar.node == c).collect();
     assert_eq!(bars.len(), 1, "every answer renews it");
     let end = bars[0].end(&trace).expect("it is over");

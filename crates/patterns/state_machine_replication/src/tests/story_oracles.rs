@@ -150,7 +150,7 @@ fn first_crash(trace: &Trace, kind: Crash) -> Option<u32> {
     const LEADS: Tone = Tone::Active;
     const HALTED: Tone = Tone::Bad;
     let was_in_state = |tone: Tone, node: NodeId, event: u32| {
-        let mut bars = trace.bars.iter().filter(|bar| bar.node == node);
+        let mut bars = trace.state_intervals.iter().filter(|bar| bar.node == node);
         bars.any(|bar| {
             let lasted = bar.from < event && bar.to.is_none_or(|to| to >= event);
             lasted && bar.what.tone == tone

@@ -122,11 +122,11 @@ fn the_decision_is_resent_if_end_is_lost() {
 #[test]
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));
-    let has = |label: &str| trace.bars.iter().any(|bar| bar.what.words == label);
+    let has = |label: &str| trace.state_intervals.iter().any(|bar| bar.what.words == label);
     assert!(
         has("Transfer 1: in doubt") && has("Transfer 2 waits for the lock"),
         "{:?}",
-        trace.bars
+        trace.state_intervals
     );
 }
 

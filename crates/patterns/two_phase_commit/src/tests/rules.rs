@@ -254,7 +254,7 @@ fn a_peer_does_not_abort_a_queued_transfer_early() {
 /// end is `None` if the bar lasts until the end of the run.
 fn bar(trace: &Trace, label: &str) -> Option<(u64, Option<u64>)> {
     let time = |event: u32| trace.records[event as usize].time.0;
-    let mut bars = trace.bars.iter().filter(|bar| bar.node == N1);
+    let mut bars = trace.state_intervals.iter().filter(|bar| bar.node == N1);
     let bar = bars.find(|bar| bar.what.words == label)?;
     Some((time(bar.from), bar.to.map(time)))
 }

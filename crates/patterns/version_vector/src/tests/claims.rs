@@ -37,7 +37,8 @@ fn claim_1_vectors_that_do_not_descend_from_each_other_are_in_conflict() {
         assert_eq!(versions(&trace, B, at), ["A.2", "B.1"], "{id}");
         assert_eq!(trace.stage().cards(at - 1)[1].badge, "[0, 1, 0]");
         assert_eq!(trace.stage().cards(at)[1].badge, "[2, 1, 0]");
-        let bar = trace.bars.iter().find(|bar| bar.node == B).expect("a bar while both stand");
+        let bar =
+            trace.state_intervals.iter().find(|bar| bar.node == B).expect("a bar while both stand");
         assert_eq!((bar.what.words.as_str(), bar.from), ("2 versions", at));
         assert_no_violations(&trace);
     }

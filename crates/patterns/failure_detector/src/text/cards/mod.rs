@@ -12,7 +12,7 @@ use crate::engine::protocol::Node;
 use crate::engine::service::{Process, Service};
 use crate::engine::watch::Watch;
 use crate::{FailureDetector, Model};
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
 use sim::{NodeId, Span, Status, World};
 
 type Cluster = World<FailureDetector>;
@@ -89,7 +89,11 @@ pub(crate) fn badge(detector: &FailureDetector, world: &Cluster, id: NodeId) -> 
 }
 
 /// Returns the states that the diagram draws as bars, such as suspicions, outages and failovers.
-pub(crate) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(
+    detector: &FailureDetector,
+    world: &Cluster,
+    id: NodeId,
+) -> Vec<NodeState> {
     if world.slot(id).status == Status::Down {
         return Vec::new();
     }
@@ -98,27 +102,28 @@ pub(crate) fn lasting(detector: &FailureDetector, world: &Cluster, id: NodeId) -
             let silent = detector.watched().filter_map(|service| {
                 match monitor.watches.get(&service)?.level {
                     Level::Trusted => None,
-                    Level::Alerted => Some(Lasting::new(words::late(service), Tone::Warn)),
-                    Level::Suspected => Some(Lasting::new(words::suspected(service), Tone::Bad)),
+                    Level::Alerted => Some(NodeState::new(words::late(service), Tone::Warn)),
+                    Level::Suspected => Some(NodeState::new(words::suspected(service), Tone::Bad)),
                 }
             });
-            let gc_pause = monitor.inbox.iter().map(|_| Lasting::new(words::COLLECTS, Tone::Warn));
+            let gc_pause =
+                monitor.inbox.iter().map(|_| NodeState::new(words::COLLECTS, Tone::Warn));
             silent.chain(gc_pause).collect()
         }
         Node::Gateway(gateway) => {
             let moved = gateway.routes.iter().filter(|(_, route)| route.0 == Site::Standby);
-            moved.map(|(service, _)| Lasting::new(words::moved(*service), Tone::Active)).collect()
+            moved.map(|(service, _)| NodeState::new(words::moved(*service), Tone::Active)).collect()
         }
         Node::Service(service) => {
             let state = service.process;
             let process = (state != Process::Running)
-                .then(|| Lasting::new(words::process(state), process_tone(state)));
+                .then(|| NodeState::new(words::process(state), process_tone(state)));
             let connection = match service.weather {
                 LinkQuality::Calm => None,
                 LinkQuality::Slow => Some(words::SLOW),
                 LinkQuality::Jittery => Some(words::JITTERY),
             };
-            let connection = connection.map(|label| Lasting::new(label, Tone::Warn));
+            let connection = connection.map(|label| NodeState::new(label, Tone::Warn));
             process.into_iter().chain(connection).collect()
         }
         Node::Orchestrator(_) | Node::Standby | Node::Member(_) => Vec::new(),

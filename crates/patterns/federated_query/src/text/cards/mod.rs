@@ -12,7 +12,7 @@ use crate::engine::query_engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use crate::engine::source::Source;
 use crate::{Federation, Workload};
 use lesson::kit::words::listed;
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Switch, Tone};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Switch, Tone};
 use sim::{NodeId, Span, Status, World};
 
 type Cluster = World<Federation>;
@@ -66,21 +66,22 @@ fn is_stale(it: &Federation, world: &Cluster, id: NodeId) -> bool {
 }
 
 /// Returns the states that the diagram draws as bars on a node's lane.
-pub(crate) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &Cluster, id: NodeId) -> Vec<NodeState> {
     match world.node(id) {
         Node::Manager(manager) => {
             let open = manager.open.keys().take(4);
-            open.map(|number| Lasting::new(wording::query(*number), Tone::Plain)).collect()
+            open.map(|number| NodeState::new(wording::query(*number), Tone::Plain)).collect()
         }
         Node::Engine(engine) => {
             let running = queries(engine).take(8);
-            running.map(|number| Lasting::new(wording::works_on(number), Tone::Active)).collect()
+            running.map(|number| NodeState::new(wording::works_on(number), Tone::Active)).collect()
         }
         Node::Source(source) => {
             let serving = source.serving.as_ref();
-            let serving = serving.map(|(job, _)| Lasting::new(wording::serves(job.id), Tone::Good));
+            let serving =
+                serving.map(|(job, _)| NodeState::new(wording::serves(job.id), Tone::Good));
             let slow = (source.speed != 0 && source.speed < 100)
-                .then(|| Lasting::new(wording::SLOW, Tone::Warn));
+                .then(|| NodeState::new(wording::SLOW, Tone::Warn));
             serving.into_iter().chain(slow).collect()
         }
     }

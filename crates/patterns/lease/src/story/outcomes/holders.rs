@@ -165,14 +165,14 @@ fn timed_takeover(run: &Run, holder: NodeId, mut outcome: Outcome) -> Outcome {
 pub(super) fn overlap(run: &Run) -> Outcome {
     let lease = run.settings;
     let row = |outcome: Outcome, cell| outcome.row("overlap", "Holders at once", cell).lasting();
-    let Some((old, new)) = run.trace.overlaps().first().map(|it| it.bars) else {
+    let Some((old, new)) = run.trace.overlaps().first().map(|it| it.intervals) else {
         let outcome = Outcome::new(run.trace.last(), "Two nodes never hold the lease at once.");
         return row(
             outcome.because("In this run, no lease begins while another is in use."),
             "At most one",
         );
     };
-    let holder = run.trace.bars[old as usize].node;
+    let holder = run.trace.state_intervals[old as usize].node;
     let cause = if !lease.is_enabled(Line::OneAtATime) {
         "The coordinator grants a lease that is already taken.".to_string()
     } else if !lease.is_enabled(Line::StepDown) {
@@ -182,6 +182,6 @@ pub(super) fn overlap(run: &Run) -> Outcome {
     } else {
         format!("{} uses its lease for longer than it is reserved.", node(holder))
     };
-    let event = run.trace.bars[new as usize].from;
+    let event = run.trace.state_intervals[new as usize].from;
     row(Outcome::new(event, "Two nodes hold the lease at once.").because(cause), "Two").failed()
 }

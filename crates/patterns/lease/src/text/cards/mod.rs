@@ -14,7 +14,7 @@ use crate::engine::safety_margin::Window;
 use crate::engine::store::Store;
 use crate::engine::trader::Trader;
 use crate::{Coordination, Lease};
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
 use sim::{Clock, LocalTime, NodeId, Status, World};
 
 type Cluster = World<Lease>;
@@ -87,21 +87,21 @@ fn is_current(world: &Cluster, shown: i64) -> bool {
 
 /// Returns the bar that shows the lease in a holder's or a coordinator's lane of the diagram. The
 /// bar ends when the lease expires on that node's own clock.
-pub(crate) fn lasting(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(lease: &Lease, world: &Cluster, id: NodeId) -> Vec<NodeState> {
     let slot = world.slot(id);
     if slot.status == Status::Down {
         return Vec::new();
     }
     let bar = |label: String, tone, window: Window| {
         let until = Some(window.until(&slot.clock));
-        Lasting { until, ..Lasting::new(label, tone) }
+        NodeState { until, ..NodeState::new(label, tone) }
     };
     match &slot.node {
         Node::Client(Client { holding: Some(Holding { token, window }), .. }) => {
             let holds = bar(wording::holds(*token), Tone::Active, *window);
             // Without the step-down rule, the holder's interval never ends.
             let until = holds.until.filter(|_| lease.steps_down());
-            vec![Lasting { sole: Some(wording::THE_LEASE), until, ..holds }]
+            vec![NodeState { sole: Some(wording::THE_LEASE), until, ..holds }]
         }
         Node::Coordinator(coordinator) => match &coordinator.table {
             LeaseRecord::Kept(reservation) => {

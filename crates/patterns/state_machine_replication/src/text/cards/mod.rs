@@ -14,7 +14,7 @@ use crate::engine::state::{
 };
 use crate::engine::voters::Voters;
 use crate::{Raft, Replication};
-use lesson::{Card, Cell, Durability, Lasting, Mark, Picture, Row, Tone};
+use lesson::{Card, Cell, Durability, Mark, NodeState, Picture, Row, Tone};
 use sim::{Clock, LocalTime, NodeId, Protocol, World};
 
 /// Returns a node's short label for the scene and the diagram.
@@ -113,29 +113,29 @@ pub(crate) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
 }
 
 /// Returns a node's ongoing states, such as its role and lease, which are drawn as bars.
-pub(crate) fn lasting(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<NodeState> {
     let Node::Server(server) = world.node(id) else { return Vec::new() };
     if !world.is_up(id) {
         return Vec::new();
     }
     let role = match &server.role {
-        Role::Leader(_) => Some(Lasting::new(wording::leads_term(server.term), Tone::Active)),
-        Role::Candidate(_) => Some(Lasting::new(wording::candidate_in(server.term), Tone::Warn)),
-        Role::Halted => Some(Lasting::new(wording::WAITS_FOR_REPAIR, Tone::Bad)),
+        Role::Leader(_) => Some(NodeState::new(wording::leads_term(server.term), Tone::Active)),
+        Role::Candidate(_) => Some(NodeState::new(wording::candidate_in(server.term), Tone::Warn)),
+        Role::Halted => Some(NodeState::new(wording::WAITS_FOR_REPAIR, Tone::Bad)),
         Role::PreCandidate(_) | Role::Follower(_) => None,
     };
     let membership =
         wording::membership(raft.membership_status(world, id)).filter(|_| role.is_none());
-    let role = role.or(membership.map(|words| Lasting::new(words, Tone::Plain)));
+    let role = role.or(membership.map(|words| NodeState::new(words, Tone::Plain)));
     let stopped = server.machine.view.status == Status::ShutDown;
     // Draw a bar for the factory machine's shutdown only in runs without replication, where nodes
     // can disagree about it. With replication, every node would get the same bar.
     let stopped = stopped && raft.replication == Replication::None;
-    let stopped = stopped.then(|| Lasting::new(wording::SHUT_DOWN, Tone::Good));
-    let lease = lease_expiry(server).map(|until| Lasting {
+    let stopped = stopped.then(|| NodeState::new(wording::SHUT_DOWN, Tone::Good));
+    let lease = lease_expiry(server).map(|until| NodeState {
         until: Some(world.slot(id).clock.when(until)),
         sole: Some(wording::THE_LEASE),
-        ..Lasting::new(wording::ANSWERS_ALONE, Tone::Good)
+        ..NodeState::new(wording::ANSWERS_ALONE, Tone::Good)
     });
     role.into_iter().chain(stopped).chain(lease).collect()
 }

@@ -14,7 +14,7 @@ use crate::engine::nodes::Node;
 use crate::engine::participant::{Bank, PreparedTx, Since, Stage};
 use crate::engine::record::{Decision, Log, Record, Tx, WriteMode, money};
 use crate::engine::replicas::Backup;
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone};
 use sim::sorted::SortedMap;
 use sim::{NodeId, Status, World};
 use wording as words;
@@ -70,11 +70,11 @@ fn coordinator_badge(coordinator: &Coordinator, names: Names<'_>) -> (String, To
 
 /// Returns a participant's ongoing states: in doubt, precommitted, waiting for a lock, or holding a
 /// saga's credit that it cannot spend yet.
-pub(crate) fn lasting(
+pub(crate) fn node_states(
     lesson: &TwoPhaseCommit,
     world: &World<TwoPhaseCommit>,
     id: NodeId,
-) -> Vec<Lasting> {
+) -> Vec<NodeState> {
     let Node::Bank(_) = world.node(id) else { return Vec::new() };
     let bank = bank_state(lesson, world, id);
     let names = Names::Words(lesson, world.history());
@@ -82,16 +82,18 @@ pub(crate) fn lasting(
         bank.held.iter().filter(|(_, prepared_tx)| prepared_tx.stage != Stage::Preparing);
     let prepared = prepared.map(|(tx, prepared_tx)| {
         if prepared_tx.is_in_doubt() {
-            Lasting::new(names.state(*tx, words::IN_DOUBT), Tone::Warn)
+            NodeState::new(names.state(*tx, words::IN_DOUBT), Tone::Warn)
         } else {
-            Lasting::new(names.state(*tx, words::READY), Tone::Active)
+            NodeState::new(names.state(*tx, words::READY), Tone::Active)
         }
     });
-    let waits =
-        bank.queue.keys().map(|tx| Lasting::new(words::waits(&names.numbered(*tx)), Tone::Active));
+    let waits = bank
+        .queue
+        .keys()
+        .map(|tx| NodeState::new(words::waits(&names.numbered(*tx)), Tone::Active));
     let pending = lesson.pending_credits(&bank);
     let pending =
-        pending.keys().map(|tx| Lasting::new(names.state(*tx, words::IS_PENDING), Tone::Active));
+        pending.keys().map(|tx| NodeState::new(names.state(*tx, words::IS_PENDING), Tone::Active));
     prepared.chain(waits).chain(pending).collect()
 }
 

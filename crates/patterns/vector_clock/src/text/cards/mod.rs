@@ -10,7 +10,7 @@ use crate::engine::likes::Likes;
 use crate::engine::server::Server;
 use crate::engine::slot::{PostClock, Slot, code, likes};
 use crate::{Disk, VectorClocks};
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone, clock_cells};
 use sim::sorted::sort_by_key;
 use sim::vector::row;
 use sim::{NodeId, Status, VectorClock, World};
@@ -158,12 +158,12 @@ pub(crate) fn card(lesson: &VectorClocks, world: &World<VectorClocks>, node: Nod
 
 /// Returns a bar on the diagram for each comment that the server holds back until its dependencies
 /// arrive.
-pub(crate) fn lasting(world: &World<VectorClocks>, node: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &World<VectorClocks>, node: NodeId) -> Vec<NodeState> {
     match world.slot(node).status {
         Status::Down => Vec::new(),
         _ => {
             let held = world.node(node).held.values();
-            held.map(|comment| Lasting::new(words::waits(comment), Tone::Warn)).collect()
+            held.map(|comment| NodeState::new(words::waits(comment), Tone::Warn)).collect()
         }
     }
 }

@@ -13,7 +13,7 @@ use crate::engine::resolve::merge_movements;
 use crate::engine::version::{Vector, Version, dots, dotted, letter, listed, number, versions};
 use crate::engine::warehouse::{Node, Warehouse};
 use crate::{Scheme, VersionVectors};
-use lesson::{Card, Cell, Durability, Lasting, Picture, Row, Tone, clock_cells};
+use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone, clock_cells};
 use sim::{Dot, NodeId, SortedMap, Status, World};
 use wording as words;
 
@@ -205,11 +205,11 @@ fn clerk_card(lesson: &VersionVectors, read: Option<&Reading>) -> Card {
 }
 
 /// Returns the bar that the diagram draws on a warehouse's lane while the warehouse holds siblings.
-pub(crate) fn lasting(
+pub(crate) fn node_states(
     lesson: &VersionVectors,
     world: &World<VersionVectors>,
     node: NodeId,
-) -> Vec<Lasting> {
+) -> Vec<NodeState> {
     let Some(it) = world.node(node).as_warehouse() else { return Vec::new() };
     let all = it.record.versions();
     if all.len() < 2 {
@@ -220,5 +220,5 @@ pub(crate) fn lasting(
         ShownStock::One(_) => Tone::Active,
         ShownStock::Open(_) => Tone::Warn,
     };
-    vec![Lasting { strands: strands.collect(), ..Lasting::new(versions(all.len()), tone) }]
+    vec![NodeState { strands: strands.collect(), ..NodeState::new(versions(all.len()), tone) }]
 }

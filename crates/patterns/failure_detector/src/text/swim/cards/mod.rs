@@ -11,7 +11,7 @@ use crate::engine::swim::Order;
 use crate::engine::swim::gossip::retransmit_limit;
 use crate::engine::swim::member::{Member, Phase, Route};
 use crate::engine::swim::member_status::{MemberStatus, State};
-use lesson::{Card, Cell, Lasting, Row, Tone};
+use lesson::{Card, Cell, NodeState, Row, Tone};
 use sim::{NodeId, Status, World};
 
 type Cluster = World<FailureDetector>;
@@ -48,15 +48,15 @@ pub(crate) fn badge(world: &Cluster, id: NodeId) -> (String, Tone) {
 }
 
 /// Returns a member's ongoing states: its suspicions, and whether it is joining.
-pub(crate) fn lasting(world: &Cluster, id: NodeId) -> Vec<Lasting> {
+pub(crate) fn node_states(world: &Cluster, id: NodeId) -> Vec<NodeState> {
     let Some(member) = member_at(world, id).filter(|_| world.slot(id).status != Status::Down)
     else {
         return Vec::new();
     };
     let suspects = member.suspicions.keys();
-    let suspects = suspects.map(|who| Lasting::new(words::suspects(*who), Tone::Warn));
+    let suspects = suspects.map(|who| NodeState::new(words::suspects(*who), Tone::Warn));
     let joins = matches!(member.phase, Phase::Starting | Phase::Joining(_));
-    let joins = joins.then(|| Lasting::new(words::JOINS, Tone::Active));
+    let joins = joins.then(|| NodeState::new(words::JOINS, Tone::Active));
     suspects.chain(joins).collect()
 }
 

@@ -162,7 +162,7 @@ fn tell(faults: usize) -> String {
     session.printed_story()
 }
 
-/// Runs only the kernel and the protocol, without records, captions or properties. Returns the
+/// Runs only the kernel and the protocol, without records, captions or guarantees. Returns the
 /// number of events.
 fn simulate(lesson: &Quorum, operations: usize) -> u32 {
     let limits = limits(lesson.settle());

@@ -16,8 +16,8 @@ extern "C" {
 /// Copies text and reports whether that succeeded.
 pub fn copy(text: &str, notify: Callback<bool>) {
     let navigator = window().navigator();
-    let property = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
-    if !property.is_ok_and(|clipboard| clipboard.is_object()) {
+    let guarantee = Reflect::get(&navigator, &JsValue::from_str("clipboard"));
+    if !guarantee.is_ok_and(|clipboard| clipboard.is_object()) {
         notify.emit(copy_by_selection(text).unwrap_or(false));
         return;
     }

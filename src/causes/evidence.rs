@@ -14,7 +14,7 @@ use course::exercise::Goal;
 use course::exercise::goal::verdict;
 use lesson::live::AnyIntervention;
 use lesson::run::Trace;
-use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source};
+use lesson::run::trace::{PlannedIntervention, Source, VerdictStatus};
 use lesson::{Arg, sort_by_key};
 use session::Session;
 use session::evidence::{Evidence, of_run};
@@ -39,7 +39,7 @@ fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
         Goal::Most(name, _) => vec![named("over", name)],
         Goal::Keep(name) => {
             let Some(verdict) = verdict(trace, name) else { return Vec::new() };
-            let is_broken = matches!(verdict.standing, PropertyStatus::Broken(..));
+            let is_broken = matches!(verdict.status, VerdictStatus::Broken(..));
             let reason = verdict.promised.clone().err().map(|why| Evidence::new("unpromised", why));
             reason.into_iter().chain(is_broken.then(|| named("broken", name))).collect()
         }

@@ -108,7 +108,7 @@ fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
         CheckResult::Broken(counterexample) => {
             let Counterexample { why, moves, run } = *counterexample;
             let (guarantee, count) =
-                (lesson.title_of(check.property), pluralize(moves.len() as u64, "move"));
+                (lesson.title_of(check.guarantee), pluralize(moves.len() as u64, "move"));
             lines.push(format!("“{guarantee}” breaks after a minimum of {count}: {why}."));
             let moves = (1..).zip(moves);
             lines.extend(

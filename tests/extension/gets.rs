@@ -65,6 +65,6 @@ fn it_is_checked() {
     let proved = explore("");
     assert!(proved.complete && proved.violation.is_none() && proved.states > 10, "{proved:?}");
     let violation = explore("mistake=copy").violation.expect("two stations hold it");
-    assert_eq!(violation.property, "At most one station holds the token");
+    assert_eq!(violation.guarantee, "At most one station holds the token");
     assert_eq!(violation.path.len(), 3, "begin, pass on, arrive: {:?}", violation.path);
 }

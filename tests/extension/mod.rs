@@ -21,8 +21,8 @@ use patternscope::lesson::{
 };
 use patternscope::sim::protocol::{judged, promised};
 use patternscope::sim::{
-    Context, Delay, Event, Input, Intervention, LocalTime, Network, NodeId, Property, Protocol,
-    Role, Scope, Span, Time, When, World,
+    Context, Delay, Event, GuaranteeCheck, Input, Intervention, LocalTime, Network, NodeId,
+    Protocol, Role, Scope, Span, Time, When, World,
 };
 use std::fmt;
 
@@ -120,8 +120,8 @@ impl Protocol for Ring {
         }
     }
 
-    fn properties(&self) -> Vec<Property<Ring>> {
-        vec![Property {
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Ring>> {
+        vec![GuaranteeCheck {
             name: "At most one station holds the token",
             about: "Mutual exclusion, as long as the network does not double messages.",
             when: When::Always,

@@ -24,7 +24,7 @@
 //!
 //! Numbers are compared at the precision with which they are written.
 
-use lesson::run::trace::{PropertyStatus, Relation, Trace};
+use lesson::run::trace::{Relation, Trace, VerdictStatus};
 use sim::NodeId;
 use sim::world::Status;
 
@@ -117,12 +117,12 @@ fn check_guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(),
         let ids = trace.verdicts.iter().filter_map(|verdict| verdict.id);
         format!("there are {:?}", ids.collect::<Vec<_>>())
     })?;
-    let is_true = match verdict.standing {
-        PropertyStatus::Broken(event, _) => broken && (!here || event == at),
-        PropertyStatus::Held | PropertyStatus::Reached(_) => !broken,
-        PropertyStatus::NeverReached | PropertyStatus::Unjudged(_) => false,
+    let is_true = match verdict.status {
+        VerdictStatus::Broken(event, _) => broken && (!here || event == at),
+        VerdictStatus::Held | VerdictStatus::Reached(_) => !broken,
+        VerdictStatus::NeverReached | VerdictStatus::Unjudged(_) => false,
     };
-    ensure(is_true, || format!("{:?}", verdict.standing))
+    ensure(is_true, || format!("{:?}", verdict.status))
 }
 
 /// Checks a fact about a node's state, such as `is down`, `lasts in doubt`, `version = v1` or `log

@@ -10,7 +10,7 @@
 //! ```
 
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, Kind};
 use std::collections::BTreeSet;
 use std::fs;
@@ -26,7 +26,7 @@ enum Problem {
     OtherPattern,
     Complaints,
     /// The guarantee's status, if the run lists it.
-    NotBroken(Option<PropertyStatus>),
+    NotBroken(Option<VerdictStatus>),
 }
 
 /// Returns the default run and the experiments, each also with every value of each choice.
@@ -76,8 +76,8 @@ fn check_run(lesson: &dyn AnyLesson, id: &str, text: &str) -> Result<(), Problem
     if !trace.complaints.is_empty() {
         return Err(Problem::Complaints);
     }
-    match trace.verdicts.iter().find(|it| it.name == id).map(|it| &it.standing) {
-        Some(PropertyStatus::Broken(..)) => Ok(()),
+    match trace.verdicts.iter().find(|it| it.name == id).map(|it| &it.status) {
+        Some(VerdictStatus::Broken(..)) => Ok(()),
         other => Err(Problem::NotBroken(other.cloned())),
     }
 }
@@ -141,7 +141,7 @@ fn each_wrong_or_missing_line_is_reported() {
     let expected = [
         ("once", Problem::Malformed),
         ("twice | idempotency?keys=off", Problem::UnknownId),
-        ("once | idempotency", Problem::NotBroken(Some(PropertyStatus::Held))),
+        ("once | idempotency", Problem::NotBroken(Some(VerdictStatus::Held))),
         ("once | idempotency?keys=off&attempts=0", Problem::Complaints),
         ("once | message-queue", Problem::OtherPattern),
         ("shipped | test check_shipped", Problem::NoSuchTest),

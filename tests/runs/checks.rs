@@ -2,7 +2,7 @@
 //! must be a shortest one that opens as a link.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PropertyStatus, RecordKind};
+use lesson::run::trace::{Ending, Message, RecordKind, VerdictStatus};
 use lesson::{AnyLesson, Check, CheckResult, Expected};
 use sim::{Loss, NodeId};
 use std::collections::BTreeSet;
@@ -32,7 +32,7 @@ fn expected_event(trace: &Trace, text: &str) -> Option<String> {
 }
 
 /// Checks that the run follows the counterexample exactly: the same deliveries, timers, fsyncs and
-/// faults, in the same order. More events may follow if the property needs time to pass or the run
+/// faults, in the same order. More events may follow if the guarantee needs time to pass or the run
 /// to become quiescent.
 fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result<(), String> {
     let name = |node: Option<NodeId>| node.map_or("?", |node| trace.name(node));
@@ -93,12 +93,12 @@ fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
                     (Err(why), false) => return Err(format!("{link}: {why}")),
                 }
             }
-            let verdict = trace.verdicts.iter().find(|verdict| verdict.name == check.property);
-            match &verdict.expect("begin looked for it").standing {
-                PropertyStatus::Broken(at, why) if (at, why) == (event, &counterexample.why) => {
+            let verdict = trace.verdicts.iter().find(|verdict| verdict.name == check.guarantee);
+            match &verdict.expect("begin looked for it").status {
+                VerdictStatus::Broken(at, why) if (at, why) == (event, &counterexample.why) => {
                     Ok(())
                 }
-                PropertyStatus::Broken(_, why) => {
+                VerdictStatus::Broken(_, why) => {
                     Err(format!("“{why}” is not “{}”", counterexample.why))
                 }
                 other => Err(format!("{link}: {other:?}")),

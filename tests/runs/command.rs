@@ -1,7 +1,7 @@
 //! Tests the output and the errors of the native command.
 
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use patternscope::patterns::catalog;
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -35,8 +35,8 @@ fn break_prints_a_failing_link_or_says_that_it_found_none() {
     let link = Link::parse(String::from_utf8(output.stdout).unwrap().trim());
     assert!(output.status.success() && link.param("w") == Some("2"), "{link}");
     let trace = catalog().get("quorum").unwrap().run(&link);
-    let is_broken = |status: &PropertyStatus| matches!(status, PropertyStatus::Broken(..));
-    assert!(trace.verdicts.iter().any(|it| it.name == "fresh" && is_broken(&it.standing)));
+    let is_broken = |status: &VerdictStatus| matches!(status, VerdictStatus::Broken(..));
+    assert!(trace.verdicts.iter().any(|it| it.name == "fresh" && is_broken(&it.status)));
     let none = stdout(&command(&["--break", "quorum?n=1"]));
     assert!(none.starts_with("Found none: 5,000 runs") && none.contains("not a proof"), "{none}");
     let partly = stdout(&command(&["--break", "leader-follower"]));
@@ -154,8 +154,8 @@ fn exports_keep_the_id_and_released_name_of_every_guarantee() {
         assert!(ids.iter().all(short), "{name}: {ids:?}");
         let lines = stdout(&command(&["--seeds", "1..2", name]));
         let line: serde_json::Value = serde_json::from_str(&lines).expect("JSON");
-        for property in all {
-            let name = property["name"].as_str().expect("a name");
+        for guarantee in all {
+            let name = guarantee["name"].as_str().expect("a name");
             assert!(line["properties"].get(name).is_some(), "a line per seed calls it {name}, too");
         }
     }

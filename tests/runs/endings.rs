@@ -3,7 +3,7 @@
 use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind};
+use lesson::run::trace::{RecordKind, VerdictStatus};
 use test_catalog::catalog;
 use testing::support::Rules;
 use testing::support::grammar::disagreement;
@@ -141,7 +141,7 @@ fn all_is_well_only_if_every_request_was_served() {
             let mut requests = trace.records.iter().filter(|it| it.kind == RecordKind::Command);
             let is_well = is_served
                 && requests.all(|it| !it.notes.is_empty())
-                && trace.verdicts.iter().all(|it| it.standing == PropertyStatus::Held);
+                && trace.verdicts.iter().all(|it| it.status == VerdictStatus::Held);
             let text = ending(&trace);
             assert!(is_well || text != ALL_WELL, "{link}");
             assert_eq!(disagreement(&text), None, "{link}");

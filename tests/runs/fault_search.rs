@@ -9,7 +9,7 @@ use effort::Effort;
 use fault_search::{Finding, RUNS, Scenario, Search, promised_by};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::{AnyLesson, Group};
 use test_catalog::catalog;
 
@@ -18,7 +18,7 @@ fn search(link: &Link, runs: u32) -> Option<Finding> {
 }
 
 fn is_broken(verdicts: &[Verdict], name: &str) -> bool {
-    verdicts.iter().any(|it| it.name == name && matches!(it.standing, PropertyStatus::Broken(..)))
+    verdicts.iter().any(|it| it.name == name && matches!(it.status, VerdictStatus::Broken(..)))
 }
 
 /// Checks that the link shows the violation under the settings of `asked`, and that it needs each

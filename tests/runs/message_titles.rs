@@ -3,7 +3,7 @@
 use export::json::Document;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use test_catalog::catalog;
 
 fn run(link: &str) -> Trace {
@@ -52,10 +52,8 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
             let trace =
                 lesson.run_within(&Link::parse(&format!("{name}?{}", experiment.query)), 150);
             let notes = trace.records.iter().flat_map(|record| &record.notes);
-            let reasons = trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
-                PropertyStatus::Broken(_, why) | PropertyStatus::Unjudged(why) => {
-                    Some(why.as_str())
-                }
+            let reasons = trace.verdicts.iter().filter_map(|verdict| match &verdict.status {
+                VerdictStatus::Broken(_, why) | VerdictStatus::Unjudged(why) => Some(why.as_str()),
                 _ => None,
             });
             let chips = trace.records.iter().filter_map(|record| record.chip.as_ref());

@@ -5,7 +5,7 @@ use export::json::{Document, transcript};
 use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StoryPart};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, VerdictStatus};
 use session::{Action, Session};
 use sim::NodeId;
 use sim::simulation::Loss;
@@ -246,7 +246,7 @@ fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks
             link.interventions.insert(0, "0.heal".to_string());
             let session = Session::open(&catalog(), link).unwrap();
             for verdict in session.trace.verdicts.iter().filter(|it| it.when == "always") {
-                let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };
+                let VerdictStatus::Broken(event, why) = &verdict.status else { continue };
                 let told = told_at(&session, *event).to_lowercase();
                 assert!(told.contains(&why.to_lowercase()), "{}: {told}", session.link);
                 violations += 1;

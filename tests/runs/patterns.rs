@@ -9,7 +9,7 @@ use export::json::transcript;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::limits::EVENTS_MAX;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, Experiment, Kind, Shows, Value, Values};
 use measure::survey::Survey;
 use measure::variants::Variants;
@@ -102,7 +102,7 @@ fn every_rule_breaks_the_guarantee_that_it_names() {
         for (line, guarantee, query) in rules {
             let is_broken = |query: &str| {
                 let trace = lesson.run(&testing::support::link(lesson, query));
-                matches!(testing::property_status(&trace, guarantee), PropertyStatus::Broken(..))
+                matches!(testing::verdict_status(&trace, guarantee), VerdictStatus::Broken(..))
             };
             let name = lesson.about().name;
             assert!(!is_broken(query), "{name}: {guarantee} breaks although {line} is on");

@@ -1,7 +1,7 @@
 //! Tests the rehearsal of changed settings, with which the page warms up.
 
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use patternscope::patterns::catalog;
 use session::Session;
 use session::rehearsal::{Rehearsal, Step};
@@ -40,7 +40,7 @@ fn each_number_moves_both_ways_which_includes_a_broken_guarantee() {
     names.sort();
     assert_eq!(names, ["n=4", "n=6", "r=2", "r=4", "w=2", "w=4"]);
     let mut verdicts = changed.iter().flat_map(|it| &it.trace.verdicts);
-    assert!(verdicts.any(|it| matches!(it.standing, PropertyStatus::Broken(..))));
+    assert!(verdicts.any(|it| matches!(it.status, VerdictStatus::Broken(..))));
 }
 
 #[test]

@@ -7,7 +7,7 @@
 //! rewrite them. If a bug fix changes a run, add its link to [`CORRECTED`] and to the CHANGELOG.
 //! If it changes only a verdict, list that in `corrected_verdicts.txt`.
 
-use export::json::{kind_word, standing_word};
+use export::json::{kind_word, status_word};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare, digest};
@@ -144,7 +144,7 @@ impl Pin {
     fn of(link: &str, trace: &Trace) -> Pin {
         let notes = trace.records.iter().flat_map(|record| &record.notes);
         let verdicts = trace.verdicts.iter().filter_map(|verdict| {
-            let (word, event) = standing_word(&verdict.standing);
+            let (word, event) = status_word(&verdict.status);
             Some((verdict.id?.to_string(), (word.to_string(), event, verdict.promised.is_ok())))
         });
         Pin {

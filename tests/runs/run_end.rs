@@ -5,7 +5,7 @@
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare, digest, for_link};
-use lesson::run::trace::{Ending, PropertyStatus, Verdict};
+use lesson::run::trace::{Ending, Verdict, VerdictStatus};
 use lesson::{AnyLesson, Group, Kind};
 use sim::End;
 use sim::random::below;
@@ -19,7 +19,7 @@ use testing::support::{
 const EVENTS: u32 = 1_500;
 
 fn is_broken_at_end(verdict: &Verdict) -> bool {
-    verdict.when == "finally" && matches!(verdict.standing, PropertyStatus::Broken(..))
+    verdict.when == "finally" && matches!(verdict.status, VerdictStatus::Broken(..))
 }
 
 /// Returns the guarantees that are broken at the end of `trace`, but hold if the run lasts longer.
@@ -30,7 +30,7 @@ fn repaired_by_waiting(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Ve
         let mut longer = link.clone();
         longer.interventions.push(format!("{time}us.drop.{code}-{code}.60000"));
         for (before, after) in trace.verdicts.iter().zip(lesson.measure(&longer).verdicts) {
-            if is_broken_at_end(before) && after.standing == PropertyStatus::Held {
+            if is_broken_at_end(before) && after.status == VerdictStatus::Held {
                 repaired.push(format!("{} holds only in {longer}", before.name));
             }
         }
@@ -90,7 +90,7 @@ fn metric(trace: &Trace, name: &str) -> f64 {
 }
 
 fn holds(trace: &Trace, id: &str) -> bool {
-    trace.verdicts.iter().any(|it| it.id == Some(id) && it.standing == PropertyStatus::Held)
+    trace.verdicts.iter().any(|it| it.id == Some(id) && it.status == VerdictStatus::Held)
 }
 
 /// Returns the default run, and the same with each other option of each setting.
@@ -192,7 +192,7 @@ fn stalled_run(lesson: &dyn AnyLesson, number: u64) -> Link {
 
 #[test]
 fn a_run_whose_last_messages_never_arrive_is_judged_and_breaks_no_promise() {
-    let unfinished = PropertyStatus::Unjudged("the run did not fall quiet".to_string());
+    let unfinished = VerdictStatus::Unjudged("the run did not fall quiet".to_string());
     let mut stalled = 0;
     for lesson in catalog().iter() {
         for number in 0..effort::cases(60) {
@@ -200,7 +200,7 @@ fn a_run_whose_last_messages_never_arrive_is_judged_and_breaks_no_promise() {
             let trace = lesson.run_within(&link, EVENTS / 3);
             if trace.end == End::Waiting {
                 stalled += 1;
-                assert!(trace.verdicts.iter().all(|it| it.standing != unfinished), "{link}");
+                assert!(trace.verdicts.iter().all(|it| it.status != unfinished), "{link}");
                 assert_eq!(violated_guarantee(&trace), None, "{link}");
             }
         }

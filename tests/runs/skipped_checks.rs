@@ -28,17 +28,17 @@ fn judge_in_full<L: Lesson>(link: &Link, switch_off: fn(&mut L), guarantees: &[&
     let (values, _) = L::params().resolve(&link.params);
     let mut without_rule = L::new(&values);
     switch_off(&mut without_rule);
-    let mut properties = without_rule.properties();
-    properties.retain(|it| guarantees.contains(&it.name));
+    let mut guarantee_checks = without_rule.guarantee_checks();
+    guarantee_checks.retain(|it| guarantees.contains(&it.name));
     let mut count = 0;
     watch::<L>(link, |now| {
         if now.step.index >= EVENTS {
             return;
         }
-        properties.retain(|it| (it.holds)(now.protocol, now.world).is_ok());
-        for property in &properties {
-            let finding = (property.holds)(&without_rule, now.world);
-            assert_eq!(finding, Ok(()), "{} at event {} of {link}", property.name, now.step.index);
+        guarantee_checks.retain(|it| (it.holds)(now.protocol, now.world).is_ok());
+        for guarantee in &guarantee_checks {
+            let finding = (guarantee.holds)(&without_rule, now.world);
+            assert_eq!(finding, Ok(()), "{} at event {} of {link}", guarantee.name, now.step.index);
             count += 1;
         }
     });

@@ -11,8 +11,8 @@ use lesson::{
     Lesson, MessageRole, Metric, Moment, Param, Params, Row, Run, Tone, Value, Values, choice,
 };
 use sim::{
-    Context, Delay, Input, Intervention, Network, NodeId, Property, Protocol, Role, Span, Time,
-    VectorClock, World,
+    Context, Delay, GuaranteeCheck, Input, Intervention, Network, NodeId, Protocol, Role, Span,
+    Time, VectorClock, World,
 };
 use std::fmt;
 
@@ -113,7 +113,7 @@ impl Protocol for Notes {
         }
     }
 
-    fn properties(&self) -> Vec<Property<Notes>> {
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Notes>> {
         Vec::new()
     }
 }

@@ -8,7 +8,7 @@
 //!
 //! This is Probabilistically Bounded Staleness (Bailis et al. 2012). The loop is its WARS model:
 //! four delays per replica, sorted. The engine runs the whole protocol instead, with messages,
-//! history and properties, and computes much more than this one figure.
+//! history and guarantees, and computes much more than this one figure.
 
 use lesson::Lesson;
 use lesson::link::Link;

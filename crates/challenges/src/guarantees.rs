@@ -4,16 +4,16 @@ use crate::challenge::Challenge;
 use crate::protocol::Scripted;
 use lesson::kit::guarantees::guarantee;
 use lesson::{Phrase, phrase};
-use sim::{Property, When, World};
+use sim::{GuaranteeCheck, When, World};
 
-/// Declares each guarantee's id as a constant, with its phrase and its property.
+/// Declares each guarantee's id as a constant, with its phrase and its check.
 macro_rules! guarantees {
     ($($constant:ident = $id:literal, $title:literal;)+) => {
         $(#[doc = concat!($title, ".")] pub const $constant: &str = $id;)+
 
         pub(crate) const PHRASES: &[Phrase] = &[$(phrase($id, $title, "")),+];
 
-        fn property(id: &str) -> Option<Property<Scripted>> {
+        fn guarantee_check(id: &str) -> Option<GuaranteeCheck<Scripted>> {
             match id {
                 $($id => Some(guarantee($id, When::Always, |_, world| holds(world, $id))),)+
                 _ => None,
@@ -64,10 +64,10 @@ pub const BUDGET: &str = "budget";
 /// The id of a failure of a run or a test to keep within the lab's limits.
 pub const LIMIT: &str = "limit";
 
-pub(crate) fn properties(challenge: Challenge) -> Vec<Property<Scripted>> {
+pub(crate) fn guarantee_checks(challenge: Challenge) -> Vec<GuaranteeCheck<Scripted>> {
     let judged = challenge.spec().guarantees.iter().chain(&[WELL_FORMED]);
-    let judged = judged.filter_map(|id| Some(property(id)?.within(is_judged)));
-    judged.chain(property(NO_ERROR)).collect()
+    let judged = judged.filter_map(|id| Some(guarantee_check(id)?.within(is_judged)));
+    judged.chain(guarantee_check(NO_ERROR)).collect()
 }
 
 fn holds(world: &World<Scripted>, id: &str) -> Result<(), String> {

@@ -10,7 +10,7 @@ use crate::scene::values::literal;
 use crate::texts::phrases::clock;
 use lesson::Shot;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind};
+use lesson::run::trace::{RecordKind, VerdictStatus};
 use script::{Action, Error, ErrorKind, Warning};
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Span, Time};
@@ -111,8 +111,8 @@ pub(crate) fn first_violation(trace: &Trace) -> Option<(u32, Violation)> {
 
 /// Returns the first event that breaks a guarantee.
 pub(crate) fn breaking_event(trace: &Trace) -> Option<u32> {
-    let events = trace.verdicts.iter().filter_map(|verdict| match verdict.standing {
-        PropertyStatus::Broken(event, _) => Some(event),
+    let events = trace.verdicts.iter().filter_map(|verdict| match verdict.status {
+        VerdictStatus::Broken(event, _) => Some(event),
         _ => None,
     });
     events.min()

@@ -2,7 +2,7 @@
 
 use lesson::draw::Room;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use lesson::{AnyLesson, Direction};
 use testing::{Tested, metric, scenes, support, times_of};
 
@@ -79,7 +79,7 @@ impl Claim {
     #[track_caller]
     pub fn breaks(&self, expected: &[&str]) -> &Claim {
         let all = self.trace.verdicts.iter();
-        let broken = all.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+        let broken = all.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         assert_eq!(broken.map(|it| it.name).collect::<Vec<_>>(), expected, "{}", self.link);
         self
     }

@@ -11,7 +11,7 @@ pub use claim::Claim;
 
 use lesson::Rule;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use testing::support::{Rules, link, random_link, seeded_rng, with_random_interventions};
 use testing::{Tested, is_upheld, measure_and_check, promised, rules, run};
 
@@ -98,5 +98,5 @@ fn is_fault(intervention: &str) -> bool {
 }
 
 fn is_broken(verdict: &Verdict) -> bool {
-    matches!(verdict.standing, PropertyStatus::Broken(..))
+    matches!(verdict.status, VerdictStatus::Broken(..))
 }

@@ -13,8 +13,8 @@ use lesson::link::complaint::Complaint;
 use lesson::metric::{Costs, Metric};
 use lesson::run::digest::digest;
 use lesson::run::trace::{
-    Ending, FaultInterval, FaultIntervalKind, MessageRole, PropertyStatus, Record, RecordKind,
-    Trace, Verdict,
+    Ending, FaultInterval, FaultIntervalKind, MessageRole, Record, RecordKind, Trace, Verdict,
+    VerdictStatus,
 };
 use serde::Serialize;
 use sim::lines::Lines;
@@ -49,7 +49,7 @@ pub struct Document<'t> {
     /// The parts of the story, as they occurred in this run.
     pub captions: Vec<Caption<'t>>,
     /// Every guarantee, with its verdict.
-    pub properties: Vec<PropertyLine<'t>>,
+    pub properties: Vec<VerdictLine<'t>>,
     /// The run's costs.
     pub costs: Costs,
     /// The run's metrics, by name.
@@ -150,9 +150,9 @@ pub struct Caption<'t> {
     event: Option<u32>,
 }
 
-/// A property and its verdict.
+/// A guarantee and its verdict.
 #[derive(Serialize)]
-pub struct PropertyLine<'t> {
+pub struct VerdictLine<'t> {
     id: Option<&'t str>,
     name: &'t str,
     title: &'t str,
@@ -187,14 +187,14 @@ pub fn look_word(role: MessageRole) -> &'static str {
     }
 }
 
-/// Returns the exported name of a property's status, and the event that decided it.
-pub fn standing_word(status: &PropertyStatus) -> (&'static str, Option<u32>) {
+/// Returns the exported name of a guarantee's status, and the event that decided it.
+pub fn status_word(status: &VerdictStatus) -> (&'static str, Option<u32>) {
     match status {
-        PropertyStatus::Held => ("holds", None),
-        PropertyStatus::Broken(event, _) => ("broken", Some(*event)),
-        PropertyStatus::Reached(event) => ("reached", Some(*event)),
-        PropertyStatus::NeverReached => ("never reached", None),
-        PropertyStatus::Unjudged(_) => ("not judged", None),
+        VerdictStatus::Held => ("holds", None),
+        VerdictStatus::Broken(event, _) => ("broken", Some(*event)),
+        VerdictStatus::Reached(event) => ("reached", Some(*event)),
+        VerdictStatus::NeverReached => ("never reached", None),
+        VerdictStatus::Unjudged(_) => ("not judged", None),
     }
 }
 
@@ -216,13 +216,13 @@ fn id<'t>(name: &'t str, title: &str) -> Option<&'t str> {
     Some(name).filter(|name| *name != title)
 }
 
-fn property_line(verdict: &Verdict) -> PropertyLine<'_> {
-    let (word, event) = standing_word(&verdict.standing);
-    let why = match &verdict.standing {
-        PropertyStatus::Broken(_, why) | PropertyStatus::Unjudged(why) => Some(why.as_str()),
+fn verdict_line(verdict: &Verdict) -> VerdictLine<'_> {
+    let (word, event) = status_word(&verdict.status);
+    let why = match &verdict.status {
+        VerdictStatus::Broken(_, why) | VerdictStatus::Unjudged(why) => Some(why.as_str()),
         _ => None,
     };
-    PropertyLine {
+    VerdictLine {
         id: verdict.id,
         name: verdict.exported,
         title: verdict.title,
@@ -343,7 +343,7 @@ impl<'t> Document<'t> {
             lasted: state_intervals.collect(),
             cards: &trace.first_and_last_cards()[1],
             captions: captions.collect(),
-            properties: trace.verdicts.iter().map(property_line).collect(),
+            properties: trace.verdicts.iter().map(verdict_line).collect(),
             costs: trace.costs,
             metrics: metrics(&trace.metrics),
             end: end_word(trace.end),

@@ -19,7 +19,7 @@
 
 use super::json::{end_word, loss_word};
 use lesson::link::Link;
-use lesson::run::trace::{Ending, Message, MessageRole, PropertyStatus, RecordKind, Trace};
+use lesson::run::trace::{Ending, Message, MessageRole, RecordKind, Trace, VerdictStatus};
 use lesson::with_thousands_separators;
 use sim::time::NodeId;
 use std::fmt::Write;
@@ -137,7 +137,7 @@ impl Writer<'_> {
         }
         for number in &record.breaks {
             let verdict = &trace.verdicts[*number as usize];
-            if let PropertyStatus::Broken(_, why) = &verdict.standing {
+            if let VerdictStatus::Broken(_, why) = &verdict.status {
                 self.note(record.node, &format!("Broken: {}: {why}", verdict.title));
             }
         }

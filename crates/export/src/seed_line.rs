@@ -1,6 +1,6 @@
 //! The line of JSON that `--seeds` prints for each seed.
 
-use super::json::{metrics, standing_word};
+use super::json::{metrics, status_word};
 use lesson::run::digest::digest;
 use lesson::run::trace::{Trace, Verdict};
 use serde::Serialize;
@@ -21,11 +21,11 @@ pub struct SeedLine {
 impl SeedLine {
     /// Summarizes `trace`, which was run with `seed`.
     pub fn new(seed: u64, trace: &Trace) -> SeedLine {
-        let property = |verdict: &Verdict| (verdict.exported, standing_word(&verdict.standing).0);
+        let guarantee = |verdict: &Verdict| (verdict.exported, status_word(&verdict.status).0);
         SeedLine {
             seed,
             metrics: metrics(&trace.metrics),
-            properties: trace.verdicts.iter().map(property).collect(),
+            properties: trace.verdicts.iter().map(guarantee).collect(),
             events: trace.last() + 1,
             digest: digest(trace),
         }

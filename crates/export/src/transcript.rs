@@ -1,12 +1,12 @@
 //! Exports a run as a plain-text transcript: the default output of the command line, and the format
 //! of the golden files.
 
-use super::json::{end_word, standing_word};
+use super::json::{end_word, status_word};
 use super::narrator;
 use lesson::link::Link;
 use lesson::metric::Costs;
 use lesson::run::digest::digest;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use std::fmt::Write;
 
 /// Returns a readable transcript of the run. The golden files use this format.
@@ -30,7 +30,7 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         }
         for number in &record.breaks {
             let verdict = &trace.verdicts[*number as usize];
-            if let PropertyStatus::Broken(_, why) = &verdict.standing {
+            if let VerdictStatus::Broken(_, why) = &verdict.status {
                 let _ = writeln!(out, "{:15}✗ {}: {why}", "", verdict.title);
             }
         }
@@ -40,9 +40,9 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
         let _ = writeln!(out, "  – Not in this run: “{}”. {}", part.title, part.text);
     }
     for verdict in &trace.verdicts {
-        let (word, event) = standing_word(&verdict.standing);
-        let detail = match (&verdict.standing, event) {
-            (PropertyStatus::Unjudged(why), _) => format!(" ({why})"),
+        let (word, event) = status_word(&verdict.status);
+        let detail = match (&verdict.status, event) {
+            (VerdictStatus::Unjudged(why), _) => format!(" ({why})"),
             (_, Some(event)) => format!(" at event {event}"),
             (_, None) => String::new(),
         };

@@ -6,7 +6,7 @@ use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
 use lesson::live::MODE;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::run::trial::Breach;
 use serde::{Deserialize, Serialize};
 use sim::time::Time;
@@ -41,8 +41,8 @@ impl Finding {
         let mut finding = Finding::of(lesson, run, breach);
         let trace = lesson.run(&finding.link);
         let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
-        let event = match verdict.map(|it| &it.standing) {
-            Some(PropertyStatus::Broken(event, _)) => *event,
+        let event = match verdict.map(|it| &it.status) {
+            Some(VerdictStatus::Broken(event, _)) => *event,
             _ => trace.last(),
         };
         (finding.link.at, finding.link.notes) = (Some(event.to_string()), notes(breach));
@@ -98,8 +98,8 @@ fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
 
 fn has_breach(trace: &Trace, breach: &Breach) -> bool {
     let verdict = trace.verdicts.iter().find(|it| it.name == breach.guarantee);
-    match verdict.map(|it| &it.standing) {
-        Some(PropertyStatus::Broken(event, _)) => trace.record(*event).time == breach.time,
+    match verdict.map(|it| &it.status) {
+        Some(VerdictStatus::Broken(event, _)) => trace.record(*event).time == breach.time,
         _ => false,
     }
 }

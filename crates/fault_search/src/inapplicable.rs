@@ -4,7 +4,7 @@
 use crate::EVENTS;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 
 /// Returns the name of each such guarantee, with the reason. A reason counts if it leaves an
 /// invariant unjudged before the first event, and still applies after the whole story.
@@ -21,6 +21,6 @@ pub(super) fn inapplicable(lesson: &dyn AnyLesson, link: &Link) -> Vec<(&'static
 }
 
 fn unjudged(verdict: Verdict) -> Option<(&'static str, String)> {
-    let PropertyStatus::Unjudged(why) = verdict.standing else { return None };
+    let VerdictStatus::Unjudged(why) = verdict.status else { return None };
     Some((verdict.name, why))
 }

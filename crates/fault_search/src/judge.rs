@@ -11,7 +11,7 @@ use super::work::Work;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, OptionalCommand};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::run::trial::{Breach, Observation, Trial};
 use sim::fault::MessageFault;
 use sim::time::Time;
@@ -226,7 +226,7 @@ impl<'l> Judge<'l> {
         });
         tolerated.is_some_and(|link| {
             self.lesson.measure(&link).verdicts.iter().any(|it| {
-                it.name == guarantee && it.promised.is_ok() && it.standing == PropertyStatus::Held
+                it.name == guarantee && it.promised.is_ok() && it.status == VerdictStatus::Held
             })
         })
     }

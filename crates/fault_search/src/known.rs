@@ -8,7 +8,7 @@ use super::targets::{all_guarantees, rules_off};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, Shows};
 use serde::{Deserialize, Serialize};
 use sim::sorted::sort_by_key;
@@ -67,7 +67,7 @@ fn closest_experiment(lesson: &dyn AnyLesson, base: &Link, guarantee: &str) -> O
     links.into_iter().find(|link| {
         let verdicts = lesson.measure(link).verdicts;
         let verdict = verdicts.iter().find(|verdict| verdict.name == guarantee);
-        verdict.is_some_and(|it| matches!(it.standing, PropertyStatus::Broken(..)))
+        verdict.is_some_and(|it| matches!(it.status, VerdictStatus::Broken(..)))
     })
 }
 

@@ -20,7 +20,7 @@
 /// | `tables` | [`Tables`](crate::Tables) | `phrases`, `statements`, `experiments`, `checks` |
 ///
 /// Inside `impl Protocol`, the key `guarantees` takes the [`Guarantees`](crate::Guarantees), and
-/// writes `properties` and `excuse`.
+/// writes `guarantee_checks` and `excuse`.
 #[macro_export]
 macro_rules! forward {
     ($($key:ident: $value:expr),+ $(,)?) => {
@@ -84,8 +84,8 @@ macro_rules! forward_one {
         }
     };
     (guarantees, $value:expr) => {
-        fn properties(&self) -> Vec<$crate::base::sim::Property<Self>> {
-            $value.properties_for(self)
+        fn guarantee_checks(&self) -> Vec<$crate::base::sim::GuaranteeCheck<Self>> {
+            $value.checks_for(self)
         }
 
         fn excuse(

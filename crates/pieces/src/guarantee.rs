@@ -2,7 +2,7 @@
 
 use lesson::statement::{Statement, statement};
 use lesson::{Phrase, Rule, phrase};
-use sim::{Property, Protocol, World};
+use sim::{GuaranteeCheck, Protocol, World};
 
 /// Creates [`Guarantees`] in a constant. If a run breaks several, the first one is reported, unless
 /// they are [ranked](Guarantee::ranked).
@@ -35,7 +35,7 @@ pub struct Guarantee<P: Protocol> {
     statement: Option<Statement>,
     rank: u8,
     applies: fn(&P) -> bool,
-    property: Option<fn(&'static str) -> Property<P>>,
+    guarantee_check: Option<fn(&'static str) -> GuaranteeCheck<P>>,
     excuse: fn(&P, &World<P>) -> Option<String>,
 }
 
@@ -49,7 +49,7 @@ impl<P: Protocol> Guarantee<P> {
             statement: None,
             rank: 0,
             applies: |_| true,
-            property: None,
+            guarantee_check: None,
             excuse: |_, _| None,
         }
     }
@@ -60,9 +60,12 @@ impl<P: Protocol> Guarantee<P> {
         Guarantee { statement: Some(statement(self.phrase.id, broken, kept)), ..self }
     }
 
-    /// Sets the function that builds the guarantee's property from its id.
-    pub const fn checked(self, property: fn(&'static str) -> Property<P>) -> Guarantee<P> {
-        Guarantee { property: Some(property), ..self }
+    /// Sets the function that builds the guarantee's check from its id.
+    pub const fn checked(
+        self,
+        guarantee_check: fn(&'static str) -> GuaranteeCheck<P>,
+    ) -> Guarantee<P> {
+        Guarantee { guarantee_check: Some(guarantee_check), ..self }
     }
 
     /// Sets the function that explains a violation by a fault that the pattern is not meant to
@@ -99,7 +102,7 @@ impl<P: Protocol> Guarantee<P> {
         let mut statements = [statement("", "", ""); N];
         let mut index = 0;
         while index < N {
-            assert!(all[index].property.is_some(), "a guarantee needs `.checked(…)`");
+            assert!(all[index].guarantee_check.is_some(), "a guarantee needs `.checked(…)`");
             let statement = all[index].statement.expect("a guarantee needs `.reported(…)`");
             statements[Self::place_by_rank(&all, index)] = statement;
             index += 1;
@@ -121,8 +124,8 @@ impl<P: Protocol> Guarantee<P> {
         place
     }
 
-    fn property(&self) -> Option<Property<P>> {
-        self.property.map(|build| build(self.phrase.id))
+    fn guarantee_check(&self) -> Option<GuaranteeCheck<P>> {
+        self.guarantee_check.map(|build| build(self.phrase.id))
     }
 }
 
@@ -139,24 +142,25 @@ pub struct Guarantees<P: Protocol> {
 }
 
 impl<P: Protocol> Guarantees<P> {
-    /// Returns the properties of all guarantees, whatever the settings.
-    pub fn properties(&self) -> Vec<Property<P>> {
-        self.all.iter().filter_map(Guarantee::property).collect()
+    /// Returns the checks of all guarantees, whatever the settings.
+    pub fn guarantee_checks(&self) -> Vec<GuaranteeCheck<P>> {
+        self.all.iter().filter_map(Guarantee::guarantee_check).collect()
     }
 
-    /// Implements [`Protocol::properties`].
-    pub fn properties_for(&self, protocol: &P) -> Vec<Property<P>> {
+    /// Implements [`Protocol::guarantee_checks`].
+    pub fn checks_for(&self, protocol: &P) -> Vec<GuaranteeCheck<P>> {
         self.all
             .iter()
             .filter(|it| (it.applies)(protocol))
-            .filter_map(Guarantee::property)
+            .filter_map(Guarantee::guarantee_check)
             .collect()
     }
 
-    /// Returns the properties with these ids, for a run that lists them in an order of its own.
-    pub fn properties_in_order(&self, ids: &[&str]) -> Vec<Property<P>> {
-        let property = |id: &&str| self.all.iter().find(|it| it.phrase.id == *id)?.property();
-        ids.iter().map(|id| property(id).expect("the id of a declared guarantee")).collect()
+    /// Returns the checks with these ids, for a run that lists them in an order of its own.
+    pub fn checks_in_order(&self, ids: &[&str]) -> Vec<GuaranteeCheck<P>> {
+        let guarantee_check =
+            |id: &&str| self.all.iter().find(|it| it.phrase.id == *id)?.guarantee_check();
+        ids.iter().map(|id| guarantee_check(id).expect("the id of a declared guarantee")).collect()
     }
 
     /// Implements [`Protocol::excuse`].

@@ -1,7 +1,7 @@
 //! The untimed model checker, which tries every order of events to find the shortest run that
-//! violates a property. This file lists the moves that the check's bounds allow in a state, such as
-//! deliveries, timeouts and crashes. The search loop is in `search.rs`, and the browser's limit on
-//! states is in `crates/lesson/src/check/limits.rs`.
+//! violates a guarantee. This file lists the moves that the check's bounds allow in a state, such
+//! as deliveries, timeouts and crashes. The search loop is in `search.rs`, and the browser's limit
+//! on states is in `crates/lesson/src/check/limits.rs`.
 //!
 //! The search is breadth-first and uses the same [`World::apply`] as the simulation. Messages may
 //! arrive in any order and timers may fire at any moment, so a result holds for every timing.
@@ -158,8 +158,8 @@ impl<P: Protocol> Checker<P> {
         }
     }
 
-    /// Runs the search. Checks the properties named in `only`. If `only` is empty, checks all
-    /// properties that the protocol guarantees under its settings.
+    /// Runs the search. Checks the guarantees named in `only`. If `only` is empty, checks all
+    /// guarantees that the protocol guarantees under its settings.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
         Search::new(Memoized::new(self.clone()), only).finish()
     }

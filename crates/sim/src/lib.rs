@@ -37,7 +37,7 @@ pub use fault::{Fault, Intervention, MessageFault, MessageName};
 pub use lines::Lines;
 pub use network::{Delay, Network};
 pub use protocol::{
-    Context, Effect, Input, OpId, PendingActivity, Property, Protocol, Role, Scope, When,
+    Context, Effect, GuaranteeCheck, Input, OpId, PendingActivity, Protocol, Role, Scope, When,
 };
 pub use random::Random;
 pub use search::{Explored, Move, Search, Space, Violation};

@@ -3,10 +3,10 @@
 //! (state, effects).
 
 mod context;
-mod property;
+mod guarantee_check;
 
 pub use context::Context;
-pub use property::{Property, Scope, When, judged, promised};
+pub use guarantee_check::{GuaranteeCheck, Scope, When, judged, promised};
 
 use super::fault::{Disturbance, Fault};
 use super::lines::Lines;
@@ -37,8 +37,8 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     type Command: Clone + Ord + Hash + Debug + Display;
     /// An observation that a node announces during a step.
     type Note: Clone + Debug + Display;
-    /// A global record of what has happened, which properties can read but nodes cannot (ghost
-    /// state). `()` if no property needs one.
+    /// A global record of what has happened, which guarantees can read but nodes cannot (ghost
+    /// state). `()` if no guarantee needs one.
     type History: Clone + Default + Eq + Hash + Debug;
 
     /// Returns the nodes of the cluster, in id order.
@@ -60,7 +60,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Prepares the history for a step's notes. It is called once for each step that has notes,
     /// before `remember` records them.
     ///
-    /// Some properties check only the most recent step's notes. For those, collect the notes in
+    /// Some guarantees check only the most recent step's notes. For those, collect the notes in
     /// `remember`, and clear them here.
     fn announces(_history: &mut Self::History) {}
 
@@ -109,26 +109,26 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Explains why `property` is no longer guaranteed, if a fault in this run went beyond what the
     /// settings assume.
-    fn excuse(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
+    fn excuse(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
         None
     }
 
     /// Whether delivering `message` to `to` could restore `property`, which does not hold in
     /// `world`. A violation is reported only when no such message is left in flight. For example,
-    /// money in an undelivered message is not missing yet. Applies to properties with
+    /// money in an undelivered message is not missing yet. Applies to guarantees with
     /// `When::Always` and `Scope::World`.
     fn may_restore(
         &self,
         _world: &World<Self>,
-        _property: &'static str,
+        _guarantee: &'static str,
         _to: NodeId,
         _message: &Self::Message,
     ) -> bool {
         false
     }
 
-    /// Returns the properties to check, each with the settings under which it is promised.
-    fn properties(&self) -> Vec<Property<Self>>;
+    /// Returns the guarantees to check, each with the settings under which it is promised.
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>>;
 
     /// Returns the class (leg) of `message`, which selects its delay distribution: an index into
     /// [`Network::legs`].
@@ -153,7 +153,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Whether background activity may repair a violation of `property` after the time that
     /// [`rests`](Self::rests) allows. If not, the simulator does not look ahead for such a repair.
-    fn can_recover(&self, _property: &'static str) -> bool {
+    fn can_recover(&self, _guarantee: &'static str) -> bool {
         true
     }
 

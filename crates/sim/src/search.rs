@@ -27,7 +27,7 @@ pub(super) use memoize::compute_successors;
 pub use memoize::{Local, Memoized};
 pub use state::{SearchState, State};
 
-use super::protocol::{Property, Protocol, Scope, When};
+use super::protocol::{GuaranteeCheck, Protocol, Scope, When};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::Event;
@@ -124,15 +124,15 @@ pub struct Explored<P: Protocol> {
     pub complete: bool,
     /// The first violation found, with a shortest path to it.
     pub violation: Option<Violation<P>>,
-    /// The `Sometimes` properties that some state satisfies.
+    /// The `Sometimes` guarantees that some state satisfies.
     pub reached: Vec<&'static str>,
 }
 
-/// A violated property and its shortest counterexample.
+/// A violated guarantee and its shortest counterexample.
 #[derive(Debug)]
 pub struct Violation<P: Protocol> {
-    /// The property's name.
-    pub property: &'static str,
+    /// The guarantee's name.
+    pub guarantee: &'static str,
     /// A description of the violation.
     pub why: String,
     /// The moves from the initial state, excluding the boot.
@@ -142,7 +142,7 @@ pub struct Violation<P: Protocol> {
 /// A resumable search in progress.
 pub struct Search<S: Space> {
     space: S,
-    properties: Vec<Property<S::Protocol>>,
+    guarantee_checks: Vec<GuaranteeCheck<S::Protocol>>,
     parts: Parts<S>,
     index: Index,
     /// The symmetry reduction, if any.
@@ -172,8 +172,8 @@ struct Visited {
 }
 
 impl<S: Space> Search<S> {
-    /// Starts a search of `space`. Checks the properties named in `only`. If `only` is empty,
-    /// checks all properties that the protocol guarantees under its settings.
+    /// Starts a search of `space`. Checks the guarantees named in `only`. If `only` is empty,
+    /// checks all guarantees that the protocol guarantees under its settings.
     pub fn new(space: S, only: &[&str]) -> Self {
         Search::reduced(space, only, None)
     }
@@ -184,10 +184,10 @@ impl<S: Space> Search<S> {
         only: &[&str],
         reduction: Option<Box<dyn Reduction<S>>>,
     ) -> Self {
-        let mut properties = space.protocol().properties();
-        properties.retain(|property| match only {
-            [] => (property.promised)(space.protocol()).is_ok(),
-            _ => only.contains(&property.name),
+        let mut guarantee_checks = space.protocol().guarantee_checks();
+        guarantee_checks.retain(|guarantee| match only {
+            [] => (guarantee.promised)(space.protocol()).is_ok(),
+            _ => only.contains(&guarantee.name),
         });
         let explored =
             Explored { states: 0, depth: 0, complete: true, violation: None, reached: Vec::new() };
@@ -196,7 +196,7 @@ impl<S: Space> Search<S> {
             states_max: space.states_max(),
             parts: Parts::new(space.protocol()),
             space,
-            properties,
+            guarantee_checks,
             index: Index::default(),
             reduction,
             keys: Vec::new(),
@@ -253,7 +253,7 @@ impl<S: Space> Search<S> {
         let mut next = std::mem::take(&mut self.successors);
         let key = &self.keys[id as usize * width..][..width];
         if self.space.follow(&mut self.parts, key, &mut next) {
-            self.check_properties(When::Finally, Scope::World, id);
+            self.check_guarantees(When::Finally, Scope::World, id);
         }
         for (number, key) in next.moves.drain(..).zip(next.keys.chunks(width)) {
             self.visit(key, Some((id, number)), depth);
@@ -286,7 +286,7 @@ impl<S: Space> Search<S> {
         self.explored.states += 1;
         self.explored.depth = self.explored.depth.max(depth);
         let scope = self.scope(key);
-        self.check_properties(When::Always, scope, id);
+        self.check_guarantees(When::Always, scope, id);
     }
 
     /// Marks the history of the state `key` as checked. Returns `Scope::History` if it is new, and
@@ -300,36 +300,36 @@ impl<S: Space> Search<S> {
     }
 
     /// Records the violation in state `id`, if there is one.
-    fn check_properties(&mut self, when: When, scope: Scope, id: u32) {
-        if let Some((property, why)) = self.violated(when, scope, id) {
-            self.explored.violation = Some(Violation { property, why, path: self.path(id) });
+    fn check_guarantees(&mut self, when: When, scope: Scope, id: u32) {
+        if let Some((guarantee, why)) = self.violated(when, scope, id) {
+            self.explored.violation = Some(Violation { guarantee, why, path: self.path(id) });
         }
     }
 
-    /// Checks the properties of kind `when` in state `id`. Returns the first that is violated, with
-    /// a description. With `When::Always`, also records which `Sometimes` properties hold.
+    /// Checks the guarantees of kind `when` in state `id`. Returns the first that is violated, with
+    /// a description. With `When::Always`, also records which `Sometimes` guarantees hold.
     ///
-    /// Properties that read only the history need checking once per distinct history. Pass
+    /// Guarantees that read only the history need checking once per distinct history. Pass
     /// `Scope::History` to include them, or `Scope::World` to skip them. `When::Finally` ignores
     /// `scope`.
     fn violated(&mut self, when: When, scope: Scope, id: u32) -> Option<(&'static str, String)> {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];
         let world = LazyCell::new(|| self.parts.world(key));
-        for property in &self.properties {
-            let applies = match (property.when, when) {
+        for guarantee in &self.guarantee_checks {
+            let applies = match (guarantee.when, when) {
                 (When::Finally, When::Finally) => true,
                 (When::Finally, _) | (_, When::Finally) => false,
-                (When::Sometimes, _) if self.explored.reached.contains(&property.name) => false,
-                _ => property.scope == Scope::World || scope == Scope::History,
+                (When::Sometimes, _) if self.explored.reached.contains(&guarantee.name) => false,
+                _ => guarantee.scope == Scope::World || scope == Scope::History,
             };
             if !applies {
                 continue;
             }
-            match ((property.holds)(self.space.protocol(), &world), property.when) {
-                (Ok(()), When::Sometimes) => self.explored.reached.push(property.name),
-                (Err(_), When::Always) if self.may_be_restored(property.name, key) => {}
-                (Err(why), When::Always | When::Finally) => return Some((property.name, why)),
+            match ((guarantee.holds)(self.space.protocol(), &world), guarantee.when) {
+                (Ok(()), When::Sometimes) => self.explored.reached.push(guarantee.name),
+                (Err(_), When::Always) if self.may_be_restored(guarantee.name, key) => {}
+                (Err(why), When::Always | When::Finally) => return Some((guarantee.name, why)),
                 _ => {}
             }
         }
@@ -337,12 +337,12 @@ impl<S: Space> Search<S> {
     }
 
     /// Whether delivering a message that is in flight in the state `key` could make the violated
-    /// `property` true again. For example, money in an undelivered message is not missing yet.
-    fn may_be_restored(&self, property: &'static str, key: &[u32]) -> bool {
+    /// `guarantee` true again. For example, money in an undelivered message is not missing yet.
+    fn may_be_restored(&self, guarantee: &'static str, key: &[u32]) -> bool {
         let state = self.parts.state(key);
         self.space.moves(&state).iter().any(|mv| match mv {
             Move::Event(Event::Deliver { to, message, .. }) => {
-                self.space.protocol().may_restore(&state.world, property, *to, message)
+                self.space.protocol().may_restore(&state.world, guarantee, *to, message)
             }
             _ => false,
         })

@@ -10,7 +10,7 @@ use std::cell::Cell;
 /// Interchangeable nodes, and the functions that rename them in a protocol's state.
 ///
 /// Nodes are interchangeable under two conditions. First, it must not matter whether they are
-/// renamed before or after a step, such as a delivery. Second, no property may depend on their
+/// renamed before or after a step, such as a delivery. Second, no guarantee may depend on their
 /// names. For example, a protocol that breaks ties by node id has no interchangeable nodes.
 ///
 /// Each function must pass every node id in its value to the [`Renaming`].

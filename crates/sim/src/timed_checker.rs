@@ -103,7 +103,7 @@ impl<P: Protocol> TimedChecker<P> {
         }
     }
 
-    /// Runs the search. Checks the properties named in `only`, or all promised properties if `only`
+    /// Runs the search. Checks the guarantees named in `only`, or all promised guarantees if `only`
     /// is empty.
     pub fn explore(&self, only: &[&str]) -> Explored<P> {
         Search::new(Memoized::new(self.clone()), only).finish()

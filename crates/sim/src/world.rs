@@ -204,7 +204,7 @@ impl<P: Protocol> World<P> {
         Rc::make_mut(&mut self.slots[id.index()])
     }
 
-    /// Returns the history that properties are checked against.
+    /// Returns the history that guarantees are checked against.
     pub fn history(&self) -> &P::History {
         &self.history
     }

@@ -17,7 +17,7 @@ pub mod wording;
 
 use ::lesson::link::Link;
 use ::lesson::link::params::Values;
-use ::lesson::run::trace::{PropertyStatus, Trace, Verdict};
+use ::lesson::run::trace::{Trace, Verdict, VerdictStatus};
 use ::lesson::run::watch;
 use ::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
 use sim::fault::MessageName;
@@ -83,16 +83,16 @@ pub fn measure<L: Tested>(query: &str) -> Measured {
 pub fn measure_and_check<L: Tested>(link: &Link) -> Measured {
     let run = L::erased().measure(link);
     for verdict in run.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-        assert!(!matches!(verdict.standing, PropertyStatus::Broken(..)), "{link}\n{verdict:?}");
+        assert!(!matches!(verdict.status, VerdictStatus::Broken(..)), "{link}\n{verdict:?}");
     }
     run
 }
 
-/// Whether `property` was promised in this run, and held. Some faults void a guarantee, so random
+/// Whether `guarantee` was promised in this run, and held. Some faults void a guarantee, so random
 /// tests use this to count the runs that really tested it.
-pub fn is_upheld(run: &Measured, property: &str) -> bool {
-    let held = |it: &Verdict| it.promised.is_ok() && it.standing == PropertyStatus::Held;
-    run.verdicts.iter().any(|verdict| verdict.name == property && held(verdict))
+pub fn is_upheld(run: &Measured, guarantee: &str) -> bool {
+    let held = |it: &Verdict| it.promised.is_ok() && it.status == VerdictStatus::Held;
+    run.verdicts.iter().any(|verdict| verdict.name == guarantee && held(verdict))
 }
 
 /// Returns the mean that theory predicts for the metric `name` under the settings in `query`, or
@@ -169,62 +169,62 @@ pub fn samples<L: Tested, const N: usize>(
 }
 
 #[track_caller]
-fn verdict<'t>(trace: &'t Trace, property: &str) -> &'t Verdict {
-    let verdict = trace.verdicts.iter().find(|verdict| verdict.name == property);
-    verdict.unwrap_or_else(|| panic!("no property is called “{property}”"))
+fn verdict<'t>(trace: &'t Trace, guarantee: &str) -> &'t Verdict {
+    let verdict = trace.verdicts.iter().find(|verdict| verdict.name == guarantee);
+    verdict.unwrap_or_else(|| panic!("no property is called “{guarantee}”"))
 }
 
 #[track_caller]
-pub fn property_status<'t>(trace: &'t Trace, property: &str) -> &'t PropertyStatus {
-    &verdict(trace, property).standing
+pub fn verdict_status<'t>(trace: &'t Trace, guarantee: &str) -> &'t VerdictStatus {
+    &verdict(trace, guarantee).status
 }
 
 #[track_caller]
-pub fn promised(trace: &Trace, property: &str) -> Result<(), String> {
-    verdict(trace, property).promised.clone()
+pub fn promised(trace: &Trace, guarantee: &str) -> Result<(), String> {
+    verdict(trace, guarantee).promised.clone()
 }
 
-/// Asserts that the property held throughout the run.
+/// Asserts that the guarantee held throughout the run.
 #[track_caller]
-pub fn assert_holds(trace: &Trace, property: &str) {
-    assert_eq!(*property_status(trace, property), PropertyStatus::Held, "{property}");
+pub fn assert_holds(trace: &Trace, guarantee: &str) {
+    assert_eq!(*verdict_status(trace, guarantee), VerdictStatus::Held, "{guarantee}");
 }
 
-/// Asserts that the property was violated, and returns the explanation.
+/// Asserts that the guarantee was violated, and returns the explanation.
 #[track_caller]
-pub fn assert_violated(trace: &Trace, property: &str) -> String {
-    match property_status(trace, property) {
-        PropertyStatus::Broken(_, why) => why.clone(),
-        other => panic!("{property}: {other:?}"),
+pub fn assert_violated(trace: &Trace, guarantee: &str) -> String {
+    match verdict_status(trace, guarantee) {
+        VerdictStatus::Broken(_, why) => why.clone(),
+        other => panic!("{guarantee}: {other:?}"),
     }
 }
 
-/// Asserts that the property was not judged, and returns the reason.
+/// Asserts that the guarantee was not judged, and returns the reason.
 #[track_caller]
-pub fn assert_not_judged(trace: &Trace, property: &str) -> String {
-    match property_status(trace, property) {
-        PropertyStatus::Unjudged(why) => why.clone(),
-        other => panic!("{property}: {other:?}"),
+pub fn assert_not_judged(trace: &Trace, guarantee: &str) -> String {
+    match verdict_status(trace, guarantee) {
+        VerdictStatus::Unjudged(why) => why.clone(),
+        other => panic!("{guarantee}: {other:?}"),
     }
 }
 
-/// Asserts that the run of `query` violates the property, and returns the excuse, if there is one.
+/// Asserts that the run of `query` violates the guarantee, and returns the excuse, if there is one.
 /// Also asserts that recording and measuring the run agree on it.
 #[track_caller]
-pub fn excuse<L: Tested>(query: &str, property: &str) -> Option<String> {
+pub fn excuse<L: Tested>(query: &str, guarantee: &str) -> Option<String> {
     let trace = run::<L>(query);
-    assert_violated(&trace, property);
+    assert_violated(&trace, guarantee);
     assert_eq!(format!("{:?}", measure::<L>(query).verdicts), format!("{:?}", trace.verdicts));
-    promised(&trace, property).err()
+    promised(&trace, guarantee).err()
 }
 
-/// Asserts that no property was violated, except those that are not guaranteed under the run's
+/// Asserts that no guarantee was violated, except those that are not guaranteed under the run's
 /// settings.
 #[track_caller]
 pub fn assert_no_violations(trace: &Trace) {
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-        let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
-        assert!(!broken, "{}: {:?}", verdict.name, verdict.standing);
+        let broken = matches!(verdict.status, VerdictStatus::Broken(..));
+        assert!(!broken, "{}: {:?}", verdict.name, verdict.status);
     }
 }
 

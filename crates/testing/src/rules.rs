@@ -1,9 +1,9 @@
 //! Test helpers that check a pattern's pseudocode against its engine. Some run must execute each
 //! line. Switching off any rule must violate a guarantee.
 
-use super::{Tested, link, promised, property_status, run, values};
+use super::{Tested, link, promised, run, values, verdict_status};
 use lesson::algorithm::Named;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use lesson::{CheckResult, Expected, Lesson, Rule};
 use sim::Lines;
 
@@ -34,7 +34,7 @@ pub fn every_rule_is_needed<L: Tested>(rules: &[Rule]) {
     let mut problems = Vec::new();
     for Rule { line, breaks, run: link, .. } in rules {
         let (with, without) = (run::<L>(link), run::<L>(&format!("{link}&off={line}")));
-        let broken = |trace| matches!(property_status(trace, breaks), PropertyStatus::Broken(..));
+        let broken = |trace| matches!(verdict_status(trace, breaks), VerdictStatus::Broken(..));
         if broken(&with) {
             problems.push(format!("{line}: {breaks} breaks all the same"));
         }
@@ -54,7 +54,7 @@ pub fn no_rule_is_excused_by<L: Tested>(rules: &[Rule], harmless: &str) {
         let mut faulty = plain.clone();
         faulty.interventions.extend(harmless.split('~').map(String::from));
         let faulty = L::erased().run(&faulty);
-        let is_broken = matches!(property_status(&faulty, breaks), PropertyStatus::Broken(..));
+        let is_broken = matches!(verdict_status(&faulty, breaks), VerdictStatus::Broken(..));
         // Some rules belong to a variant of the pattern that lacks the nodes of `harmless`.
         if !is_broken || !faulty.complaints.is_empty() {
             continue;

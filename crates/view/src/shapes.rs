@@ -121,7 +121,7 @@
 //! | `chip` | group | a badge that changed; rect `chip-box`, text `chip-text`; with `tone-…` |
 //! | `flag` | group | an announcement; path `flag-cloth`, text `flag-text` |
 //! | `clocked` | group | an event's logical clock: text `clock-text` |
-//! | `break` | group | a property first found broken: line `break-line`, path `cross` |
+//! | `break` | group | a guarantee first found broken: line `break-line`, path `cross` |
 //! | `ticks` | path | many events of a lane at once; `ticks lost` for losses |
 //! | `density` | path | a histogram of where many messages end; `look-…` or `lost` |
 //! | `playhead` | group | line `playhead-line`, at its foot a `playhead-grip`; moves |

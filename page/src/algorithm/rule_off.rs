@@ -13,7 +13,7 @@ use crate::widgets::scroll::scroll_into_view;
 use crate::workers::{self, Job};
 use lesson::algorithm::{Line, Rule};
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::{CheckResult, Checked, Counterexample, pluralize};
 use measure::variants::{Cell, Line as Metric, Outcome, Variants};
 use patternscope::guide::offered_links;
@@ -145,7 +145,7 @@ impl RuleOff {
 
     /// Whether the **What if** card shows this violation. A phone's drawer covers the card.
     fn is_on_card(&self, session: &Session, verdict: &Verdict) -> bool {
-        let PropertyStatus::Broken(event, _) = verdict.standing else { return false };
+        let VerdictStatus::Broken(event, _) = verdict.status else { return false };
         self.card_event == Some(event) && session.reveals(event) && !is_phone()
     }
 
@@ -171,8 +171,8 @@ impl RuleOff {
         let find = ctx.link().callback(move |_: MouseEvent| Msg::Find(rule));
         html! {
             <div class="off" data-test="without">
-                if let Some((verdict, event)) = shown.and_then(|verdict| match verdict.standing {
-                    PropertyStatus::Broken(event, _) => Some((verdict, event)),
+                if let Some((verdict, event)) = shown.and_then(|verdict| match verdict.status {
+                    VerdictStatus::Broken(event, _) => Some((verdict, event)),
                     _ => None,
                 }) {
                     <p data-test="without-broken">
@@ -244,7 +244,7 @@ impl RuleOff {
 /// nothing during a question or an exercise, because the statement would give the answer away.
 fn nothing_broken(panel: &Panel) -> Html {
     let session = &panel.session;
-    let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+    let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
     if session.has_open_question()
         || session.exercise.is_some()
         || session.trace.verdicts.iter().any(is_broken)

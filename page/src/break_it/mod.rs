@@ -13,7 +13,7 @@ use crate::panel::Panel;
 use crate::trade_offs::Part;
 use lesson::algorithm::Line;
 use lesson::live::{LiveRun, opening_link};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use session::Session;
 use yew::prelude::*;
 
@@ -33,7 +33,7 @@ pub fn risk_line(panel: &Panel) -> Html {
 pub fn breaks_by(session: &Session, guarantees: &[String], until: u32) -> bool {
     session.trace.verdicts.iter().any(|verdict| {
         let is_meant = guarantees.is_empty() || guarantees.iter().any(|name| name == verdict.name);
-        is_meant && matches!(verdict.standing, PropertyStatus::Broken(event, _) if event <= until)
+        is_meant && matches!(verdict.status, VerdictStatus::Broken(event, _) if event <= until)
     })
 }
 

@@ -11,7 +11,7 @@ use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::subtitle::sentence;
 use crate::text;
 use crate::widgets::icon::icon;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use patternscope::patterns::catalog;
 use session::Session;
 use session::verdict::{GuaranteeStatus, Sign};
@@ -135,7 +135,7 @@ fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
 fn item(panel: &Panel, verdict: &Verdict) -> Html {
     let status = panel.session.guarantee_status(verdict);
     let promised = verdict.promised.is_ok();
-    let is_unjudged = matches!(verdict.standing, PropertyStatus::Unjudged(_))
+    let is_unjudged = matches!(verdict.status, VerdictStatus::Unjudged(_))
         && panel.session.cursor == panel.session.trace.last();
     let (class, icon_name) = match status.sign {
         Sign::Holds if promised => ("holds", "check"),

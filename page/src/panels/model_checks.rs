@@ -48,7 +48,7 @@ struct Headlines {
 
 impl Headlines {
     fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
-        let (statements, guarantee) = (lesson.statements(), check.property);
+        let (statements, guarantee) = (lesson.statements(), check.guarantee);
         Headlines {
             broken: statements.violation(guarantee, lesson.title_of(guarantee)),
             held: statements.absent(guarantee).unwrap_or("nothing was broken").to_string(),

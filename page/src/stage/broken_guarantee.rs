@@ -11,7 +11,7 @@ use crate::text::{capitalize, prose};
 use crate::widgets::icon::icon;
 use crate::widgets::live_region::LiveRegion;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use session::blame::Blame;
 use session::{Action, Session};
 use yew::prelude::*;
@@ -78,7 +78,7 @@ fn may_blame_a_rule(session: &Session) -> bool {
     if session.has_what_if() || session.tells_violations() {
         return false;
     }
-    let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+    let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
     session.trace.verdicts.iter().any(is_broken) && !disabled_lines(session).is_empty()
 }
 

@@ -2,7 +2,7 @@
 
 use lesson::check::run_on_threads;
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{Bounds, Check, CheckResult, Expected, Lesson, Timers};
 use patternscope::patterns::quorum::{self, Quorum, guarantees::FRESH};
 use patternscope::patterns::two_phase_commit::{self, TwoPhaseCommit};
@@ -30,11 +30,12 @@ fn banks(query: &str, amount: i64) -> Checker<TwoPhaseCommit> {
     checker(&format!("participants=3&{query}"), vec![(NodeId(0), share)])
 }
 
-/// Compares the full and reduced searches for each property. Returns the number of violated
-/// properties.
+/// Compares the full and reduced searches for each guarantee. Returns the number of violated
+/// guarantees.
 #[track_caller]
 fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
-    let mut remaining: Vec<&str> = checker.protocol.properties().iter().map(|it| it.name).collect();
+    let mut remaining: Vec<&str> =
+        checker.protocol.guarantee_checks().iter().map(|it| it.name).collect();
     let count = remaining.len();
     loop {
         let (full, reduced) = (checker.explore(&remaining), checker.explore_reduced(&remaining));
@@ -45,7 +46,7 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
             assert!(reduced.states < full.states / 4 * 3, "{} of {}", reduced.states, full.states);
             return count - remaining.len();
         };
-        remaining.retain(|name| *name != violation.property);
+        remaining.retain(|name| *name != violation.guarantee);
     }
 }
 
@@ -106,7 +107,7 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
         params: "n=5&r=2&w=2&read_repair=off",
         commands: &["write.A.latex", "read.B"],
         bounds: Bounds { timers: Timers::Never, ..Bounds::CALM },
-        property: FRESH,
+        guarantee: FRESH,
         expected: Expected::Breaks(10),
     };
     let [one, four] = [1, 4].map(|threads| {
@@ -117,5 +118,5 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
     assert_eq!(Expected::Breaks(counterexample.moves.len()), check.expected);
     let trace = lesson.run(&counterexample.run.expect("a link").0);
     let fresh = trace.verdicts.iter().find(|verdict| verdict.name == FRESH).expect("a verdict");
-    assert!(matches!(fresh.standing, PropertyStatus::Broken(..)), "{fresh:?}");
+    assert!(matches!(fresh.status, VerdictStatus::Broken(..)), "{fresh:?}");
 }

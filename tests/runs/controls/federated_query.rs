@@ -2,8 +2,8 @@
 
 use super::board::Board;
 use lesson::live::Figure;
-use lesson::run::trace::PropertyStatus::Broken;
 use lesson::run::trace::Verdict;
+use lesson::run::trace::VerdictStatus::Broken;
 
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;
@@ -26,7 +26,7 @@ pub(super) fn check(board: &Board<'_>) {
     assert("partial", &|it| matches!(*it, Figure::Rate(n, all) if all == recent && n <= partial));
     let stale = results.min(at_most("stale")) as u64;
     assert("stale", &|it| matches!(*it, Figure::Count(count) if count <= stale));
-    let is_equal = |it: &Verdict| it.name == "equal" && matches!(it.standing, Broken(..));
+    let is_equal = |it: &Verdict| it.name == "equal" && matches!(it.status, Broken(..));
     let wrong = if trace.verdicts.iter().any(is_equal) { results as u64 } else { 0 };
     assert("wrong", &|it| matches!(*it, Figure::Count(count) if count <= wrong));
     assert("wait", &|it| is_span_if(it, results > 0));

@@ -4,7 +4,7 @@
 use fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::{AnyLesson, Kind};
 use std::collections::BTreeSet;
 use test_catalog::catalog;
@@ -50,7 +50,7 @@ fn check_reasons(lesson: &dyn AnyLesson, link: &Link) {
             Some(it) if it.starts_with("Not judged") => {
                 let verdicts = lesson.run_within(link, EVENTS).verdicts;
                 let verdict = verdicts.iter().find(|it| it.name == name).expect(name);
-                matches!(verdict.standing, PropertyStatus::Unjudged(_))
+                matches!(verdict.status, VerdictStatus::Unjudged(_))
             }
             Some(it) if it.contains("goal") => verdict.when == "sometimes",
             Some(it) if it.contains("command") => lacks_its_command(lesson, link, name),
@@ -100,7 +100,7 @@ fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
             }
             if !unjudged.is_empty() {
                 let mut verdicts = lesson.run_within(&run.link(), EVENTS).verdicts;
-                verdicts.retain(|it| !matches!(it.standing, PropertyStatus::Unjudged(_)));
+                verdicts.retain(|it| !matches!(it.status, VerdictStatus::Unjudged(_)));
                 unjudged.retain(|name| verdicts.iter().all(|it| it.name != name));
             }
         }

@@ -5,7 +5,7 @@ use super::open;
 use super::walk::{set, values_to_try};
 use lesson::Kind;
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use patternscope::guide::settings::entries;
 use test_catalog::catalog;
 use testing::wording::{assert_only_in, empty_clause};
@@ -63,7 +63,7 @@ fn a_sloppy_quorum_offers_a_stale_read_with_overlapping_sizes() {
     let stale = open(Link::parse(&format!("quorum?{}", part.runs[0].1)));
     assert_eq!(["n", "r", "w"].map(|name| stale.declared.values.count(name)), [5, 3, 3]);
     let fresh = stale.trace.verdicts.iter().find(|verdict| verdict.name == "fresh").unwrap();
-    assert!(matches!(fresh.standing, PropertyStatus::Broken(..)));
+    assert!(matches!(fresh.status, VerdictStatus::Broken(..)));
 }
 
 #[test]

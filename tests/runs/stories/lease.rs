@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, PropertyStatus};
+use lesson::run::trace::{Announcement, VerdictStatus};
 use session::{Action, Session};
 use test_catalog::catalog;
 
@@ -180,7 +180,7 @@ fn a_node_takes_no_token_below_one_that_it_has_used() {
          600ms.crash.L~610ms.restart.L~0.delay.L-A.1.2.84s~1s.pause.A~3.35s.resume.A",
     );
     let mut verdicts = session.trace.verdicts.iter();
-    assert!(!verdicts.any(|it| matches!(it.standing, PropertyStatus::Broken(..))));
+    assert!(!verdicts.any(|it| matches!(it.status, VerdictStatus::Broken(..))));
 }
 
 #[test]

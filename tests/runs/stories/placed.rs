@@ -5,7 +5,7 @@ use super::oracle::Oracle;
 use super::{open, walk};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::storyboard::Part;
 use lesson::telling::ToldPart;
 use session::Session;
@@ -88,7 +88,7 @@ fn tells_turn(session: &Session, event: u32) -> bool {
 }
 
 fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
-    trace.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)))
+    trace.verdicts.iter().filter(|it| matches!(it.status, VerdictStatus::Broken(..)))
 }
 
 /// Returns the broken guarantees, and whether a request failed.
@@ -106,7 +106,7 @@ fn tells_other_outcome(session: &Session, own: &Session) -> bool {
         return shown_parts(session).any(|part| part.text.contains(phrase));
     }
     let from = match new {
-        Some(Verdict { standing: PropertyStatus::Broken(event, _), when: "always", .. }) => *event,
+        Some(Verdict { status: VerdictStatus::Broken(event, _), when: "always", .. }) => *event,
         _ => 0,
     };
     let usual: Vec<Vec<String>> = shown_parts(own).map(words).collect();

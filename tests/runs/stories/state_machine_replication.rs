@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use super::walk;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, FaultIntervalKind, PropertyStatus};
+use lesson::run::trace::{Announcement, FaultIntervalKind, VerdictStatus};
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -223,7 +223,7 @@ fn the_reason_for_having_no_leader_is_that_of_the_run() {
     ] {
         let trace = run(query);
         let verdict = trace.verdicts.iter().find(|it| it.name == "elected").unwrap();
-        let PropertyStatus::Broken(_, why) = &verdict.standing else { panic!("{query}") };
+        let VerdictStatus::Broken(_, why) = &verdict.status else { panic!("{query}") };
         let why_not = verdict.promised.as_ref().unwrap_err();
         assert!(why.contains(cause) && told(&trace, "ending")[0].contains(cause), "{query}: {why}");
         assert_eq!(why_not.contains(cause), is_built_in, "{query}: {why_not}");

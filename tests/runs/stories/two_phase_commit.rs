@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StoryPart};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, VerdictStatus};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -222,7 +222,7 @@ fn an_abort_that_a_crash_interrupts_still_has_its_reason() {
     for crash in ["444ms.crash.N1.1", "445ms.crash.N1"] {
         let trace = &open(&format!("protocol=three-phase&do=30ms.crash.C~{crash}")).trace;
         let verdict = trace.verdicts.iter().find(|it| it.name == "grounded").unwrap();
-        assert_eq!(verdict.standing, PropertyStatus::Held, "{crash}");
+        assert_eq!(verdict.status, VerdictStatus::Held, "{crash}");
     }
 }
 

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -16,8 +16,8 @@ pub const ORACLE: Oracle = Oracle {
     harms: &[("complete", WRONG), ("no_more", WRONG), ("exact", WRONG)],
     turns: |trace| {
         let counts = trace.verdicts.iter().filter(|it| ["complete", "no_more"].contains(&it.name));
-        let events = counts.filter_map(|it| match it.standing {
-            PropertyStatus::Broken(event, _) => Some(event),
+        let events = counts.filter_map(|it| match it.status {
+            VerdictStatus::Broken(event, _) => Some(event),
             _ => None,
         });
         events.collect()

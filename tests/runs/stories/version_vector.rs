@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle {
@@ -23,8 +23,8 @@ fn verdict<'t>(trace: &'t Trace, name: &str) -> &'t Verdict {
 }
 
 fn broken_at(trace: &Trace, name: &str) -> Option<u32> {
-    match verdict(trace, name).standing {
-        PropertyStatus::Broken(event, _) => Some(event),
+    match verdict(trace, name).status {
+        VerdictStatus::Broken(event, _) => Some(event),
         _ => None,
     }
 }
@@ -109,7 +109,7 @@ fn a_wrong_stock_is_blamed_on_the_write_that_was_overwritten() {
         let reason = verdict(&trace, name).promised.clone().unwrap_err();
         assert!(!reason.contains("person"), "{name}: {reason}");
     }
-    let PropertyStatus::Broken(_, why) = &verdict(&trace, "counted").standing else { panic!() };
+    let VerdictStatus::Broken(_, why) = &verdict(&trace, "counted").status else { panic!() };
     assert!(why.ends_with("A.1 was overwritten"), "{why}");
 }
 

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart};
+use lesson::run::trace::{RecordKind, StoryPart, VerdictStatus};
 use lesson::{AnyLesson, Kind, Param, Value, Values};
 use session::{Action, Guess, Session};
 use test_catalog::catalog;
@@ -102,7 +102,7 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
         let mut own = oracle.harms.iter().filter(|(name, _)| *name == verdict.name);
         let is_told = says(&trace.statements().violation(verdict.name, verdict.title))
             || own.any(|(_, words)| says(words));
-        if matches!(verdict.standing, PropertyStatus::Broken(..)) && !is_told {
+        if matches!(verdict.status, VerdictStatus::Broken(..)) && !is_told {
             missing.push(verdict.name.to_string());
         }
     }
@@ -112,8 +112,8 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
 /// Returns each broken guarantee that the story leaves out, for a pattern without an oracle.
 pub fn untold_violations(trace: &Trace) -> Vec<String> {
     let is_told = |event: u32| trace.parts.iter().any(|part| part.at >= Some(event));
-    let untold = trace.verdicts.iter().filter(|verdict| match verdict.standing {
-        PropertyStatus::Broken(event, _) => !is_told(event),
+    let untold = trace.verdicts.iter().filter(|verdict| match verdict.status {
+        VerdictStatus::Broken(event, _) => !is_told(event),
         _ => false,
     });
     untold.map(|verdict| format!("the story ends before {} breaks", verdict.name)).collect()

@@ -10,7 +10,7 @@
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
 use sim::protocol::{judged, promised};
 use sim::{
-    Checker, Context, DeliveryMode, Explored, Input, NodeId, Property, Protocol, Role, Scope,
+    Checker, Context, DeliveryMode, Explored, GuaranteeCheck, Input, NodeId, Protocol, Role, Scope,
     SortedSet, Span, Symmetry, When, World,
 };
 use std::convert::Infallible;
@@ -97,17 +97,17 @@ impl Protocol for TwoPhase {
         })
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        let property = |name, when, holds| {
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>> {
+        let guarantee = |name, when, holds| {
             let scope = Scope::World;
-            Property { name, about: "", when, scope, promised, holds, judged }
+            GuaranteeCheck { name, about: "", when, scope, promised, holds, judged }
         };
         vec![
-            property("consistent", When::Always, |_, world| to_result(is_consistent(rms(world)))),
-            property("all commit", When::Sometimes, |_, world| {
+            guarantee("consistent", When::Always, |_, world| to_result(is_consistent(rms(world)))),
+            guarantee("all commit", When::Sometimes, |_, world| {
                 to_result(rms(world).all(|rm| rm == Rm::Committed))
             }),
-            property("all abort", When::Sometimes, |_, world| {
+            guarantee("all abort", When::Sometimes, |_, world| {
                 to_result(rms(world).all(|rm| rm == Rm::Aborted))
             }),
         ]
@@ -175,7 +175,7 @@ fn rms(world: &World<TwoPhase>) -> impl Iterator<Item = Rm> + Clone {
     })
 }
 
-/// Converts `holds` to a property result. The error has no message, to avoid formatting one in
+/// Converts `holds` to a guarantee result. The error has no message, to avoid formatting one in
 /// every state.
 fn to_result(holds: bool) -> Result<(), String> {
     if holds { Ok(()) } else { Err(String::new()) }

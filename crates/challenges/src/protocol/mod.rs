@@ -22,7 +22,9 @@ use crate::history::History;
 use script::{Error, ErrorKind, Outline, Program};
 use sim::fault::Disturbance;
 use sim::fingerprint::fingerprint;
-use sim::{Context, Fault, Input, NodeId, PendingActivity, Property, Protocol, Role, Span, Time};
+use sim::{
+    Context, Fault, GuaranteeCheck, Input, NodeId, PendingActivity, Protocol, Role, Span, Time,
+};
 use std::rc::Rc;
 
 /// The time that a message takes.
@@ -147,8 +149,8 @@ impl Protocol for Scripted {
         }
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
-        guarantees::properties(self.challenge)
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>> {
+        guarantees::guarantee_checks(self.challenge)
     }
 
     fn background(&self, activity: PendingActivity<'_, Self>) -> bool {

@@ -5,7 +5,7 @@ use super::{SceneContext, client};
 use crate::protocol::{HOP, Message};
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Track};
-use lesson::run::trace::{Ending, PropertyStatus};
+use lesson::run::trace::{Ending, VerdictStatus};
 use sim::NodeId;
 
 /// The part of each end of a track that a message skips, so that it has room for its label from the
@@ -66,12 +66,11 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let (challenge, trace) = (ctx.challenge, ctx.shot.trace);
     let is_wrong = |id: u32| {
         let message = &trace.messages[id as usize];
-        let breaks = |standing: &PropertyStatus| match standing {
-            PropertyStatus::Broken(event, _) => message.ending == Ending::Arrived(*event),
+        let breaks = |status: &VerdictStatus| match status {
+            VerdictStatus::Broken(event, _) => message.ending == Ending::Arrived(*event),
             _ => false,
         };
-        !challenge.is_server(message.name.to)
-            && trace.verdicts.iter().any(|it| breaks(&it.standing))
+        !challenge.is_server(message.name.to) && trace.verdicts.iter().any(|it| breaks(&it.status))
     };
     let flights = ctx.shot.flights();
     let shows_wrong = ctx.violation.is_some() && flights.iter().any(|(it, _)| is_wrong(it.id));

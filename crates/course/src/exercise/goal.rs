@@ -13,7 +13,7 @@
 
 use super::attempt::Outcome;
 use lesson::metric::format_number;
-use lesson::run::trace::{PropertyStatus, Trace, Verdict};
+use lesson::run::trace::{Trace, Verdict, VerdictStatus};
 use lesson::statement::Statements;
 use std::fmt;
 
@@ -131,15 +131,15 @@ fn check_guarantee(
 /// Returns why a `break` goal is not reached.
 fn why_not_broken(verdict: &Verdict, statements: Statements) -> Option<String> {
     let title = verdict.title;
-    Some(match (&verdict.standing, statements.absent(verdict.name)) {
-        (PropertyStatus::Broken(..), _) => return None,
-        (PropertyStatus::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
-        (PropertyStatus::Reached(_) | PropertyStatus::NeverReached, _) => {
+    Some(match (&verdict.status, statements.absent(verdict.name)) {
+        (VerdictStatus::Broken(..), _) => return None,
+        (VerdictStatus::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
+        (VerdictStatus::Reached(_) | VerdictStatus::NeverReached, _) => {
             format!("the goal names something that no run can break (“{title}”)")
         }
-        (PropertyStatus::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
-        (PropertyStatus::Held, Some(absent)) => format!("{absent} yet"),
-        (PropertyStatus::Held, None) => {
+        (VerdictStatus::Held, Some(absent)) if verdict.when == "finally" => absent.to_string(),
+        (VerdictStatus::Held, Some(absent)) => format!("{absent} yet"),
+        (VerdictStatus::Held, None) => {
             format!("the guarantee has not been broken yet (“{title}”)")
         }
     })
@@ -153,17 +153,17 @@ fn why_not_kept(verdict: &Verdict, statements: Statements) -> Option<String> {
             fact.map_or_else(|| format!("this run meets the goal (“{title}”)"), String::from);
         verdict.promised.is_err().then(|| format!("{fact}, but that is not guaranteed here"))
     };
-    match &verdict.standing {
-        PropertyStatus::Broken(_, why) => {
+    match &verdict.status {
+        VerdictStatus::Broken(_, why) => {
             Some(format!("{}: {why}", statements.violation(name, title)))
         }
-        PropertyStatus::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
-        PropertyStatus::NeverReached => Some(match statements.absent(name) {
+        VerdictStatus::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
+        VerdictStatus::NeverReached => Some(match statements.absent(name) {
             Some(absent) => format!("{absent} yet"),
             None => format!("the goal has not been reached yet (“{title}”)"),
         }),
-        PropertyStatus::Reached(_) => by_chance(statements.happened(name)),
-        PropertyStatus::Held => by_chance(statements.absent(name)),
+        VerdictStatus::Reached(_) => by_chance(statements.happened(name)),
+        VerdictStatus::Held => by_chance(statements.absent(name)),
     }
 }
 

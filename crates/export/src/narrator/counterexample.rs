@@ -8,7 +8,7 @@ use super::unrepaired::UNREPAIRED;
 use super::{faults, part};
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart, Trace, Verdict};
+use lesson::run::trace::{RecordKind, StoryPart, Trace, Verdict, VerdictStatus};
 use lesson::telling::label;
 use sim::sorted::sort_by_key;
 
@@ -40,8 +40,8 @@ pub fn counterexample(
     causes: &[Cause],
     harm: Option<&Verdict>,
 ) -> Vec<StoryPart> {
-    let last = match &verdict.standing {
-        PropertyStatus::Broken(event, why) => failure(trace, *event, why, causes),
+    let last = match &verdict.status {
+        VerdictStatus::Broken(event, why) => failure(trace, *event, why, causes),
         _ => {
             let own = trace.parts.iter().find(|it| it.name == ENDING && it.at.is_some());
             own.cloned().unwrap_or_else(|| ending(trace))
@@ -140,7 +140,7 @@ fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> StoryPart 
 }
 
 fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<StoryPart> {
-    let PropertyStatus::Broken(event, why) = &harm.standing else { return None };
+    let VerdictStatus::Broken(event, why) = &harm.status else { return None };
     let text = format!("{}. {}.", trace.statements().headline(harm), capitalize(why));
     Some(part("found-harm", "The harm that follows", text, *event))
 }

@@ -4,7 +4,7 @@
 use super::part;
 use lesson::kit::words::pluralize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{PropertyStatus, RecordKind, StoryPart, Trace};
+use lesson::run::trace::{RecordKind, StoryPart, Trace, VerdictStatus};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
 
@@ -62,14 +62,14 @@ fn deferred_requests(trace: &Trace) -> Option<String> {
 
 fn verdicts(trace: &Trace) -> Vec<String> {
     let all = trace.verdicts.iter();
-    let broken = all.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+    let broken = all.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
     let mut sentences: Vec<String> =
         broken.map(|verdict| format!("{}.", trace.statements().headline(verdict))).collect();
     if sentences.is_empty() {
         sentences.push("No guarantee was broken in this run.".to_string());
     }
     for verdict in &trace.verdicts {
-        if let PropertyStatus::Unjudged(why) = &verdict.standing {
+        if let VerdictStatus::Unjudged(why) = &verdict.status {
             sentences.push(format!("“{}” is not judged: {why}.", verdict.title));
         }
     }

@@ -6,7 +6,7 @@ use super::{is_narrated, part};
 use lesson::inspect::Tone;
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{Announcement, PropertyStatus, Record, RecordKind, StoryPart, Trace};
+use lesson::run::trace::{Announcement, Record, RecordKind, StoryPart, Trace, VerdictStatus};
 
 const GOES_WRONG: &str = "Something goes wrong";
 
@@ -64,7 +64,7 @@ fn flagged_notes(trace: &Trace) -> Vec<StoryPart> {
 /// A guarantee about the end of the run is left to the ending.
 fn add_violations(trace: &Trace, parts: &mut Vec<StoryPart>) {
     for verdict in trace.verdicts.iter().filter(|it| it.when != "finally") {
-        let PropertyStatus::Broken(event, why) = &verdict.standing else { continue };
+        let VerdictStatus::Broken(event, why) = &verdict.status else { continue };
         let told = part_at(trace, parts, *event, "violation", GOES_WRONG);
         told.text += &format!(" {}.", capitalize(why));
     }

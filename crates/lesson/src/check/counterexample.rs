@@ -1,5 +1,5 @@
 //! Converts a model checker's counterexample into a link that replays it in the simulator. Tries
-//! several timings and seeds until the link's run violates the property.
+//! several timings and seeds until the link's run violates the guarantee.
 //!
 //! A counterexample is a path: a sequence of moves, such as issuing a command or delivering a
 //! message. A path says only in which order things happen. A link must say when they happen, with a
@@ -34,11 +34,11 @@
 //!
 //! Messages are known only once they are sent, so the link is built one move at a time. To add a
 //! delivery, the builder runs the link so far, finds the message, and sets its arrival time. The
-//! finished link is returned only if its run violates the checked property.
+//! finished link is returned only if its run violates the checked guarantee.
 
 use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage};
-use crate::run::trace::{Actor, PropertyStatus, RecordKind, Verdict};
+use crate::run::trace::{Actor, RecordKind, Verdict, VerdictStatus};
 use sim::fault::{Fault, MessageName};
 use sim::protocol::Protocol;
 use sim::search::Move;
@@ -155,7 +155,7 @@ fn slowdown(kind: RecordKind) -> (&'static str, [&'static str; 2]) {
 enum EarlyPolicy {
     /// Postpone them, so that the run follows the path exactly.
     Postpone,
-    /// Let them happen. The run may still violate the property.
+    /// Let them happen. The run may still violate the guarantee.
     Allow,
 }
 
@@ -164,19 +164,19 @@ enum EarlyPolicy {
 const SEEDS: std::ops::RangeInclusive<u32> = 1..=8;
 
 /// Candidate durations of one move, in microseconds. They are tried from the longest down, until
-/// one gives a run that violates the property.
+/// one gives a run that violates the guarantee.
 const STEPS_US: [u64; 4] = [10_000, 5_000, 2_000, 1_000];
 /// Candidate durations of one move in a path from the timed checker, in microseconds.
 const TIMED_STEPS_US: [u64; 2] = [100, 10];
 
-/// Builds a link whose run follows `path` and violates `property`. Returns the link, the index of
+/// Builds a link whose run follows `path` and violates `guarantee`. Returns the link, the index of
 /// the violating event and a description of the violation, or `None` if no such link is found.
 pub(crate) fn build_link(
     runner: &dyn LinkRunner,
     base: &Link,
     commands: &[&str],
     path: &[LinkMove],
-    property: &str,
+    guarantee: &str,
 ) -> Option<(Link, u32, String)> {
     let is_timed = path.iter().any(|mv| matches!(mv, LinkMove::Tick(_)));
     let steps = if is_timed { &TIMED_STEPS_US[..] } else { &STEPS_US };
@@ -201,7 +201,7 @@ pub(crate) fn build_link(
             ticks: None,
             step_us,
         };
-        try_path(builder, commands, path, property)
+        try_path(builder, commands, path, guarantee)
     })
 }
 
@@ -209,7 +209,7 @@ fn try_path(
     mut builder: LinkBuilder<'_>,
     commands: &[&str],
     path: &[LinkMove],
-    property: &str,
+    guarantee: &str,
 ) -> Option<(Link, u32, String)> {
     let mut commands = commands.iter();
     for mv in path {
@@ -221,9 +221,9 @@ fn try_path(
     }
     let link = builder.finish();
     let verdicts = builder.runner.verdicts(&link);
-    let verdict = verdicts.into_iter().find(|verdict| verdict.name == property)?;
-    match verdict.standing {
-        PropertyStatus::Broken(event, why) => Some((link, event, why)),
+    let verdict = verdicts.into_iter().find(|verdict| verdict.name == guarantee)?;
+    match verdict.status {
+        VerdictStatus::Broken(event, why) => Some((link, event, why)),
         _ => None,
     }
 }

@@ -34,15 +34,16 @@ pub(super) struct Plan<L: Lesson> {
 ///
 /// # Panics
 ///
-/// If the settings or commands are invalid, or the property does not exist. That is a bug in the
+/// If the settings or commands are invalid, or the guarantee does not exist. That is a bug in the
 /// pattern's declaration, which any test that runs the check finds.
 pub(super) fn plan<L: Lesson>(check: &Check) -> Plan<L> {
     let base = Link::parse(&format!("{}?{}", L::about().name, check.params));
     let (values, complaints) = L::params().resolve(&base.params);
     assert_eq!(complaints, [], "{}", check.title);
     let lesson = L::new(&values);
-    let has_property = lesson.properties().iter().any(|property| property.name == check.property);
-    assert!(has_property, "{}: no property is called “{}”", check.title, check.property);
+    let has_guarantee =
+        lesson.guarantee_checks().iter().any(|guarantee| guarantee.name == check.guarantee);
+    assert!(has_guarantee, "{}: no property is called “{}”", check.title, check.guarantee);
     let cast = crate::run::recorder::cast(&lesson);
     let command = |text: &&str| match intervention::parse(&lesson, &cast, &format!("0.{text}")) {
         Ok((_, Intervention::Command(node, command))) => (node, command),

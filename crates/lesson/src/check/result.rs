@@ -26,15 +26,15 @@ pub struct Checked {
 /// The result of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub enum CheckResult {
-    /// The property holds in every execution within the bounds.
+    /// The guarantee holds in every execution within the bounds.
     Holds,
     /// The search reached its state limit without finding a violation.
     TooMany,
-    /// The property is violated.
+    /// The guarantee is violated.
     Broken(Box<Counterexample>),
 }
 
-/// The shortest execution that violates a property.
+/// The shortest execution that violates a guarantee.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 pub struct Counterexample {
     /// A description of the violation.
@@ -55,7 +55,7 @@ impl<L: Lesson> Plan<L> {
             violation.path.iter().map(|mv| self.link_move(mv)).collect();
         let commands = self.check.commands;
         let moves = violation.path.iter().map(|mv| mv.describe(&self.lesson)).collect();
-        let found = build_link(self, &self.base, commands, &link_moves, violation.property);
+        let found = build_link(self, &self.base, commands, &link_moves, violation.guarantee);
         let (run, why) = match found {
             // Prefer the violation text from the simulated run, which includes times. The checker's
             // text does not.

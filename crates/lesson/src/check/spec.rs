@@ -4,7 +4,7 @@
 use sim::checker::DeliveryMode;
 use sim::time::Span;
 
-/// A bounded model check of one property.
+/// A bounded model check of one guarantee.
 #[derive(Copy, Clone, Debug)]
 pub struct Check {
     /// The stable id, which `model_checks!` sets. It is empty for a check outside a pattern's list,
@@ -19,8 +19,8 @@ pub struct Check {
     pub commands: &'static [&'static str],
     /// The initial state and the fault budget.
     pub bounds: Bounds,
-    /// The name of the property to check.
-    pub property: &'static str,
+    /// The name of the guarantee to check.
+    pub guarantee: &'static str,
     /// The expected result.
     pub expected: Expected,
 }
@@ -92,7 +92,7 @@ impl Bounds {
 /// The expected result of a check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Expected {
-    /// The property holds in every execution, and the search visits this many distinct states.
+    /// The guarantee holds in every execution, and the search visits this many distinct states.
     Holds(u32),
     /// The shortest counterexample has this many moves, including those of the opening.
     Breaks(usize),

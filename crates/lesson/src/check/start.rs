@@ -14,7 +14,7 @@ use sim::timed_checker::TimedChecker;
 ///
 /// # Panics
 ///
-/// If the check is timed, or its settings, commands or property are invalid. To get an invalid
+/// If the check is timed, or its settings, commands or guarantee are invalid. To get an invalid
 /// command's error without a panic, use [`describe_commands`](super::describe_commands).
 pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let plan = plan::<L>(check);
@@ -36,7 +36,7 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
         states_max: STATES_MAX,
         ..Checker::new(plan.lesson.clone(), plan.commands.clone())
     };
-    plan.begin(checker.reduced_search(&[check.property]))
+    plan.begin(checker.reduced_search(&[check.guarantee]))
 }
 
 /// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
@@ -65,7 +65,7 @@ pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
         states_max: STATES_MAX,
         ..TimedChecker::new(plan.lesson.clone(), plan.commands.clone())
     };
-    plan.begin(Search::new(Memoized::new(checker), &[check.property]))
+    plan.begin(Search::new(Memoized::new(checker), &[check.guarantee]))
 }
 
 struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {

@@ -13,7 +13,7 @@
 //! outcomes, so that a case that the run leaves open is never reported as success.
 
 use sim::protocol::{judged, promised};
-use sim::{Property, Protocol, Scope, When, World};
+use sim::{GuaranteeCheck, Protocol, Scope, When, World};
 
 /// `Ok`, or the reason that a guarantee is broken or not promised.
 pub type Finding = Result<(), String>;
@@ -37,7 +37,7 @@ pub enum Unmet {
 pub type FinalFinding = Result<(), Unmet>;
 
 impl Unmet {
-    /// Converts `finding` to the result of `Property::holds`.
+    /// Converts `finding` to the result of `GuaranteeCheck::holds`.
     pub fn holds(finding: FinalFinding) -> Result<(), String> {
         match finding {
             Err(Unmet::Broken(why)) => Err(why),
@@ -45,7 +45,7 @@ impl Unmet {
         }
     }
 
-    /// Converts `finding` to the result of `Property::judged`.
+    /// Converts `finding` to the result of `GuaranteeCheck::judged`.
     pub fn judged(finding: FinalFinding) -> Result<(), String> {
         match finding {
             Err(Unmet::NotJudged(why)) => Err(why),
@@ -57,7 +57,8 @@ impl Unmet {
 /// Creates a guarantee that is checked at the end of a run, from its id and a function that takes
 /// the protocol and the world and returns a [`FinalFinding`].
 ///
-/// This is a macro because `Property` holds function pointers, which cannot capture the function.
+/// This is a macro because `GuaranteeCheck` holds function pointers, which cannot capture the
+/// function.
 #[macro_export]
 macro_rules! final_guarantee {
     ($id:expr, $check:path) => {{
@@ -76,6 +77,6 @@ pub fn guarantee<P: Protocol>(
     id: &'static str,
     when: When,
     holds: fn(&P, &World<P>) -> Result<(), String>,
-) -> Property<P> {
-    Property { name: id, about: "", when, scope: Scope::World, promised, holds, judged }
+) -> GuaranteeCheck<P> {
+    GuaranteeCheck { name: id, about: "", when, scope: Scope::World, promised, holds, judged }
 }

@@ -14,32 +14,32 @@ pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
 /// The user commands of a check. Each is issued once, in this order, at any moment.
 pub type Commands = &'static [&'static str];
 
-/// Creates a model check that expects the guarantee `property` to hold in every interleaving, and
+/// Creates a model check that expects the guarantee `guarantee` to hold in every interleaving, and
 /// expects the search to visit `states` distinct states.
 pub const fn holds(
     title: &'static str,
     params: &'static str,
     commands: Commands,
     bounds: Bounds,
-    property: &'static str,
+    guarantee: &'static str,
     states: u32,
 ) -> Check {
     let expected = Expected::Holds(states);
-    Check { id: "", title, params, commands, bounds, property, expected }
+    Check { id: "", title, params, commands, bounds, guarantee, expected }
 }
 
-/// Creates a model check that expects the guarantee `property` to be violated, and expects the
+/// Creates a model check that expects the guarantee `guarantee` to be violated, and expects the
 /// shortest counterexample to have `moves` steps.
 pub const fn breaks(
     title: &'static str,
     params: &'static str,
     commands: Commands,
     bounds: Bounds,
-    property: &'static str,
+    guarantee: &'static str,
     moves: usize,
 ) -> Check {
     let expected = Expected::Breaks(moves);
-    Check { id: "", title, params, commands, bounds, property, expected }
+    Check { id: "", title, params, commands, bounds, guarantee, expected }
 }
 
 /// Creates the check that finds the shortest counterexample when a rule is switched off.
@@ -47,8 +47,8 @@ pub const fn shortest(
     params: &'static str,
     commands: Commands,
     bounds: Bounds,
-    property: &'static str,
+    guarantee: &'static str,
     moves: usize,
 ) -> Option<Check> {
-    Some(breaks("The shortest run that breaks it", params, commands, bounds, property, moves))
+    Some(breaks("The shortest run that breaks it", params, commands, bounds, guarantee, moves))
 }

@@ -664,7 +664,7 @@ pub trait Lesson: Protocol {
 
     /// Explains why the invariant `property` is broken if the run ends in `world`, although it held
     /// for as long as unfinished work could still finish.
-    fn violation_at_end(&self, _world: &World<Self>, _property: &'static str) -> Option<String> {
+    fn violation_at_end(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
         None
     }
 

@@ -30,7 +30,7 @@ impl Metric {
 pub struct Measured {
     /// The pattern's metrics.
     pub metrics: Vec<Metric>,
-    /// One verdict for each property.
+    /// One verdict for each guarantee.
     pub verdicts: Vec<Verdict>,
     /// The reason that the run ended.
     pub end: End,

@@ -34,13 +34,13 @@ pub struct AlternateAnswer {
 /// The wording for the ids of a pattern's guarantees and story parts.
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Phrases {
-    /// The guarantees, each with a description. The id is the property's name.
+    /// The guarantees, each with a description. The id is the guarantee's name.
     pub guarantees: &'static [Phrase],
     /// The story's parts, each with the text that is shown if the part does not occur. A part's id
     /// is the `title` field of its [`Beat`](super::Beat).
     pub parts: &'static [Phrase],
     /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty,
-    /// [`Property`](sim::Property) values must use the exported name instead of the id.
+    /// [`GuaranteeCheck`](sim::GuaranteeCheck) values must use the exported name instead of the id.
     pub exported: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub alternate_answers: &'static [AlternateAnswer],

@@ -37,8 +37,8 @@ pub struct Statement {
 
 /// Declares the statements for the guarantee with this id.
 ///
-/// `happened` describes a violation. A "sometimes" property asks that some state is reached, so for
-/// such a property `happened` describes that state.
+/// `happened` describes a violation. A "sometimes" guarantee asks that some state is reached, so
+/// for such a guarantee `happened` describes that state.
 ///
 /// `absent` is the negation of `happened`. It must still read well with "yet" appended, unless the
 /// guarantee is checked only at the end of a run.

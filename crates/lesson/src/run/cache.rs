@@ -74,7 +74,7 @@ impl Trace {
         })
     }
 
-    /// Returns, in order, the events at which a fault is injected or repaired, or a property is
+    /// Returns, in order, the events at which a fault is injected or repaired, or a guarantee is
     /// first violated.
     pub fn faults_and_violations(&self) -> &[u32] {
         self.cache.faults_and_violations.get_or_init(|| {

@@ -81,7 +81,7 @@ pub(crate) struct Corrections {
     pub(crate) earlier_length: Option<u32>,
 }
 
-/// The properties of an event that the digest hashes.
+/// The guarantees of an event that the digest hashes.
 pub(crate) struct EventFacts<'m> {
     pub(crate) time: Time,
     pub(crate) kind: RecordKind,

@@ -8,7 +8,7 @@
 //! complete.
 //!
 //! The recorder also calls synchronous functions, which cannot yield: protocol steps, captions and
-//! property checks. If such a function has much work to do, it does the work through [`in_slices`]
+//! guarantee checks. If such a function has much work to do, it does the work through [`in_slices`]
 //! and memoizes its progress. Each attempt gets a limited budget of work, and the function returns
 //! early when that budget runs out. [`retry_until_complete`] then discards the result, yields, and
 //! calls the function again.

@@ -2,7 +2,7 @@
 //! messages, and copying thousands of them would delay each action. So a new trace takes them over
 //! from a trace that is no longer shown, and adds only the newer ones.
 
-use super::trace::{Message, PropertyStatus, Record, Trace};
+use super::trace::{Message, Record, Trace, VerdictStatus};
 use std::rc::Rc;
 
 /// The first events and messages of a run. A message's fate may be outdated.
@@ -27,7 +27,7 @@ impl Past {
         let Some(live) = trace.live.take() else { return Past::default() };
         // The new trace marks its own violations.
         for verdict in &trace.verdicts {
-            if let PropertyStatus::Broken(event, _) = verdict.standing {
+            if let VerdictStatus::Broken(event, _) = verdict.status {
                 trace.records[event as usize].breaks.clear();
             }
         }

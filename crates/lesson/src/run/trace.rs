@@ -8,7 +8,7 @@ use super::imported::ImportedData;
 pub use super::intervals::StateInterval;
 pub use super::stage::Stage;
 use super::titles::Titles;
-pub use super::verdict::{PropertyStatus, Verdict};
+pub use super::verdict::{Verdict, VerdictStatus};
 pub use crate::lesson::MessageRole;
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::Chart;
@@ -107,7 +107,7 @@ pub struct Record {
     pub intervention: Option<u32>,
     /// The pseudocode lines that the step reached, including disabled ones.
     pub lines: Lines,
-    /// The properties first violated at this event, as indexes into [`Trace::verdicts`].
+    /// The guarantees first violated at this event, as indexes into [`Trace::verdicts`].
     pub breaks: Vec<u32>,
     /// Digest of this and every earlier event.
     pub chain: u64,
@@ -281,7 +281,7 @@ pub struct Trace {
     pub state_intervals: Vec<StateInterval>,
     /// The story's parts: those that occurred, in event order, then those that did not.
     pub parts: Vec<StoryPart>,
-    /// The verdict of every property.
+    /// The verdict of every guarantee.
     pub verdicts: Vec<Verdict>,
     /// All interventions: those from the link, followed by the script's lines.
     pub interventions: Vec<PlannedIntervention>,

@@ -20,7 +20,7 @@ fn runs() -> Vec<(Link, Trace)> {
 }
 
 /// Removes the parts of a trace that only the pattern can provide and that no export contains:
-/// badges, flags, bars, violated properties and the settings of the nodes' own clocks.
+/// badges, flags, bars, violated guarantees and the settings of the nodes' own clocks.
 fn without_pattern_details(mut trace: Trace) -> Trace {
     trace.state_intervals.clear();
     trace.dials = ClockHistory::default();

@@ -76,7 +76,7 @@ pub struct SurveyRow {
     pub done: u32,
     /// All measured values, by metric.
     pub samples: SortedMap<&'static str, Sample>,
-    /// Maps the title of each broken property to the number of runs that broke it and the lowest
+    /// Maps the title of each broken guarantee to the number of runs that broke it and the lowest
     /// seed among those runs.
     pub broken: SortedMap<&'static str, (u32, u32)>,
     /// The theoretical predictions. Empty before the first run.

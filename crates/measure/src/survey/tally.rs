@@ -5,7 +5,7 @@
 use super::{Sample, SurveyRow};
 use lesson::kit::trade_offs::Source;
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{AnyLesson, Measured, Theory};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
@@ -21,7 +21,7 @@ pub struct Tally {
     /// The inclusive range of seeds that were run.
     pub seeds: (u32, u32),
     measures: Vec<Measure>,
-    /// For each broken property: its title, the number of runs that broke it, and the first seed
+    /// For each broken guarantee: its title, the number of runs that broke it, and the first seed
     /// that did.
     broken: Vec<(Name, u32, u32)>,
     /// The theoretical predictions, each as (metric, mean as `f64` bits, formula name). They can be
@@ -116,7 +116,7 @@ impl Tally {
             self.push(metric.name, || (metric.name.into(), metric.label.into()), seed, value);
         }
         let broken =
-            run.verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+            run.verdicts.iter().filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         for verdict in broken {
             match self.broken.iter_mut().find(|(title, ..)| *title == verdict.title) {
                 Some((_, count, _)) => *count += 1,

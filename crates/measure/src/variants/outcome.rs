@@ -6,7 +6,7 @@ use super::{Cell, Topic};
 use export::json::end_word;
 use lesson::link::Link;
 use lesson::link::intervention::{self, AnyIntervention};
-use lesson::run::trace::{PlannedIntervention, PropertyStatus, Source, Trace, Verdict};
+use lesson::run::trace::{PlannedIntervention, Source, Trace, Verdict, VerdictStatus};
 use lesson::{Tone, format_number};
 use serde::{Deserialize, Serialize};
 use sim::time::NodeId;
@@ -67,12 +67,12 @@ impl Outcome {
 /// Returns the cell for a guarantee's final verdict. Adds "not guaranteed" if the pattern does not
 /// promise that guarantee for this run.
 fn verdict_cell(verdict: &Verdict) -> Cell {
-    let (word, tone, event) = match &verdict.standing {
-        PropertyStatus::Held => ("holds", Tone::Good, None),
-        PropertyStatus::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
-        PropertyStatus::Reached(event) => ("reached", Tone::Good, Some(*event)),
-        PropertyStatus::NeverReached => ("not reached", Tone::Plain, None),
-        PropertyStatus::Unjudged(_) => ("not judged", Tone::Plain, None),
+    let (word, tone, event) = match &verdict.status {
+        VerdictStatus::Held => ("holds", Tone::Good, None),
+        VerdictStatus::Broken(event, _) => ("broken", Tone::Bad, Some(*event)),
+        VerdictStatus::Reached(event) => ("reached", Tone::Good, Some(*event)),
+        VerdictStatus::NeverReached => ("not reached", Tone::Plain, None),
+        VerdictStatus::Unjudged(_) => ("not judged", Tone::Plain, None),
     };
     let promised = if verdict.promised.is_ok() { "" } else { ", not guaranteed" };
     Cell { text: format!("{word}{promised}"), tone, event }

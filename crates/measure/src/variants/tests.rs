@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::patterns::catalog;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 fn compared(query: &str, name: &str) -> Variants {
     let (catalog, link) = (catalog(), Link::parse(query));
@@ -75,7 +75,7 @@ fn every_column_is_the_run_of_its_link() {
             let first = cell_of(&format!("{} at the end", trace.cast[0].name));
             assert!(first.is_some_and(|(text, _)| text.starts_with(&badge)), "{first:?}");
             for verdict in &trace.verdicts {
-                if let PropertyStatus::Broken(event, _) = verdict.standing {
+                if let VerdictStatus::Broken(event, _) = verdict.status {
                     let line = lines.iter().find(|line| line.label == verdict.title);
                     let cell = line.and_then(|line| line.cells[at].as_ref()).expect("a verdict");
                     assert_eq!((cell.tone, cell.event), (Tone::Bad, Some(event)), "{cell:?}");

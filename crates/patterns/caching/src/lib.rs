@@ -125,8 +125,8 @@ impl Lesson for Caching {
         checks::measures::metrics(run)
     }
 
-    fn violation_at_end(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        checks::guarantees::violation_at_end(world, property)
+    fn violation_at_end(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+        checks::guarantees::violation_at_end(world, guarantee)
     }
 
     fn study() -> Study {

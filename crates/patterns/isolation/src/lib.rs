@@ -159,8 +159,8 @@ impl Lesson for Isolation {
         Release::V0_8
     }
 
-    fn violation_at_end(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        checks::guarantees::violation_at_end(world, property)
+    fn violation_at_end(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+        checks::guarantees::violation_at_end(world, guarantee)
     }
 
     fn failed_outcomes(&self, end: &Shot<'_, Self>) -> Vec<(u32, String)> {

@@ -9,7 +9,7 @@
 use crate::Session;
 use lesson::algorithm::Line;
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::{AnyLesson, Tone};
 use measure::variants::Outcome;
 
@@ -55,7 +55,7 @@ impl Blame {
     /// Plans the trial runs for the lines that are `off` in `session`. Plans none if the session's
     /// run breaks no guarantee.
     pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> Blame {
-        let is_broken = |verdict: &Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+        let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
         if !session.trace.verdicts.iter().any(is_broken) {
             return Blame::default();
         }
@@ -126,7 +126,7 @@ impl Blame {
     /// Prefers a guarantee that would hold with this line on. Next, prefers the one that the line
     /// exists to protect. Any other is shown only if no other rule is off.
     pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
-        let broken = verdicts.iter().filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
+        let broken = verdicts.iter().filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         let unexplained = broken.filter(|verdict| !self.is_bystander(line, verdict));
         let causes = unexplained.map(|verdict| (verdict, self.cause(line, verdict)));
         let ranked = causes.map(|it| ((it.1 != Cause::ThisRule, !protects(line, it.0)), it));

@@ -4,7 +4,7 @@
 
 use super::blame::Blame;
 use crate::Session;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::text::capitalize;
 
 /// The status icon beside a guarantee.
@@ -60,8 +60,8 @@ impl Session {
             return None;
         }
         let statements = self.trace.statements();
-        let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.standing {
-            PropertyStatus::Broken(event, why) if self.has_shown(*event) => {
+        let broken = self.trace.verdicts.iter().filter_map(|verdict| match &verdict.status {
+            VerdictStatus::Broken(event, why) if self.has_shown(*event) => {
                 Some((verdict, *event, why))
             }
             _ => None,
@@ -91,27 +91,27 @@ impl Session {
             Some(absent) => format!("{} yet", capitalize(absent)),
             None => fallback.to_string(),
         };
-        let (sign, text, event) = match (&verdict.standing, verdict.when) {
-            (PropertyStatus::Broken(event, why), _) if reached(*event) => {
+        let (sign, text, event) = match (&verdict.status, verdict.when) {
+            (VerdictStatus::Broken(event, why), _) if reached(*event) => {
                 (Sign::Broken, why.clone(), Some(*event))
             }
-            (PropertyStatus::Reached(event), _) if reached(*event) => {
+            (VerdictStatus::Reached(event), _) if reached(*event) => {
                 (Sign::Holds, happened("Reached"), Some(*event))
             }
             // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
             // is not a violation.
-            (PropertyStatus::NeverReached, _) if is_at_end => {
+            (VerdictStatus::NeverReached, _) if is_at_end => {
                 (Sign::Open, absent("Not in this run"), None)
             }
             (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
-            (PropertyStatus::Unjudged(why), _) if is_at_end => {
+            (VerdictStatus::Unjudged(why), _) if is_at_end => {
                 (Sign::Open, format!("This run cannot be judged: {why}"), None)
             }
-            (PropertyStatus::Held, "finally") if is_at_end => {
+            (VerdictStatus::Held, "finally") if is_at_end => {
                 (Sign::Holds, absent("Holds at the end"), None)
             }
             (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
-            (PropertyStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
+            (VerdictStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
             _ if is_at_end => (Sign::Holds, absent("Held at every event"), None),
             _ => (Sign::Holds, not_yet("Holds so far"), None),
         };

@@ -10,7 +10,7 @@ use lesson::kit::words::listed;
 use lesson::link::Link;
 use lesson::live::{FaultName, FeedItem, MODE, Style, is_live, shown_time};
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Source, Verdict};
+use lesson::run::trace::{Source, Verdict, VerdictStatus};
 use lesson::text::capitalize;
 use lesson::{AnyLesson, Group, Param};
 use sim::time::Time;
@@ -58,8 +58,8 @@ pub fn story_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Link> {
 
 /// Returns the time at which `trace` first breaks the guarantee `name`.
 pub(crate) fn violation_time(trace: &Trace, name: &str) -> Option<Time> {
-    match trace.verdicts.iter().find(|verdict| verdict.name == name)?.standing {
-        PropertyStatus::Broken(event, _) => Some(trace.record(event).time),
+    match trace.verdicts.iter().find(|verdict| verdict.name == name)?.status {
+        VerdictStatus::Broken(event, _) => Some(trace.record(event).time),
         _ => None,
     }
 }
@@ -173,7 +173,7 @@ impl Session {
                 && promised_by(lesson, &link).contains(&name);
             let trace = (is_rule || gains_promise).then(|| lesson.run(&link))?;
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name)?;
-            let holds = !matches!(verdict.standing, PropertyStatus::Broken(..));
+            let holds = !matches!(verdict.status, VerdictStatus::Broken(..));
             // A run that still has the excuse holds only by chance.
             let is_safe = holds && (is_rule || verdict.promised.is_ok());
             (is_safe && trace.complaints.is_empty())

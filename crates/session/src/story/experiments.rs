@@ -8,7 +8,7 @@ use export::narrator::is_about_faults;
 use lesson::link::Link;
 use lesson::narration::ENDING;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind, Source, StoryPart};
+use lesson::run::trace::{RecordKind, Source, StoryPart, VerdictStatus};
 use lesson::{AnyLesson, Experiment};
 
 /// The `at` value that opens an experiment just before its first stop.
@@ -92,9 +92,9 @@ impl Session {
     pub fn experiment_result(&self) -> Option<String> {
         self.experiment().filter(|_| self.cursor == self.trace.last())?;
         let (statements, verdicts) = (self.trace.statements(), self.trace.verdicts.iter());
-        let broken = verdicts.filter(|it| matches!(it.standing, PropertyStatus::Broken(..)));
-        let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.standing {
-            PropertyStatus::Unjudged(why) => Some((it.title, why)),
+        let broken = verdicts.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
+        let unjudged = self.trace.verdicts.iter().find_map(|it| match &it.status {
+            VerdictStatus::Unjudged(why) => Some((it.title, why)),
             _ => None,
         });
         Some(match (statements.most_important(broken), unjudged) {

@@ -7,7 +7,7 @@ use crate::Session;
 use crate::settings::change::REACH_MS;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind, Source};
+use lesson::run::trace::{RecordKind, Source, VerdictStatus};
 use lesson::text::capitalize;
 use sim::NodeId;
 use sim::time::Time;
@@ -41,8 +41,8 @@ impl OwnRun {
         let statements = traces[1].statements();
         let broken = |trace: &Trace, name: &str| {
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
-            match verdict.map(|verdict| &verdict.standing) {
-                Some(PropertyStatus::Broken(event, _)) => vec![*event],
+            match verdict.map(|verdict| &verdict.status) {
+                Some(VerdictStatus::Broken(event, _)) => vec![*event],
                 _ => Vec::new(),
             }
         };
@@ -146,7 +146,7 @@ impl OwnRun {
 
 fn is_judged(trace: &Trace, guarantee: &str) -> bool {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == guarantee);
-    verdict.is_some_and(|it| !matches!(it.standing, PropertyStatus::Unjudged(_)))
+    verdict.is_some_and(|it| !matches!(it.status, VerdictStatus::Unjudged(_)))
 }
 
 fn times(count: usize) -> String {

@@ -91,6 +91,6 @@ impl<P: Protocol> Move<P> {
 impl<P: Protocol> Display for Violation<P> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (count, ending) = (self.path.len(), if self.path.len() == 1 { "" } else { "s" });
-        write!(f, "{} is broken after {count} move{ending}: {}", self.property, self.why)
+        write!(f, "{} is broken after {count} move{ending}: {}", self.guarantee, self.why)
     }
 }

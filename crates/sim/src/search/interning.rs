@@ -7,7 +7,7 @@
 //!
 //! For example, a state with two nodes is stored as five ids, such as `[17, 4, 230, 51, 9]`. The
 //! first two are for the nodes. The third is for the history, which is the record that the checked
-//! properties read. The fourth is for the messages in flight. The last is for the counts of
+//! guarantees read. The fourth is for the messages in flight. The last is for the counts of
 //! commands and faults used so far.
 
 use std::hash::{Hash, Hasher};

@@ -4,7 +4,7 @@
 //! computed only once, and afterward looked up.
 //!
 //! A state consists of four kinds of parts, and each distinct part has an id. A *slot* is one
-//! node's state. The *history* is the record that the checked properties read. The *mail* is the
+//! node's state. The *history* is the record that the checked guarantees read. The *mail* is the
 //! messages in flight. The *rest* is everything else, such as the budget of faults.
 //!
 //! A *move* is one step from a state to the next. The cache has one table for each kind of part:

@@ -36,9 +36,9 @@ pub struct Finding {
     /// The id of the expanded state.
     pub parent: u32,
     /// The index of the violating successor, or `None` if the expanded state itself violates a
-    /// `Finally` property.
+    /// `Finally` guarantee.
     pub(super) successor: Option<u32>,
-    pub(super) property: &'static str,
+    pub(super) guarantee: &'static str,
     pub(super) why: String,
 }
 
@@ -61,7 +61,7 @@ pub enum Ending {
     Complete,
     /// The state limit was reached.
     Limit,
-    /// The state with this id violates a property.
+    /// The state with this id violates a guarantee.
     Violated(u32, Finding),
 }
 

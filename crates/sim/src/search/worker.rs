@@ -41,7 +41,7 @@ pub struct Worker<S: Space> {
 
 impl<S: Space> Worker<S> {
     /// Creates a worker from a new search. Returns `None` if the search has already expanded a
-    /// state, or if an initial state violates a property.
+    /// state, or if an initial state violates a guarantee.
     pub fn new(search: Search<S>) -> Option<Self> {
         (search.next == 0 && search.explored.violation.is_none()).then(|| Worker {
             positions: (0..search.index.len()).collect(),
@@ -78,7 +78,8 @@ impl<S: Space> Worker<S> {
         let position = self.replay(tree, id);
         let first = batch.candidates.len() as u32;
         let (next, is_quiescent) = self.follow(position);
-        let finding = |successor, (property, why)| Finding { parent: id, successor, property, why };
+        let finding =
+            |successor, (guarantee, why)| Finding { parent: id, successor, guarantee, why };
         let finally = is_quiescent
             .then(|| self.search.violated(When::Finally, Scope::World, position))
             .flatten();
@@ -98,8 +99,8 @@ impl<S: Space> Worker<S> {
         }
     }
 
-    /// Adds the successor `key` to `batch` if it may be new. If that successor violates a property,
-    /// returns the property and a description.
+    /// Adds the successor `key` to `batch` if it may be new. If that successor violates a
+    /// guarantee, returns the guarantee and a description.
     fn visit(
         &mut self,
         tree: &Tree,
@@ -194,17 +195,17 @@ impl<S: Space> Worker<S> {
         let complete = !matches!(ending, Ending::Limit);
         let violation = match ending {
             Ending::Complete | Ending::Limit => None,
-            Ending::Violated(id, Finding { property, why, .. }) => {
+            Ending::Violated(id, Finding { guarantee, why, .. }) => {
                 let root = origins(id).last().map_or(id, |origin| origin.parent);
                 let mut path: Vec<_> = origins(id).map(|it| self.move_of(tree, it)).collect();
                 path.extend(self.search.starts.get(&root).into_iter().flatten().rev().cloned());
                 path.reverse();
-                Some(Violation { property, why, path })
+                Some(Violation { guarantee, why, path })
             }
         };
         let (states, depth) = (tree.states(), origins(tree.states() - 1).count() as u32);
         // `reached` stays empty: no worker sees all states, and checks do not report `Sometimes`
-        // properties anyway.
+        // guarantees anyway.
         Explored { states, depth, complete, violation, reached: Vec::new() }
     }
 

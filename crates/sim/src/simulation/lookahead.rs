@@ -1,7 +1,7 @@
 //! The lookahead that keeps a run from ending while it can still make progress, and its bounds.
 //!
-//! Background activity never stops, so a run has to be cut off at some point. If a property that is
-//! checked at the end would be violated there, a copy of the simulation runs on. If the copy
+//! Background activity never stops, so a run has to be cut off at some point. If a guarantee that
+//! is checked at the end would be violated there, a copy of the simulation runs on. If the copy
 //! repairs the violation, the real run continues up to that moment. Otherwise it ends as planned,
 //! so a run that is stuck does not fill up with useless retries.
 //!
@@ -9,7 +9,7 @@
 //! has happened, so it includes the slowest timer and the most delayed message.
 
 use super::Simulation;
-use crate::protocol::{Property, Protocol, When};
+use crate::protocol::{GuaranteeCheck, Protocol, When};
 use crate::time::Time;
 
 const EVENTS_MAX: u32 = 20_000;
@@ -37,7 +37,7 @@ impl<P: Protocol> Simulation<'_, P> {
         u64::from(self.steps) + self.events_ahead
     }
 
-    /// Postpones the end of the run if that leaves fewer properties violated. `next` is the time of
+    /// Postpones the end of the run if that leaves fewer guarantees violated. `next` is the time of
     /// the next event. Returns whether the run continues.
     pub(super) fn extend(&mut self, next: Time) -> bool {
         let horizon = if self.runs_until_stuck {
@@ -57,14 +57,14 @@ impl<P: Protocol> Simulation<'_, P> {
         self.extended_after.get_or_insert(self.steps);
     }
 
-    /// Returns the first time up to `horizon` at which fewer properties are violated than now.
+    /// Returns the first time up to `horizon` at which fewer guarantees are violated than now.
     fn recovery_time(&mut self, horizon: Time) -> Option<Time> {
         let protocol = self.protocol;
-        let with_status = |property: Property<P>| {
-            let is_violated = (property.holds)(protocol, &self.world).is_err();
-            (property, is_violated)
+        let with_status = |guarantee: GuaranteeCheck<P>| {
+            let is_violated = (guarantee.holds)(protocol, &self.world).is_err();
+            (guarantee, is_violated)
         };
-        let watched: Vec<(Property<P>, bool)> = (protocol.properties().into_iter())
+        let watched: Vec<(GuaranteeCheck<P>, bool)> = (protocol.guarantee_checks().into_iter())
             .filter(|it| it.when == When::Finally && protocol.can_recover(it.name))
             .map(with_status)
             .collect();
@@ -75,9 +75,9 @@ impl<P: Protocol> Simulation<'_, P> {
         let mut fork = self.fork();
         let time = fork.run_until(horizon, |future| {
             // A violation that can merely no longer be judged has not been repaired.
-            let is_open = |(property, was_violated): &&(Property<P>, bool)| {
-                (property.holds)(protocol, &future.world).is_err()
-                    || *was_violated && (property.judged)(protocol, &future.world).is_err()
+            let is_open = |(guarantee, was_violated): &&(GuaranteeCheck<P>, bool)| {
+                (guarantee.holds)(protocol, &future.world).is_err()
+                    || *was_violated && (guarantee.judged)(protocol, &future.world).is_err()
             };
             watched.iter().filter(is_open).count() < violations
         });

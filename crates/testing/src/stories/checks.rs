@@ -5,7 +5,7 @@ use super::cases::grid;
 use super::{Asked, Subject, assert_none};
 use crate::wording::empty_clause;
 use lesson::draw::Room;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
 use session::Session;
 use view::stage;
@@ -159,7 +159,7 @@ impl Subject {
 
 /// Returns the titles of the guarantees that `ours` breaks, and `theirs` does not.
 pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static str> {
-    let is_broken = |verdict: &&Verdict| matches!(verdict.standing, PropertyStatus::Broken(..));
+    let is_broken = |verdict: &&Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
     let usual: Vec<&str> =
         theirs.trace.verdicts.iter().filter(is_broken).map(|it| it.name).collect();
     let broken = ours.trace.verdicts.iter().filter(is_broken);

@@ -1,7 +1,7 @@
 //! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, PropertyStatus, StateInterval};
+use lesson::run::trace::{Ending, FaultIntervalKind, Message, StateInterval, VerdictStatus};
 use sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
@@ -75,20 +75,20 @@ pub fn downtimes(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u3
     all.collect()
 }
 
-/// Returns the event at which a property was violated, if the reason satisfies `predicate`.
+/// Returns the event at which a guarantee was violated, if the reason satisfies `predicate`.
 pub fn violation(trace: &Trace, name: &str, predicate: impl Fn(&str) -> bool) -> Option<u32> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name).expect("a property");
-    match &verdict.standing {
-        PropertyStatus::Broken(event, why) if predicate(why) => Some(*event),
+    match &verdict.status {
+        VerdictStatus::Broken(event, why) if predicate(why) => Some(*event),
         _ => None,
     }
 }
 
-/// Returns the first violation of a guaranteed property whose kind satisfies `predicate`.
+/// Returns the first violation of a guaranteed guarantee whose kind satisfies `predicate`.
 pub fn first_violation(trace: &Trace, predicate: impl Fn(&str) -> bool) -> Option<u32> {
     let promised = trace.verdicts.iter().filter(|it| it.promised.is_ok() && predicate(it.when));
-    let broken = promised.filter_map(|verdict| match verdict.standing {
-        PropertyStatus::Broken(event, _) => Some(event),
+    let broken = promised.filter_map(|verdict| match verdict.status {
+        VerdictStatus::Broken(event, _) => Some(event),
         _ => None,
     });
     broken.min()

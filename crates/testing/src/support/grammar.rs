@@ -2,7 +2,7 @@
 //! "the only node have".
 
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 /// Singular forms of the nouns that follow counts in generated text. The check ignores all other
 /// words.
@@ -71,7 +71,7 @@ pub fn texts(trace: &Trace) -> Vec<String> {
     all.extend(trace.state_intervals.iter().map(|bar| bar.what.words.clone()));
     for verdict in &trace.verdicts {
         all.extend(verdict.promised.clone().err());
-        if let PropertyStatus::Broken(_, why) | PropertyStatus::Unjudged(why) = &verdict.standing {
+        if let VerdictStatus::Broken(_, why) | VerdictStatus::Unjudged(why) = &verdict.status {
             all.push(why.clone());
         }
     }

@@ -11,7 +11,7 @@ pub mod nemesis;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
-use lesson::run::trace::{Ending, PropertyStatus};
+use lesson::run::trace::{Ending, VerdictStatus};
 use lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use rand_pcg::Pcg32;
 use sim::random::{Random, Tag, below};
@@ -202,8 +202,8 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
 
 /// Describes the first guarantee that the run violated.
 pub fn violated_guarantee(trace: &Trace) -> Option<String> {
-    trace.verdicts.iter().find_map(|verdict| match (&verdict.promised, &verdict.standing) {
-        (Ok(()), PropertyStatus::Broken(event, why)) => {
+    trace.verdicts.iter().find_map(|verdict| match (&verdict.promised, &verdict.status) {
+        (Ok(()), VerdictStatus::Broken(event, why)) => {
             Some(format!("“{}” is broken at event {event}: {why}", verdict.name))
         }
         _ => None,

@@ -144,7 +144,7 @@ pub(super) fn has_flag(plot: &Plot<'_>, at: u32) -> bool {
     dense::is_emphasized(plot, at) || notes.iter().any(|note| note.flag.is_some())
 }
 
-/// Draws the markers of violated properties, and the chips and flags of the events for which
+/// Draws the markers of violated guarantees, and the chips and flags of the events for which
 /// `wanted` is true. The current and the selected event get the first choice of positions.
 pub(super) fn draw_labels(
     plot: &Plot<'_>,

@@ -8,7 +8,7 @@ use crate::shapes::{Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
 use lesson::run::trace::{
-    FaultIntervalKind, MessageRole, PropertyStatus, Record, RecordKind, Relation,
+    FaultIntervalKind, MessageRole, Record, RecordKind, Relation, VerdictStatus,
 };
 use sim::sorted::SortedMap;
 
@@ -142,7 +142,7 @@ fn marker(
     }
 }
 
-/// Draws a red line at event `at` if it is the first to violate some property. Otherwise returns
+/// Draws a red line at event `at` if it is the first to violate some guarantee. Otherwise returns
 /// `None`.
 pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     let record = plot.trace.record(at);
@@ -156,8 +156,8 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     };
     let describe = |number: &u32| {
         let verdict = plot.trace.verdicts.get(*number as usize)?;
-        let why = match &verdict.standing {
-            PropertyStatus::Broken(_, why) => why.as_str(),
+        let why = match &verdict.status {
+            VerdictStatus::Broken(_, why) => why.as_str(),
             _ => "",
         };
         Some(format!("broken at event {at}: {}. {why}", verdict.title))

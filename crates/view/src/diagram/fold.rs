@@ -200,7 +200,7 @@ pub fn active_nodes_within(
 }
 
 /// Whether event `at` is drawn individually. Events at a folded node are normally drawn as ticks in
-/// the band instead. The exceptions are the current event, the selected event, faults and property
+/// the band instead. The exceptions are the current event, the selected event, faults and guarantee
 /// violations.
 pub fn is_drawn_individually(plot: &Plot<'_>, at: u32) -> bool {
     let record = plot.trace.record(at);

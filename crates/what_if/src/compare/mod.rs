@@ -6,7 +6,7 @@ pub(crate) mod limit;
 mod run_end;
 
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::telling::{AnyStory, Harm, Outcome, Row};
 use run_end::{end_of_requests, is_open, postpone_final_state};
 
@@ -100,7 +100,7 @@ pub fn newly_broken<'t>(trace: &'t Trace, baseline: &Trace) -> Option<&'t Verdic
 }
 
 pub fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
-    trace.verdicts.iter().filter(|verdict| matches!(verdict.standing, PropertyStatus::Broken(..)))
+    trace.verdicts.iter().filter(|verdict| matches!(verdict.status, VerdictStatus::Broken(..)))
 }
 
 /// Returns the first event at which two runs differ, or `None` if they are identical.

@@ -59,7 +59,7 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
 /// For each guarantee that the goals ask to break, shows why it broke and a button that goes to
 /// that event.
 fn violations(panel: &Panel) -> Html {
-    use lesson::run::trace::PropertyStatus;
+    use lesson::run::trace::VerdictStatus;
     let goals = panel.session.exercise.iter().flat_map(|it| &it.goals);
     let names = goals.filter_map(|goal| match goal {
         exercise::Goal::Break(name) => Some(name.as_str()),
@@ -69,8 +69,8 @@ fn violations(panel: &Panel) -> Html {
         let mut all = panel.session.trace.verdicts.iter();
         let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
         let headline = panel.session.trace.statements().headline(verdict);
-        match &verdict.standing {
-            PropertyStatus::Broken(event, why) => Some((*event, headline, why.clone())),
+        match &verdict.status {
+            VerdictStatus::Broken(event, why) => Some((*event, headline, why.clone())),
             _ => None,
         }
     });

@@ -3,7 +3,7 @@
 use super::*;
 use crate::runs::fault_search::without_each_rule;
 use fault_search::Search;
-use lesson::run::trace::{PropertyStatus, RecordKind};
+use lesson::run::trace::{RecordKind, VerdictStatus};
 use session::found_run::story_link;
 
 /// Number of random runs in a search. It is enough for most rules and guarantees.
@@ -28,7 +28,7 @@ fn findings(lesson: &dyn AnyLesson) -> Vec<Link> {
 fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     let start = open(story_link(lesson, &found).unwrap_or_else(|| panic!("{found} has no story")));
     let (clips, end) = watch(&start, Action::TogglePlay);
-    let PropertyStatus::Broken(failure, _) = end.found_verdict().unwrap().standing else {
+    let VerdictStatus::Broken(failure, _) = end.found_verdict().unwrap().status else {
         panic!("{} holds", start.link)
     };
     let told = start.trace.parts.iter().find(|part| part.name == "found-failure");

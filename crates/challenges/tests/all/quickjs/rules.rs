@@ -6,7 +6,7 @@ use challenges::guarantees::*;
 use challenges::{failure, handled, lesson, opening_link};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 /// Plays `source` for 3.5 s with the interventions in `interventions`, which spaces separate.
 pub(super) fn play(challenge: Challenge, source: &str, interventions: &str) -> Trace {
@@ -151,7 +151,7 @@ fn a_run_beyond_the_assumptions_is_not_judged() {
         let trace = play(FailureDetector, code, interventions);
         let accuracy = trace.verdicts.iter().find(|it| it.name == ACCURATE).unwrap();
         assert_eq!(
-            !matches!(accuracy.standing, PropertyStatus::Unjudged(_)),
+            !matches!(accuracy.status, VerdictStatus::Unjudged(_)),
             is_judged,
             "{interventions}"
         );

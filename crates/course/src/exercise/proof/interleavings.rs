@@ -31,7 +31,7 @@ const MESSAGE_FAULTS: [&str; 5] = ["drop", "dup", "delay", "hold", "deliver"];
 /// The possible command sequences of an exercise, each of which gets a model check.
 pub(super) struct Interleavings<'e> {
     exercise: &'e Exercise,
-    property: &'static str,
+    guarantee: &'static str,
     cast: Vec<Actor>,
     /// The commands that the exercise itself provides (`given=` in its link), in order of time.
     given: Vec<String>,
@@ -91,7 +91,7 @@ impl<'e> Interleavings<'e> {
             let is_countable = !spec.args.iter().any(|arg| is_text(arg.kind));
             entries.push((one, spec, one.most.filter(|_| is_countable)?));
         }
-        Some(Interleavings { exercise, property: verdict.name, cast, given, entries })
+        Some(Interleavings { exercise, guarantee: verdict.name, cast, given, entries })
     }
 
     /// Returns the checks for hand-ins with at most `count` commands, or `None` if there are too
@@ -141,7 +141,7 @@ impl<'e> Interleavings<'e> {
             params,
             commands: commands.leak(),
             bounds: Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM },
-            property: self.property,
+            guarantee: self.guarantee,
             expected: Expected::Holds(0),
         };
         Some(complete.into_iter().map(check).collect())

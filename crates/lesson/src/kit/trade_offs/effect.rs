@@ -4,7 +4,7 @@
 use super::figure::wait_until;
 use super::{Figure, Source, Unit, has_fact};
 use crate::lesson::{Direction, Lesson, Shot, Value, Values};
-use crate::run::trace::{PropertyStatus, Trace};
+use crate::run::trace::{Trace, VerdictStatus};
 
 /// The settings before and after a change. Pairs are in that order.
 #[derive(Copy, Clone, Debug)]
@@ -229,8 +229,8 @@ impl Played<'_> {
 
     /// Returns the event at which this guarantee breaks.
     pub fn broken(&self, guarantee: &str) -> Option<u32> {
-        match self.trace.verdicts.iter().find(|it| it.name == guarantee)?.standing {
-            PropertyStatus::Broken(event, _) => Some(event),
+        match self.trace.verdicts.iter().find(|it| it.name == guarantee)?.status {
+            VerdictStatus::Broken(event, _) => Some(event),
             _ => None,
         }
     }

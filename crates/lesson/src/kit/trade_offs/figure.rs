@@ -3,7 +3,7 @@
 use super::has_fact;
 use crate::lesson::Metric;
 use crate::lesson::number_format::format_grouped;
-use crate::run::trace::{PropertyStatus, Trace, Verdict};
+use crate::run::trace::{Trace, Verdict, VerdictStatus};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 
@@ -41,7 +41,7 @@ impl Source {
         match self {
             Source::Metric(name) => metrics.iter().find(|it| it.name == name)?.value,
             Source::Broken(name) => {
-                let is_broken = |it: &Verdict| matches!(it.standing, PropertyStatus::Broken(..));
+                let is_broken = |it: &Verdict| matches!(it.status, VerdictStatus::Broken(..));
                 Some(u8::from(verdicts.iter().any(|it| it.name == name && is_broken(it))).into())
             }
             _ => None,

@@ -25,8 +25,8 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
-    Actor, Announcement, Ending, FaultInterval, Message, PlannedIntervention, PropertyStatus,
-    Record, RecordKind, Source, Stage, Trace, Verdict,
+    Actor, Announcement, Ending, FaultInterval, Message, PlannedIntervention, Record, RecordKind,
+    Source, Stage, Trace, Verdict, VerdictStatus,
 };
 use sim::fault::Fault;
 use sim::machines::Devices;
@@ -88,7 +88,7 @@ pub(super) struct FinalDetails {
     pub(super) messages: Vec<Message>,
     pub(super) titles: Titles,
     pub(super) allowed_connections: Vec<(NodeId, NodeId)>,
-    /// One verdict for each property.
+    /// One verdict for each guarantee.
     pub(super) verdicts: Vec<Verdict>,
     pub(super) costs: Costs,
     pub(super) metrics: Vec<Metric>,
@@ -272,10 +272,10 @@ impl TraceBuilder {
         (old != badge).then_some((badge, tone))
     }
 
-    /// Builds the trace. Marks the events that violated a property.
+    /// Builds the trace. Marks the events that violated a guarantee.
     pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn Stage>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
-            if let PropertyStatus::Broken(event, _) = verdict.standing {
+            if let VerdictStatus::Broken(event, _) = verdict.status {
                 self.records[event as usize].breaks.push(number);
             }
         }

@@ -11,7 +11,7 @@ use crate::live::{
     Switch,
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
-use crate::run::trace::{self, PropertyStatus, Record};
+use crate::run::trace::{self, Record, VerdictStatus};
 use sim::fault::Intervention;
 use sim::simulation::{End, Priority, Simulation, Step};
 use sim::time::{Span, Time};
@@ -163,7 +163,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             }
         }
         for verdict in &self.recorder.monitor.verdicts {
-            if let PropertyStatus::Broken(at, why) = &verdict.standing
+            if let VerdictStatus::Broken(at, why) = &verdict.status
                 && *at == event
                 && !self.journal.has_incident()
             {

@@ -5,8 +5,8 @@
 use super::Recorder;
 use super::costs::CostCounter;
 use super::excuses::{Suspect, SuspectFaults, is_harmful, omissions};
+use super::guarantees::GuaranteeMonitor;
 use super::interventions::{PendingCue, TriggeredCue, skipped_lines, take_triggered, timed_script};
-use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;
 use crate::lesson::metric::Measured;
@@ -17,7 +17,7 @@ use crate::link::Link;
 use crate::link::params::{Value, Values};
 use crate::run::incremental::{block_on, retry_until_complete, yield_now};
 use crate::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
-use crate::run::trace::{PropertyStatus, Verdict};
+use crate::run::trace::{Verdict, VerdictStatus};
 use sim::Lines;
 use sim::fault::Intervention;
 use sim::simulation::{Priority, Simulation, Step};
@@ -64,7 +64,7 @@ pub(super) struct SeedRunner<'l, L: Lesson> {
     initial_world: World<L>,
     simulation: Simulation<'l, L>,
     plan: Plan<L>,
-    monitor: PropertyMonitor<'l, L>,
+    monitor: GuaranteeMonitor<'l, L>,
     /// The verdicts before the first event.
     initial_verdicts: Vec<Verdict>,
     cost_counter: CostCounter,
@@ -73,7 +73,7 @@ pub(super) struct SeedRunner<'l, L: Lesson> {
 impl<'l, L: Lesson> SeedRunner<'l, L> {
     pub(super) fn new(lesson: &'l L, values: &Values, link: &Link, events: u32) -> Self {
         let simulation = new_simulation(lesson, values, events);
-        let monitor = PropertyMonitor::new(lesson);
+        let monitor = GuaranteeMonitor::new(lesson);
         SeedRunner {
             lesson,
             initial_world: simulation.world().clone(),
@@ -107,8 +107,8 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             };
             let (world, envelopes) = (simulation.world(), simulation.envelopes());
             let moment = Moment { protocol: *lesson, world, step: &step, envelopes };
-            for (property, status) in monitor.evaluate(&moment) {
-                monitor.set(property, status, world);
+            for (guarantee, status) in monitor.evaluate(&moment) {
+                monitor.set(guarantee, status, world);
             }
             monitor.record_fault(&step);
             cost_counter.count(*lesson, &moment);
@@ -171,7 +171,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
     fn withdraw_refuted(&self, doubted: &[usize], verdicts: &mut [Verdict]) {
         for &at in doubted {
             let trial = &self.monitor.verdicts[at];
-            if trial.promised.is_ok() && matches!(trial.standing, PropertyStatus::Broken(..)) {
+            if trial.promised.is_ok() && matches!(trial.status, VerdictStatus::Broken(..)) {
                 verdicts[at].promised = Ok(());
             }
         }
@@ -195,8 +195,8 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             };
             let (world, envelopes) = (simulation.world(), simulation.envelopes());
             let moment = Moment { protocol: *lesson, world, step: &step, envelopes };
-            for (property, status) in retry_until_complete(|| monitor.evaluate(&moment)).await {
-                monitor.set(property, status, world);
+            for (guarantee, status) in retry_until_complete(|| monitor.evaluate(&moment)).await {
+                monitor.set(guarantee, status, world);
             }
             post_triggered(take_triggered(&mut waiting, &moment), omitted, &step, simulation);
             last = step.index;

@@ -3,7 +3,7 @@
 //!
 //! The recorder has two halves:
 //!
-//! - `Recorder<L>` asks the pattern for captions, badges, the story and properties.
+//! - `Recorder<L>` asks the pattern for captions, badges, the story and guarantees.
 //! - `TraceBuilder` stores the results: records, faults, costs and the digest. It is not generic,
 //!   so it is compiled only once.
 //!
@@ -14,7 +14,7 @@ mod intervals;
 mod builder;
 mod describe;
 mod excuses;
-mod properties;
+mod guarantees;
 mod costs;
 mod topology;
 mod measure;
@@ -42,9 +42,9 @@ use crate::run::limits::limits_within;
 use builder::{FinalDetails, TraceBuilder};
 use costs::CostCounter;
 use describe::{messages, titles};
+use guarantees::GuaranteeMonitor;
 use interventions::{PendingCue, take_triggered};
 use measure::SeedRunner;
-use properties::PropertyMonitor;
 use sim::protocol::Role;
 use sim::simulation::{End, Simulation, Step};
 use sim::time::{Clock, NodeId, Time};
@@ -52,12 +52,12 @@ use std::rc::Rc;
 use step_summary::StepSummary;
 use story::{AdaptiveStory, Narrate};
 
+pub(crate) use guarantees::initial_verdicts;
 pub(crate) use live::MEASURED_S;
 pub(crate) use live::derive_live;
 pub use measure::watch;
 pub use measure::{measure, measure_each};
 pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
-pub(crate) use properties::initial_verdicts;
 pub(crate) use replay::Replay;
 pub(crate) use trial::with_trial;
 
@@ -160,7 +160,7 @@ pub fn cast<L: Lesson>(lesson: &L) -> Vec<Actor> {
 struct Recorder<'l, L: Lesson> {
     lesson: &'l L,
     builder: TraceBuilder,
-    monitor: PropertyMonitor<'l, L>,
+    monitor: GuaranteeMonitor<'l, L>,
     cost_counter: CostCounter,
     waiting: Vec<PendingCue<L>>,
     storyteller: Option<Box<dyn Narrate<L>>>,
@@ -172,7 +172,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         Recorder {
             lesson,
             builder: TraceBuilder::new(cast(lesson)),
-            monitor: PropertyMonitor::new(lesson),
+            monitor: GuaranteeMonitor::new(lesson),
             cost_counter: CostCounter::default(),
             waiting: Vec::new(),
             storyteller: None,
@@ -191,7 +191,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
     }
 
     /// Records one step. This is async because describing the step, narrating it and checking
-    /// properties may each be slow.
+    /// guarantees may each be slow.
     async fn record_step(&mut self, step: Step<L>, simulation: &mut Simulation<'_, L>) {
         let world = simulation.world();
         let moment =
@@ -220,8 +220,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             storyteller.apply(updates, &moment);
         }
         yield_now().await;
-        for (property, status) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
-            self.monitor.set(property, status, world);
+        for (guarantee, status) in retry_until_complete(|| self.monitor.evaluate(&moment)).await {
+            self.monitor.set(guarantee, status, world);
         }
         self.monitor.record_fault(&step);
         self.cost_counter.count(self.lesson, &moment);

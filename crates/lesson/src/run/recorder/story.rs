@@ -11,7 +11,7 @@ use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
-use crate::run::trace::{PropertyStatus, StoryPart, Verdict};
+use crate::run::trace::{StoryPart, Verdict, VerdictStatus};
 use sim::machines::{Devices, machine_name};
 use sim::protocol::Role;
 use sim::sorted::sort_by_key;
@@ -200,7 +200,7 @@ impl Story {
         statements: Statements,
     ) {
         self.details.has_failed_request = !sentences.is_empty();
-        let is_broken = |it: &&Verdict| matches!(it.standing, PropertyStatus::Broken(..));
+        let is_broken = |it: &&Verdict| matches!(it.status, VerdictStatus::Broken(..));
         let mut broken: Vec<&Verdict> = verdicts.iter().filter(is_broken).collect();
         sort_by_key(&mut broken, |verdict| statements.rank(verdict.name));
         let harm = |verdict: &Verdict| match harms.iter().find(|(name, _)| *name == verdict.name) {

@@ -1,16 +1,16 @@
 //! Implements [`Trial`] for a pattern: runs that are judged but not recorded, for the search for
 //! failing runs.
 
+use super::guarantees::GuaranteeMonitor;
 use super::interventions::{PendingCue, take_triggered};
 use super::measure::Plan;
-use super::properties::PropertyMonitor;
 use super::{SEED, cast, new_simulation};
 use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::{Actor, PropertyStatus, Verdict};
+use crate::run::trace::{Actor, Verdict, VerdictStatus};
 use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
 use sim::protocol::Effect;
 use sim::simulation::{End, Priority, Simulation, Step};
@@ -25,7 +25,7 @@ pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mu
     let (values, _) = link_params::<L>().resolve(&link.params);
     let lesson = L::new(&values);
     let simulation = new_simulation(&lesson, &values, events);
-    let monitor = PropertyMonitor::new(&lesson);
+    let monitor = GuaranteeMonitor::new(&lesson);
     visit(&mut TypedTrial {
         lesson: &lesson,
         cast: cast(&lesson),
@@ -48,10 +48,10 @@ struct TypedTrial<'l, L: Lesson> {
     seed: u64,
     initial_world: World<L>,
     initial_verdicts: Vec<Verdict>,
-    /// The indexes of the properties that are not checked during a run.
+    /// The indexes of the guarantees that are not checked during a run.
     ignored: Vec<usize>,
     simulation: Simulation<'l, L>,
-    monitor: PropertyMonitor<'l, L>,
+    monitor: GuaranteeMonitor<'l, L>,
     /// The script lines that wait for a trigger.
     waiting: Vec<PendingCue<L>>,
     /// The kinds of message that this run has used, in order.
@@ -79,7 +79,7 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.waiting = Plan::new(self.lesson, link).schedule(&mut self.simulation);
         self.monitor.restart(&self.initial_verdicts);
         for at in &self.ignored {
-            self.monitor.verdicts[*at].standing = PropertyStatus::Unjudged(String::new());
+            self.monitor.verdicts[*at].status = VerdictStatus::Unjudged(String::new());
         }
         self.kinds.clear();
         self.breaches.clear();
@@ -134,9 +134,9 @@ impl<L: Lesson> TypedTrial<'_, L> {
         let moment = Moment { protocol: self.lesson, world, step, envelopes };
         let changes = self.monitor.evaluate(&moment);
         let due = take_triggered(&mut self.waiting, &moment);
-        for (property, status) in changes {
-            self.monitor.set(property, status, self.simulation.world());
-            self.record_breach(property);
+        for (guarantee, status) in changes {
+            self.monitor.set(guarantee, status, self.simulation.world());
+            self.record_breach(guarantee);
         }
         for (intervention, delay, number) in due {
             let at = (step.time.after(delay), Priority::Script);
@@ -146,16 +146,16 @@ impl<L: Lesson> TypedTrial<'_, L> {
 
     fn close(&mut self, end: End) {
         self.monitor.close(self.simulation.world(), end, 0);
-        for property in 0..self.monitor.verdicts.len() {
-            if self.monitor.verdicts[property].when == "finally" {
-                self.record_breach(property);
+        for guarantee in 0..self.monitor.verdicts.len() {
+            if self.monitor.verdicts[guarantee].when == "finally" {
+                self.record_breach(guarantee);
             }
         }
     }
 
-    fn record_breach(&mut self, property: usize) {
-        let Verdict { name, when, standing, .. } = &self.monitor.verdicts[property];
-        if let PropertyStatus::Broken(_, why) = standing {
+    fn record_breach(&mut self, guarantee: usize) {
+        let Verdict { name, when, status, .. } = &self.monitor.verdicts[guarantee];
+        if let VerdictStatus::Broken(_, why) = status {
             let is_excused = self.lesson.excuse(self.simulation.world(), name).is_some();
             let list = if is_excused { &mut self.excused } else { &mut self.breaches };
             let (time, is_final) = (self.simulation.now(), *when == "finally");

@@ -5,8 +5,8 @@ mod forecasts;
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus::Broken;
 use lesson::run::trace::Record;
+use lesson::run::trace::VerdictStatus::Broken;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of chapter 1 or 3, or of the further run `fill` or `crowd`, with these
@@ -313,7 +313,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
 #[test]
 fn a_missing_page_is_reported_before_a_stampede() {
     let trace = run("do=0.split.A");
-    let broken = trace.verdicts.iter().filter(|it| matches!(it.standing, Broken(..)));
+    let broken = trace.verdicts.iter().filter(|it| matches!(it.status, Broken(..)));
     assert!(broken.clone().any(|it| it.name == "one_fill"));
     assert_eq!(trace.statements().most_important(broken).map(|it| it.name), Some("answered"));
 }

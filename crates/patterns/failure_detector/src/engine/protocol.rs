@@ -135,8 +135,8 @@ impl Protocol for FailureDetector {
     }
 
     /// News that has spread too slowly stays late.
-    fn can_recover(&self, property: &'static str) -> bool {
-        property != SOON
+    fn can_recover(&self, guarantee: &'static str) -> bool {
+        guarantee != SOON
     }
 
     /// Returns whether a pending timer or message is background activity, which does not keep a run

@@ -1,4 +1,4 @@
-//! Model checks of the failure detector's monitor: properties that hold, and short counterexamples.
+//! Model checks of the failure detector's monitor: guarantees that hold, and short counterexamples.
 //!
 //! Heartbeat numbers are unbounded, so no search is complete. Each explores a fixed number of
 //! states, breadth first.

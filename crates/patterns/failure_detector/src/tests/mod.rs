@@ -225,7 +225,7 @@ fn a_real_death_is_found_after_a_pause_of_the_monitor() {
 
 #[test]
 fn every_broken_rule_breaks_a_guarantee() {
-    for (id, property) in [
+    for (id, guarantee) in [
         ("skip-outage", LEARNT),
         ("own-pause", AWAKE),
         ("true-tail", EXACTLY),
@@ -234,8 +234,8 @@ fn every_broken_rule_breaks_a_guarantee() {
         ("two-thresholds", FOUNDED),
     ] {
         let trace = run_experiment(id);
-        assert_violated(&trace, property);
-        assert_eq!(promised(&trace, property), Ok(()), "{id}");
+        assert_violated(&trace, guarantee);
+        assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
         let link = experiment::<FailureDetector>(id);
         let mistake = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
         assert_no_violations(&run(&link.replace(mistake, "mistake=none")));
@@ -266,8 +266,8 @@ fn a_machine_that_crashes_comes_back() {
     assert_eq!(metric(&trace, "detected"), Some(1.0));
     assert_eq!(metric(&trace, "needless"), Some(0.0));
     assert_eq!(count(&trace, "failback"), 1);
-    let progress = testing::property_status(&trace, PROGRESS);
-    assert!(matches!(progress, lesson::run::trace::PropertyStatus::Reached(_)), "{progress:?}");
+    let progress = testing::verdict_status(&trace, PROGRESS);
+    assert!(matches!(progress, lesson::run::trace::VerdictStatus::Reached(_)), "{progress:?}");
     assert_holds(&trace, SERVED);
 }
 

@@ -79,7 +79,7 @@ fn no_instance_number_is_reused_after_a_restart() {
 /// Disabling any rule yields a shortest counterexample.
 #[test]
 fn every_mistake_is_found() {
-    for (mistake, property, moves) in [
+    for (mistake, guarantee, moves) in [
         ("raise-others", OWNER, 4),
         ("no-refutation", REFUTES, 4),
         ("alive-again", FORWARD, 4),
@@ -87,7 +87,7 @@ fn every_mistake_is_found() {
     ] {
         let checker = checker(&format!("mistake={mistake}"));
         let checker = Checker { crashes: 1, restarts: 1, ..checker };
-        let explored = checker.explore(&[property]);
+        let explored = checker.explore(&[guarantee]);
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }

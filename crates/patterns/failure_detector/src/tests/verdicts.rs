@@ -9,9 +9,9 @@ use crate::checks::swim::guarantees::{
     FORWARD, HASTY, LEARN, LIVE, LIVES, REUNITED, SOON, TIME, WAIT,
 };
 use crate::engine::algorithm::RULES;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use testing::{
-    assert_holds, assert_not_judged, assert_violated, metric, promised, property_status, rules,
+    assert_holds, assert_not_judged, assert_violated, metric, promised, rules, verdict_status,
 };
 
 fn run(query: &str) -> Trace {
@@ -134,10 +134,10 @@ fn a_late_order_is_judged_although_confirmations_are_lost() {
 #[test]
 fn a_crash_is_found_only_by_a_suspicion_that_still_stands() {
     let suspected = "action=alert&do=2s.cut.S1-M";
-    let standing = one_service(&format!("{suspected}~9s.crash.S1"));
-    assert!(matches!(property_status(&standing, PROGRESS), PropertyStatus::Reached(_)));
+    let status = one_service(&format!("{suspected}~9s.crash.S1"));
+    assert!(matches!(verdict_status(&status, PROGRESS), VerdictStatus::Reached(_)));
     let forgotten = one_service(&format!("{suspected}~8s.crash.M~9s.stop.S1"));
-    assert_eq!(*property_status(&forgotten, PROGRESS), PropertyStatus::NeverReached);
+    assert_eq!(*verdict_status(&forgotten, PROGRESS), VerdictStatus::NeverReached);
     let twice = one_service(&format!("{suspected}~9s.stop.S1~10s.restore.S1~20s.stop.S1"));
     assert_eq!(metric(&twice, "detected"), Some(2.0));
 }
@@ -145,7 +145,7 @@ fn a_crash_is_found_only_by_a_suspicion_that_still_stands() {
 /// No setting allows so low a threshold.
 #[test]
 fn a_heartbeat_that_leaves_phi_at_the_alert_threshold_is_rejected() {
-    let reset = GUARANTEES.properties_in_order(&[RESET]).remove(0);
+    let reset = GUARANTEES.checks_in_order(&[RESET]).remove(0);
     let mut is_rejected = false;
     testing::moments::<FailureDetector>("services=1&workload=empty", |now| {
         assert_eq!((reset.holds)(now.protocol, now.world), Ok(()));

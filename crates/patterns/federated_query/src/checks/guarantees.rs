@@ -224,7 +224,7 @@ fn clock_changed(_: &Federation, world: &Cluster) -> Option<String> {
 
 /// Returns the ID and the description of each promised guarantee that is currently violated.
 pub(crate) fn current_violations(it: &Federation, world: &Cluster) -> Vec<(&'static str, String)> {
-    let all = GUARANTEES.properties();
+    let all = GUARANTEES.guarantee_checks();
     let promised = all.into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
     promised.filter_map(|one| Some((one.name, (one.holds)(it, world).err()?))).collect()
 }

@@ -5,7 +5,7 @@ use crate::Federation;
 use crate::checks::guarantees::EQUAL;
 use lesson::draw::{Item, Room};
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{Direction, Tone};
 use testing::free_play::{Game, check_chaos};
 use testing::{narration, rules};
@@ -21,7 +21,7 @@ fn outcome(query: &str) -> (Option<i64>, u64) {
 /// Returns whether `equal` is promised, and whether it is broken.
 fn equal(trace: &Trace) -> (bool, bool) {
     let verdict = trace.verdicts.iter().find(|it| it.name == EQUAL).unwrap();
-    (verdict.promised.is_ok(), matches!(verdict.standing, PropertyStatus::Broken(..)))
+    (verdict.promised.is_ok(), matches!(verdict.status, VerdictStatus::Broken(..)))
 }
 
 #[test]

@@ -7,12 +7,12 @@ use crate::engine::message::{Command, Note};
 use crate::story::adaptive::wording;
 use crate::text::plan::{SubQueryStatus, status_text};
 use crate::{Federation, text};
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use lesson::text::command_issued;
 use lesson::{ArgKind, Lesson, Picture, Shows, Tone};
 use sim::NodeId;
 use testing::wording::common_prefix;
-use testing::{assert_no_violations, assert_violated, notes, property_status};
+use testing::{assert_no_violations, assert_violated, notes, verdict_status};
 
 #[test]
 fn the_default_story_is_the_scenario() {
@@ -250,8 +250,8 @@ fn the_story_says_when_a_missing_rule_does_harm() {
         let trace = run(it.query);
         let at =
             part_event(&trace, "rule-off").unwrap_or_else(|| panic!("{}: no such part", it.title));
-        let breaks = trace.verdicts.iter().any(|verdict| match &verdict.standing {
-            PropertyStatus::Broken(event, _) => *event == at,
+        let breaks = trace.verdicts.iter().any(|verdict| match &verdict.status {
+            VerdictStatus::Broken(event, _) => *event == at,
             _ => false,
         });
         assert!(breaks, "{}: no guarantee breaks there", it.title);
@@ -289,7 +289,7 @@ fn updates_and_orders_may_come_late_and_twice() {
     for seed in 0..effort::cases(12) {
         let trace = run(&format!("dup=50%&loss=10%&latency=exponential&replicas=3&seed={seed}"));
         assert_no_violations(&trace);
-        let holds = |id| *property_status(&trace, id) == PropertyStatus::Held;
+        let holds = |id| *verdict_status(&trace, id) == VerdictStatus::Held;
         assert!(["tried", "forward", "order", "traced"].into_iter().all(holds), "seed {seed}");
     }
 }

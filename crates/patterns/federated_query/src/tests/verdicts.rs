@@ -7,8 +7,8 @@ use crate::checks::guarantees::{
     BOUND, EQUAL, FORWARD, FRESH, MISSING_REPORTED, TRACED, TRIED, WHOLE,
 };
 use crate::engine::algorithm::RULES;
-use lesson::run::trace::{PropertyStatus, Trace};
-use testing::{assert_holds, assert_violated, excuse, promised, property_status, rules};
+use lesson::run::trace::{Trace, VerdictStatus};
+use testing::{assert_holds, assert_violated, excuse, promised, rules, verdict_status};
 
 fn scripted(settings: &str, interventions: &str) -> Trace {
     run(&format!("{settings}&latency=constant&skip=all&do={interventions}"))
@@ -38,7 +38,7 @@ fn a_stale_catalog_makes_a_result_wrong_only_by_hiding_rows() {
         for join in ["bind", "hash"] {
             let settings = format!("mistake=prune&catalog=stale&rows=40&{query}&join={join}");
             let trace = scripted(&settings, "100ms.ask.M");
-            let holds = |id| *property_status(&trace, id) == PropertyStatus::Held;
+            let holds = |id| *verdict_status(&trace, id) == VerdictStatus::Held;
             assert_eq!(holds(MISSING_REPORTED), holds(EQUAL), "{settings}");
         }
     }
@@ -59,7 +59,7 @@ fn age_does_not_depend_on_the_time_that_a_source_claims() {
     assert!(assert_violated(&trace, BOUND).contains("3.1"));
     assert_eq!(metric(&trace, "age_ms"), metric(&scripted("cache=10s", asks), "age_ms"));
     let old = scripted("off=time-at-source&freshness=1s&moment=common", "6s.ask.M");
-    assert_eq!(*property_status(&old, WHOLE), PropertyStatus::NeverReached);
+    assert_eq!(*verdict_status(&old, WHOLE), VerdictStatus::NeverReached);
 }
 
 #[test]

@@ -27,8 +27,11 @@ fn the_excuse_says_why_the_phone_stopped_trying() {
 #[test]
 fn an_order_that_is_still_being_resent_is_not_judged() {
     // A run that reaches its time limit can end at any of these moments.
-    let shipped =
-        GUARANTEES.properties().into_iter().find(|it| it.name == SHIPPED).expect("a guarantee");
+    let shipped = GUARANTEES
+        .guarantee_checks()
+        .into_iter()
+        .find(|it| it.name == SHIPPED)
+        .expect("a guarantee");
     let mut resends = 0;
     moments::<Idempotency>("skip=all&do=0.drop.S-W.1~0.drop.S-W.2~100ms.pay.Ana", |now| {
         if now.notes().any(|(_, note)| matches!(note, Note::Relays)) {

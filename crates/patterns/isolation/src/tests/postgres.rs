@@ -3,13 +3,13 @@
 
 use crate::Isolation;
 use lesson::Measured;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 /// Returns a verdict or a metric as the recording writes it.
 fn cell(run: &Measured, column: &str) -> String {
-    match run.verdicts.iter().find(|it| it.name == column).map(|it| &it.standing) {
-        Some(PropertyStatus::Held) => "holds".into(),
-        Some(PropertyStatus::Broken(..)) => "broken".into(),
+    match run.verdicts.iter().find(|it| it.name == column).map(|it| &it.status) {
+        Some(VerdictStatus::Held) => "holds".into(),
+        Some(VerdictStatus::Broken(..)) => "broken".into(),
         Some(other) => format!("{other:?}"),
         None => {
             testing::metric_value(&run.metrics, column).map_or("null".into(), |it| it.to_string())

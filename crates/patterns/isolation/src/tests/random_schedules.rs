@@ -11,7 +11,7 @@ use crate::settings::Level;
 use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::live::Dice;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{Choice, Direction};
 
 fn pick(dice: &mut Dice, all: &[&'static str]) -> &'static str {
@@ -111,7 +111,7 @@ fn the_verdict_is_broken_exactly_if_no_serial_order_gives_the_same_reads_and_wri
             let verdicts = testing::measure_and_check::<Isolation>(&link).verdicts;
             let verdict = verdicts.iter().find(|it| it.name == SERIALIZABLE).expect("a verdict");
             let fits = has_serial_order(start, committed_transactions(&query).iter().collect());
-            assert_eq!(verdict.standing == PropertyStatus::Held, fits, "{link}");
+            assert_eq!(verdict.status == VerdictStatus::Held, fits, "{link}");
             anomalies += u32::from(!fits);
         }
         if level == Level::Serializable {

@@ -4,9 +4,9 @@ mod forecasts;
 mod rows;
 
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use testing::stories::{Asked, CatalogEntry, Subject};
-use testing::{metric, property_status};
+use testing::{metric, verdict_status};
 
 /// Returns the query of chapter 3 with these settings and added faults.
 macro_rules! write_skew {
@@ -114,7 +114,7 @@ fn reply_to_ben(trace: &Trace, event: u32) -> &str {
 
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     match further_run {
-        "one-level-up" => *property_status(trace, "no_dirty_read") != PropertyStatus::Held,
+        "one-level-up" => *verdict_status(trace, "no_dirty_read") != VerdictStatus::Held,
         // These are no remedies. They show other uses of the snapshot that has caused an abort.
         "one-moment" | "two-moments" | "same-query" => metric(trace, "aborts") > Some(0.0),
         "strictest-level" | "locks-instead" | "new-rows" | "wait-cycle" => {

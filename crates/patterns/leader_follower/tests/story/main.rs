@@ -5,7 +5,7 @@ mod forecasts;
 use leader_follower::{LeaderFollower, guide};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, PropertyStatus};
+use lesson::run::trace::{Announcement, VerdictStatus};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of chapter 3, or of its further run `copy`, with these settings and faults.
@@ -169,7 +169,7 @@ fn anas_note<'t>(trace: &'t Trace, fact: &str) -> Option<(u32, &'t Announcement)
 
 fn loses_a_change(trace: &Trace) -> bool {
     let durable = trace.verdicts.iter().find(|it| it.name == "durable").expect("a guarantee");
-    matches!(durable.standing, PropertyStatus::Broken(..))
+    matches!(durable.status, VerdictStatus::Broken(..))
 }
 
 fn run(query: &str) -> Trace {

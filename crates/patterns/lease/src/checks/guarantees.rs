@@ -13,7 +13,7 @@ use lesson::kit::guarantees::{Finding, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::time::TRUE_RATE_PPM;
-use sim::{NodeId, Property, Protocol, Status, World};
+use sim::{GuaranteeCheck, NodeId, Protocol, Status, World};
 
 /// Mutual exclusion: at most one node uses the lease at a time.
 pub(crate) const ONE: &str = "one";
@@ -148,7 +148,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
 fn lease_guarantee(
     id: &'static str,
     holds: fn(&Lease, &World<Lease>) -> Finding,
-) -> Property<Lease> {
+) -> GuaranteeCheck<Lease> {
     guarantee(id, Always, holds).of_history().given(leased).within(|lease, _| leased(lease))
 }
 

@@ -38,10 +38,10 @@ fn path(explored: &Explored<Lease>, lease: &Lease) -> Vec<String> {
     violation.path.iter().map(|step| step.code(lease)).collect()
 }
 
-/// Proves `property` and returns the number of distinct states.
+/// Proves `guarantee` and returns the number of distinct states.
 #[track_caller]
-fn proves(checker: &TimedChecker<Lease>, property: &str) -> u32 {
-    let explored = checker.explore(&[property]);
+fn proves(checker: &TimedChecker<Lease>, guarantee: &str) -> u32 {
+    let explored = checker.explore(&[guarantee]);
     if let Some(violation) = &explored.violation {
         panic!("{violation}: {:#?}", path(&explored, &checker.protocol));
     }
@@ -50,8 +50,8 @@ fn proves(checker: &TimedChecker<Lease>, property: &str) -> u32 {
 }
 
 #[track_caller]
-fn shortest(checker: &TimedChecker<Lease>, property: &str) -> Vec<String> {
-    path(&checker.explore(&[property]), &checker.protocol)
+fn shortest(checker: &TimedChecker<Lease>, guarantee: &str) -> Vec<String> {
+    path(&checker.explore(&[guarantee]), &checker.protocol)
 }
 
 /// At the drift bound, slowing A's clock by one more part per million causes a violation.

@@ -10,10 +10,10 @@ use crate::engine::roles::{A, B};
 use crate::text::cards::wording;
 use lesson::Picture;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::{End, Span, Status, Time};
 use testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, moments, promised, property_status,
+    assert_holds, assert_no_violations, assert_violated, metric, moments, promised, verdict_status,
 };
 
 #[track_caller]
@@ -40,7 +40,7 @@ fn the_default_link_runs_the_scenario() {
     ];
     assert!(order.is_sorted(), "{order:?}");
     assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
-    assert!(matches!(property_status(&observed, TAKEOVER), PropertyStatus::Reached(_)));
+    assert!(matches!(verdict_status(&observed, TAKEOVER), VerdictStatus::Reached(_)));
     assert_eq!(observed.end, End::Settled);
     let occurred = observed.parts.iter().filter(|part| part.at.is_some());
     let questions = occurred.filter_map(|part| part.question.as_ref());

@@ -7,10 +7,10 @@ use crate::checks::guarantees::{COVERED, FRESH, ONE};
 use crate::checks::violations::{broken, unless};
 use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::Span;
 use testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
+    assert_holds, assert_no_violations, assert_violated, metric, promised, verdict_status,
 };
 
 #[test]
@@ -142,7 +142,7 @@ fn a_clock_that_was_set_back_within_the_bound_keeps_its_promise() {
     // ratio of 5 s / 3.3 s = 1.515, so the guarantee still applies.
     let trace = run("latency=constant&skip=all&do=0.clock.L.0,130%~1s.cut.A-L");
     assert_eq!(promised(&trace, ONE), Ok(()));
-    assert_eq!(*property_status(&trace, ONE), PropertyStatus::Held);
+    assert_eq!(*verdict_status(&trace, ONE), VerdictStatus::Held);
 }
 
 /// Setting a paused node's clock after its lease has expired must not extend the lease.

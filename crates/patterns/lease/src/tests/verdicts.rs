@@ -6,10 +6,10 @@ use crate::Lease;
 use crate::checks::guarantees::{COVERED, FRESH, HIGHEST, HOLDER, ONE, ORDER, TAKEOVER, TOKENS};
 use crate::engine::algorithm::RULES;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use testing::{
-    assert_holds, assert_not_judged, assert_violated, excuse, metric, property_status, rules,
-    times_of,
+    assert_holds, assert_not_judged, assert_violated, excuse, metric, rules, times_of,
+    verdict_status,
 };
 
 #[test]
@@ -68,7 +68,7 @@ fn a_takeover_needs_a_holder_that_has_failed() {
     ] {
         let trace = timed(query);
         assert!(times_of(&trace, "holds").len() > 1, "{query}");
-        let is_reached = matches!(property_status(&trace, TAKEOVER), PropertyStatus::Reached(_));
+        let is_reached = matches!(verdict_status(&trace, TAKEOVER), VerdictStatus::Reached(_));
         assert_eq!(is_reached, has_failed, "{query}");
     }
 }

@@ -5,7 +5,7 @@ mod forecasts;
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Record};
+use lesson::run::trace::{Record, VerdictStatus};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of chapter 1 with these settings or faults.
@@ -174,7 +174,7 @@ fn scripted(index: usize, settings: &str) -> Trace {
 
 fn breaks(trace: &Trace, guarantee: &str) -> bool {
     let verdict = trace.verdicts.iter().find(|it| it.name == guarantee).expect(guarantee);
-    matches!(verdict.standing, PropertyStatus::Broken(..))
+    matches!(verdict.status, VerdictStatus::Broken(..))
 }
 
 /// The shared grid has no negative drift but the largest.

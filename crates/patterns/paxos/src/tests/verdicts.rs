@@ -13,7 +13,7 @@ use sim::{Event, Protocol, Random, Time, World};
 #[test]
 fn a_chosen_color_without_a_proposal_is_rejected() {
     let paxos = Paxos::new(&Paxos::params().resolve(&[]).0);
-    let validity = paxos.properties().into_iter().find(|it| it.name == VALIDITY).unwrap();
+    let validity = paxos.guarantee_checks().into_iter().find(|it| it.name == VALIDITY).unwrap();
     let forged = Vote { ballot: Ballot { car: FIRST_CAR, number: 1 }, color: Paint::Gold };
     let mut world = World::new(&paxos);
     let mut random = Random::Seeded(Random::stream(1, Tag::Node, [0; 3]));

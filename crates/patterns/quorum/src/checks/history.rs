@@ -223,7 +223,7 @@ impl History {
     }
 
     /// Returns the read that just completed: id, entry, returned copy, and newest copy among the
-    /// replies. Properties check only this read, because earlier reads were checked when they
+    /// replies. Guarantees check only this read, because earlier reads were checked when they
     /// completed.
     pub(crate) fn last_read(&self) -> Option<(OpId, &Entry, &Copy, &Copy)> {
         let op = self.just_ended?;

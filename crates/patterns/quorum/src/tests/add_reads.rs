@@ -11,14 +11,14 @@ use crate::engine::message::Note;
 use crate::engine::record::{INITIAL_VALUE, Version};
 use lesson::Direction;
 use lesson::draw::{Color, Room};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::run::{Trace, watch};
 use sim::OpId;
 use sim::random::below;
 use std::collections::BTreeMap;
 use testing::free_play::Game;
 use testing::support::{link, pick, seeded_rng, violated_guarantee};
-use testing::{assert_holds, assert_violated, metric, notes, property_status};
+use testing::{assert_holds, assert_violated, metric, notes, verdict_status};
 
 const SMALL: &str = "n=3&r=1&latency=constant&skip=all";
 
@@ -210,7 +210,7 @@ fn linearizable_breaks_exactly_if_no_single_copy_explains_the_run_and_each_loss_
         let (trace, requests) = (run(&query), requests(&query));
         let is_add = |it: &Request| !it.is_read && it.value.as_deref().is_some_and(chart::is_chart);
         let steps: Vec<u8> = requests.iter().map(|it| 1 + u8::from(is_add(it))).collect();
-        let holds = matches!(property_status(&trace, LINEARIZABLE), PropertyStatus::Held);
+        let holds = matches!(verdict_status(&trace, LINEARIZABLE), VerdictStatus::Held);
         assert_eq!(holds, single_copy_explains(&requests, &steps, INITIAL_VALUE), "{query}");
         assert_eq!(violated_guarantee(&trace), None, "{query}");
         broken += u32::from(!holds);

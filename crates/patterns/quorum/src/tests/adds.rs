@@ -8,14 +8,14 @@ use crate::engine::chart::{self, ENTRIES_MAX};
 use crate::engine::message::Note;
 use lesson::draw::{Color, Room};
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{Arg, Direction, Lesson};
 use testing::free_play::Game;
 use testing::support::nemesis::with_faults;
 use testing::support::{Rules, random_link, seeded_rng, violated_guarantee};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
-    promised, property_status, sentences_of,
+    promised, sentences_of, verdict_status,
 };
 
 const CALM: &str = "latency=constant&skip=all";
@@ -169,7 +169,7 @@ fn complete_holds_under_faults_where_it_is_promised_and_breaks_only_if_an_entry_
         base.interventions.push("0.add.A.lab.first".to_string());
         let link = with_faults(lesson(), &base, 1_000, &mut rng);
         let trace = lesson().run(&link);
-        let is_broken = matches!(property_status(&trace, COMPLETE), PropertyStatus::Broken(..));
+        let is_broken = matches!(verdict_status(&trace, COMPLETE), VerdictStatus::Broken(..));
         assert_eq!(is_broken, has_incomplete_read(&link), "{link}");
         assert!(rules == Rules::MaybeOff || violated_guarantee(&trace).is_none(), "{link}");
         let is_tested = metric(&trace, "writes") > Some(1.0) && metric(&trace, "reads") > Some(0.0);

@@ -35,8 +35,8 @@ fn shortest(explored: &Explored<Quorum>, quorum: &Quorum) -> Vec<String> {
 }
 
 #[track_caller]
-fn proves(checker: &Checker<Quorum>, property: &str) -> u32 {
-    let explored = checker.explore(&[property]);
+fn proves(checker: &Checker<Quorum>, guarantee: &str) -> u32 {
+    let explored = checker.explore(&[guarantee]);
     assert!(explored.complete, "gave up after {} states", explored.states);
     if let Some(violation) = &explored.violation {
         panic!("{violation}: {:?}", shortest(&explored, &checker.protocol));

@@ -25,11 +25,11 @@ use crate::story::adaptive::wording;
 use lesson::Lesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::{NodeId, SortedSet, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, means, metric, notes,
-    promised, property_status, samples,
+    promised, samples, verdict_status,
 };
 
 testing::use_library!(quorum);
@@ -239,7 +239,7 @@ fn claim_10_one_read_sees_it_and_the_next_does_not() {
     let busy = "workload=busy&clients=4&latency=exponential&timeout=2s&loss=5%&dup=5%&n=3";
     let breaks = |more: &str, seed: u64| {
         let trace = run(&format!("{busy}{more}&seed={seed}"));
-        *property_status(&trace, LINEARIZABLE) != PropertyStatus::Held
+        *verdict_status(&trace, LINEARIZABLE) != VerdictStatus::Held
     };
     let happens = (0..200).any(|seed| breaks("&read_repair=off", seed));
     assert!(happens, "it happens by itself without write-back");

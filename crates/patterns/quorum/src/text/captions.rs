@@ -142,12 +142,12 @@ fn delivers_second_write(now: &Now) -> bool {
 }
 
 fn ack(now: &Now, op: OpId, from: NodeId) -> String {
-    let standing = match tally(now, op, Phase::Update) {
+    let status = match tally(now, op, Phase::Update) {
         Some(tally) => tally,
         None if has_notes(now) => String::new(),
         None => uncounted(now, op).to_string(),
     };
-    receipt(now, op, "an ACK", from) + &standing
+    receipt(now, op, "an ACK", from) + &status
 }
 
 /// Says why the clinic `from` gets a repair, and names the others that the read has found stale.
@@ -164,7 +164,7 @@ fn stale_like(now: &Now, op: OpId, from: NodeId, newest: &Copy) -> String {
 fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
     let version = copy_label(copy);
     let needs = now.protocol.replies_needed();
-    let standing = match now.notes().next() {
+    let status = match now.notes().next() {
         None => tally(now, op, Phase::Query).unwrap_or_else(|| uncounted(now, op).to_string()),
         Some((_, Note::Stale { .. })) if now.notes().count() > 1 => {
             return clinic(from) + "'s late reply brings " + &version;
@@ -181,7 +181,7 @@ fn reply(now: &Now, op: OpId, from: NodeId, copy: &Copy) -> String {
         // The notes are long, and leave room for only a few words.
         Some(_) => return format!("{}'s reply makes {needs}", clinic(from)),
     };
-    receipt(now, op, &version, from) + &standing
+    receipt(now, op, &version, from) + &status
 }
 
 fn receipt(now: &Now, op: OpId, content: &str, from: NodeId) -> String {

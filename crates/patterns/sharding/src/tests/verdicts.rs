@@ -3,8 +3,8 @@
 
 use crate::Sharding;
 use crate::checks::guarantees::{FRESH, ONE_OWNER, SETTLED};
-use lesson::run::trace::PropertyStatus;
-use testing::{assert_holds, assert_violated, experiment, metric, property_status, run};
+use lesson::run::trace::VerdictStatus;
+use testing::{assert_holds, assert_violated, experiment, metric, run, verdict_status};
 
 /// In this run, Node D joins, and only Node C hands it a cart.
 const JOIN: &str = "latency=constant&skip=all&do=200ms.join.K.D";
@@ -49,7 +49,7 @@ fn a_run_goes_on_to_the_postponed_move_that_is_blocked() {
 #[test]
 fn an_old_owner_that_checks_nothing_is_a_second_owner() {
     let trace = run::<Sharding>(experiment::<Sharding>("stale-map"));
-    assert!(matches!(property_status(&trace, ONE_OWNER), PropertyStatus::Broken(..=20, _)));
+    assert!(matches!(verdict_status(&trace, ONE_OWNER), VerdictStatus::Broken(..=20, _)));
     assert_holds(&run::<Sharding>("off=check-owner&skip=all&do=1s.view.R.63"), ONE_OWNER);
 }
 

@@ -4,7 +4,7 @@ mod forecasts;
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of a chapter, or of the further run `cache`, with these settings and faults.
@@ -182,7 +182,7 @@ fn mod_n_moves_carts_between_old_nodes_with_any_number_of_nodes() {
     for nodes in 2..=7 {
         let trace = run(&format!("placement=mod&nodes={nodes}"));
         let minimal = trace.verdicts.iter().find(|it| it.name == "minimal").expect("a verdict");
-        assert!(matches!(minimal.standing, PropertyStatus::Broken(..)), "{nodes} nodes");
+        assert!(matches!(minimal.status, VerdictStatus::Broken(..)), "{nodes} nodes");
     }
 }
 

@@ -23,7 +23,7 @@ use lesson::Switch;
 use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally, Sometimes};
-use sim::{NodeId, Property, Status as NodeStatus, World};
+use sim::{GuaranteeCheck, NodeId, Status as NodeStatus, World};
 
 /// Election Safety: at most one leader per term.
 pub(crate) const ONE_LEADER: &str = "one_leader";
@@ -330,17 +330,20 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .checked(|id| guarantee(id, Sometimes, stopped).given(replicated)),
 ];
 
-/// Returns the properties for these settings. Those that only some settings have come last.
-pub(crate) fn for_settings(raft: &Raft) -> Vec<Property<Raft>> {
-    let is_optional = |it: &Property<Raft>| matches!(it.name, COPIED | ALONE);
+/// Returns the guarantees for these settings. Those that only some settings have come last.
+pub(crate) fn for_settings(raft: &Raft) -> Vec<GuaranteeCheck<Raft>> {
+    let is_optional = |it: &GuaranteeCheck<Raft>| matches!(it.name, COPIED | ALONE);
     let (mut optional, mut all): (Vec<_>, Vec<_>) =
-        GUARANTEES.properties_for(raft).into_iter().partition(is_optional);
+        GUARANTEES.checks_for(raft).into_iter().partition(is_optional);
     all.append(&mut optional);
     all
 }
 
 /// Creates a guarantee about leaders, terms or commits, which exist only with replication.
-fn of_consensus(id: &'static str, holds: fn(&Raft, &World<Raft>) -> Outcome) -> Property<Raft> {
+fn of_consensus(
+    id: &'static str,
+    holds: fn(&Raft, &World<Raft>) -> Outcome,
+) -> GuaranteeCheck<Raft> {
     guarantee(id, Always, holds).given(replicated).within(has_consensus)
 }
 

@@ -13,8 +13,8 @@ use crate::checks::guarantees::{self, GUARANTEES};
 use crate::checks::history::History;
 use sim::fingerprint::fingerprint;
 use sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Span, Time,
-    World,
+    Context, Fault, GuaranteeCheck, Input, Lines, NodeId, PendingActivity, Protocol, Role, Span,
+    Time, World,
 };
 
 pub use crate::Raft;
@@ -77,12 +77,12 @@ impl Protocol for Raft {
         history.record_fault(now, fault);
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>> {
         guarantees::for_settings(self)
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        GUARANTEES.excuse(self, world, property)
+    fn excuse(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+        GUARANTEES.excuse(self, world, guarantee)
     }
 
     fn rests(&self, world: &World<Raft>) -> Option<Span> {

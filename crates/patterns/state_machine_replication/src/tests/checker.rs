@@ -46,7 +46,7 @@ fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> Exp
     let states_max = effort::state_limit(checker.states_max);
     let explored = Checker { states_max, ..checker.clone() }.explore(guarantees);
     if let Some(violation) = &explored.violation {
-        panic!("{}: {}: {:?}", violation.property, violation.why, violation.path);
+        panic!("{}: {}: {:?}", violation.guarantee, violation.why, violation.path);
     }
     if states < states_max {
         assert_eq!((explored.complete, explored.states), (true, states));

@@ -10,10 +10,10 @@ use crate::engine::message::{Item, Note, Source, Why};
 use crate::text::cards::wording as words;
 use lesson::Latency;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, StateInterval};
+use lesson::run::trace::{StateInterval, VerdictStatus};
 use sim::NodeId;
 use testing::{
-    assert_holds, assert_no_violations, assert_violated, mean, metric, promised, property_status,
+    assert_holds, assert_no_violations, assert_violated, mean, metric, promised, verdict_status,
 };
 
 const E: NodeId = NodeId(4);
@@ -92,7 +92,7 @@ fn the_default_link_plays_the_scenario() {
             if it.status == Status::ShutDown)
     });
     story.first_time("OP", replies_shut_down(1));
-    assert!(matches!(property_status(trace, STOPPED), PropertyStatus::Reached(_)));
+    assert!(matches!(verdict_status(trace, STOPPED), VerdictStatus::Reached(_)));
     assert_eq!(log(trace, "E", 1_100), "1 1 1 1");
     // The leader crashes, another node takes over with all entries, and a reading is committed.
     let leads = story.all_times(|note| *note == Note::Leads { term: 2 });
@@ -289,8 +289,8 @@ fn figures_7_and_8_are_narrated() {
 }
 
 #[test]
-fn claim_11_every_mistake_breaks_a_property() {
-    for (id, property) in [
+fn claim_11_every_mistake_breaks_a_guarantee() {
+    for (id, guarantee) in [
         ("vote-on-disk", ONE_LEADER),
         ("vote-on-disk", ONE_VOTE),
         ("own-term", COMPLETE),
@@ -304,8 +304,8 @@ fn claim_11_every_mistake_breaks_a_property() {
         ("ask-before-read", LINEARIZABLE),
     ] {
         let trace = run(link(id));
-        assert_violated(&trace, property);
-        assert!(promised(&trace, property).is_ok(), "{id}: a rule was broken, not a bound");
+        assert_violated(&trace, guarantee);
+        assert!(promised(&trace, guarantee).is_ok(), "{id}: a rule was broken, not a bound");
         assert!(has_part(&trace, "broken-rule"), "{id}");
     }
 }

@@ -22,8 +22,8 @@ use lesson::run::limits::limits;
 use sim::random::{Tag, below};
 use sim::simulation::Priority;
 use sim::{
-    Effect, Fault, Input, Intervention, LocalTime, MessageFault, MessageName, NodeId, Property,
-    Protocol, Random, Simulation, Span, Time,
+    Effect, Fault, GuaranteeCheck, Input, Intervention, LocalTime, MessageFault, MessageName,
+    NodeId, Protocol, Random, Simulation, Span, Time,
 };
 use testing::{assert_holds, assert_no_violations, assert_violated, metric, promised, rules};
 
@@ -345,18 +345,18 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
     for (number, (time, intervention)) in (0..).zip(interventions) {
         simulation.post((time, Priority::Person), intervention, number, None);
     }
-    let is_checked = |one: &Property<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
-    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
-    assert_eq!(properties.len(), 2);
+    let is_checked = |one: &GuaranteeCheck<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
+    let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();
+    assert_eq!(guarantee_checks.len(), 2);
     let mut lease_reads = 0;
     while let Ok(step) = simulation.step() {
         let by_lease = |(_, effect): &(_, Effect<Raft>)| {
             matches!(effect, Effect::Note(Note::ReadsAlone { .. }))
         };
         lease_reads += step.applied.effects.iter().filter(|effect| by_lease(effect)).count() as u32;
-        for property in &properties {
-            if let Err(why) = (property.holds)(&raft, simulation.world()) {
-                let (name, at) = (property.name, step.time);
+        for guarantee in &guarantee_checks {
+            if let Err(why) = (guarantee.holds)(&raft, simulation.world()) {
+                let (name, at) = (guarantee.name, step.time);
                 return Err(format!("run {number} at {at}: {name}: {why}\n{query}"));
             }
         }

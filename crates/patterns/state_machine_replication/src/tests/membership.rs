@@ -17,7 +17,8 @@ use lesson::{CheckResult, Lesson, Tone};
 use sim::random::Tag;
 use sim::simulation::Priority;
 use sim::{
-    Fault, Input, Intervention, NodeId, Property, Protocol, Random, Simulation, Span, Time, When,
+    Fault, GuaranteeCheck, Input, Intervention, NodeId, Protocol, Random, Simulation, Span, Time,
+    When,
 };
 use std::rc::Rc;
 use testing::{assert_holds, assert_no_violations, assert_violated, promised};
@@ -347,15 +348,15 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
         simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
     }
     let is_checked =
-        |one: &Property<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
-    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
+        |one: &GuaranteeCheck<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
+    let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();
     while let Ok(step) = simulation.step() {
         let world = simulation.world();
-        for property in &properties {
-            if let Err(why) = (property.holds)(&raft, world)
-                && raft.excuse(world, property.name).is_none()
+        for guarantee in &guarantee_checks {
+            if let Err(why) = (guarantee.holds)(&raft, world)
+                && raft.excuse(world, guarantee.name).is_none()
             {
-                let (name, at) = (property.name, step.time);
+                let (name, at) = (guarantee.name, step.time);
                 return Err(format!("run {number} at {at}: {name}: {why}\n{query}"));
             }
         }

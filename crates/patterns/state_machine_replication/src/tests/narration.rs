@@ -221,7 +221,7 @@ fn check_sentences(query: &str, failures: &mut Vec<String>) -> u32 {
             }
         }
         if let Some(text) = &promise {
-            let all = GUARANTEES.properties();
+            let all = GUARANTEES.guarantee_checks();
             let complete = all.into_iter().find(|it| it.name == COMPLETE).expect("it is there");
             if let Err(why) = (complete.holds)(&script.raft, world) {
                 failures.push(format!("{text}: {why} ({query})"));

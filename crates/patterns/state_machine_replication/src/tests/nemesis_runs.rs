@@ -180,9 +180,9 @@ fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String>
 fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> {
     let nemesis = NemesisRun::new(number, more);
     let raft = &nemesis.raft;
-    let mut properties = raft.properties();
+    let mut guarantee_checks = raft.guarantee_checks();
     // `Freshness` replaces the linearizability search, which gives up on long histories.
-    properties.retain(|it| {
+    guarantee_checks.retain(|it| {
         it.when == When::Always && (it.promised)(raft).is_ok() && it.name != LINEARIZABLE
     });
     let (mut freshness, mut queued) = (Freshness::default(), vec![0; raft.nodes.into()]);
@@ -197,7 +197,7 @@ fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> 
         if now.notes().next().is_none() {
             return Ok(());
         }
-        properties.iter().try_for_each(|it| {
+        guarantee_checks.iter().try_for_each(|it| {
             (it.holds)(&judged, now.world).map_err(|why| format!("{}: {why}", it.name))
         })
     };

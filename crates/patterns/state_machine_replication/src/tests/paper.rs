@@ -100,9 +100,9 @@ fn figure_8_an_entry_of_its_own_term_protects_it() {
 #[test]
 fn figure_8_with_the_mistake_loses_a_committed_entry() {
     let trace = super::run(FIGURE_8_MISTAKE);
-    for property in [COMPLETE, SAME, DURABLE] {
-        assert_eq!(promised(&trace, property), Ok(()));
-        assert_violated(&trace, property);
+    for guarantee in [COMPLETE, SAME, DURABLE] {
+        assert_eq!(promised(&trace, guarantee), Ok(()));
+        assert_violated(&trace, guarantee);
     }
     let why = assert_violated(&trace, COMPLETE);
     assert_eq!(why, broken::complete(E, 5, 2, 4));

@@ -12,8 +12,8 @@ use lesson::run::limits::limits;
 use sim::random::Tag;
 use sim::simulation::Priority;
 use sim::{
-    Fault, Intervention, MessageFault, MessageName, NodeId, Property, Protocol, Random, Simulation,
-    Span, Time, When,
+    Fault, GuaranteeCheck, Intervention, MessageFault, MessageName, NodeId, Protocol, Random,
+    Simulation, Span, Time, When,
 };
 
 /// The random source of one run.
@@ -127,11 +127,11 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
             simulation.post((time, Priority::Person), intervention, 100, None);
         }
     }
-    let is_checked = |one: &Property<Raft>| match broken {
+    let is_checked = |one: &GuaranteeCheck<Raft>| match broken {
         None => one.when == When::Always && (one.promised)(&raft).is_ok(),
         Some((_, name)) => one.name == name,
     };
-    let properties: Vec<_> = raft.properties().into_iter().filter(is_checked).collect();
+    let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();
     let judged = if broken.is_none() { super::without_shortcuts(&raft) } else { raft.clone() };
     let mut steps = 0;
     let mut indexes = MatchIndexes::default();
@@ -141,12 +141,12 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
             let checked = indexes.check(&raft, simulation.world());
             checked.map_err(|why| format!("run {number} at {}: {why}\n{query}", step.time))?;
         }
-        for property in &properties {
+        for guarantee in &guarantee_checks {
             let world = simulation.world();
-            if let Err(why) = (property.holds)(&judged, world)
-                && raft.excuse(world, property.name).is_none()
+            if let Err(why) = (guarantee.holds)(&judged, world)
+                && raft.excuse(world, guarantee.name).is_none()
             {
-                let (name, at) = (property.name, step.time);
+                let (name, at) = (guarantee.name, step.time);
                 return Err(format!("run {number} at {at}: {name}: {why}\n{query}"));
             }
         }
@@ -179,7 +179,7 @@ fn no_guarantee_breaks_in_random_runs() {
 /// unlikely to occur at random, and has its own test.
 #[test]
 fn every_mistake_breaks_something_in_random_runs() {
-    for (mistake, property) in [
+    for (mistake, guarantee) in [
         ("forget-vote", ONE_VOTE),
         ("no-check", COMPLETE),
         ("early-answer", DURABLE),
@@ -189,7 +189,7 @@ fn every_mistake_breaks_something_in_random_runs() {
         ("local-read", LINEARIZABLE),
     ] {
         let mut runs = 0..1_000;
-        let found = runs.find_map(|number| play(number, Some((mistake, property))).err());
+        let found = runs.find_map(|number| play(number, Some((mistake, guarantee))).err());
         assert!(found.is_some(), "{mistake} breaks nothing");
     }
 }

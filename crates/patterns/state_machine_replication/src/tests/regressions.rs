@@ -12,10 +12,10 @@ use crate::engine::voters::Change;
 use crate::text::Forgotten;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::simulation::End;
 use sim::{NodeId, Span, Time};
-use testing::{assert_holds, assert_no_violations, metric, property_status};
+use testing::{assert_holds, assert_no_violations, metric, verdict_status};
 
 const BASE_QUERY: &str = "latency=constant&skip=all";
 const A: NodeId = NodeId(0);
@@ -98,7 +98,7 @@ fn a_run_goes_on_until_a_restarted_node_has_caught_up() {
     let more = "workload=steady&sensors=4&nodes=3&batch=1&force=off&snapshot=off&\
                 heartbeat=140ms&do=300ms.crash.A~6s.alert.S1~7s.restart.A";
     let trace = play(more).trace;
-    assert!(matches!(property_status(&trace, STOPPED), PropertyStatus::Reached(_)));
+    assert!(matches!(verdict_status(&trace, STOPPED), VerdictStatus::Reached(_)));
 }
 
 #[test]

@@ -8,9 +8,9 @@ use crate::engine::machine::Status;
 use crate::engine::message::Note;
 use crate::engine::message::{Command, Item};
 use crate::engine::state::{Role, Subscriber};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::NodeId;
-use testing::{assert_holds, assert_no_violations, metric, property_status};
+use testing::{assert_holds, assert_no_violations, metric, verdict_status};
 
 /// A fault-free cluster. Node A's clock is fast, so its election timer fires first and it becomes
 /// the first leader.
@@ -135,7 +135,7 @@ fn a_repaired_node_votes_by_the_log_that_it_lost() {
 #[test]
 fn without_replication_nodes_act_independently() {
     let trace = run("replication=none&workload=idle&do=300ms.alert.S1");
-    assert_eq!(*property_status(&trace, STOPPED), PropertyStatus::NeverReached);
+    assert_eq!(*verdict_status(&trace, STOPPED), VerdictStatus::NeverReached);
     let script = Script::new("replication=none&workload=idle&do=300ms.alert.S1");
     let mut stepper = script.play();
     stepper.run_to_end();

@@ -4,7 +4,7 @@
 use super::run;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 fn resubscribed(faults: &str) -> Trace {
     let commands = "400ms.unsubscribe.OP~500ms.subscribe.OP~1s.alert.S1";
@@ -57,7 +57,7 @@ fn events_stay_published_if_the_stream_crashes_while_sending_the_first() {
     let trace = run(&format!("skip=all&do={commands}~449.519ms.crash.ES.1~523ms.restart.ES"));
     assert_eq!(sent_and_consumed(&trace).1, 2);
     for verdict in &trace.verdicts {
-        assert!(!matches!(verdict.standing, PropertyStatus::Broken(..)), "{}", verdict.name);
+        assert!(!matches!(verdict.status, VerdictStatus::Broken(..)), "{}", verdict.name);
     }
     let old = "f205-K_p46tNLj38ye9HqdAts8cbiZzxpOHgj3ev2nSQERU5GKYaHdc3vplRvvfggJPEZAOmz";
     assert_eq!(compare(old, &trace), DigestMatch::Yes);

@@ -4,8 +4,8 @@ use super::run;
 use crate::Raft;
 use crate::checks::guarantees::{DURABLE, ELECTED, HEARD, IN_ORDER, MATCHING, ONE_LEADER, TAKEN};
 use crate::engine::algorithm::RULES;
-use lesson::run::trace::PropertyStatus;
-use testing::{assert_holds, assert_not_judged, excuse, property_status, rules};
+use lesson::run::trace::VerdictStatus;
+use testing::{assert_holds, assert_not_judged, excuse, rules, verdict_status};
 
 const THREE: &str = "nodes=3&latency=constant&skip=all";
 
@@ -28,7 +28,7 @@ fn the_guarantee_holds_exactly_if_an_operator_that_restarts_while_subscribing_ge
     ));
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
     let has_event = notes.any(|it| it.fact == "takes-event" && Some(it.node) == trace.node("OP"));
-    assert_eq!(*property_status(&trace, TAKEN) == PropertyStatus::Held, has_event);
+    assert_eq!(*verdict_status(&trace, TAKEN) == VerdictStatus::Held, has_event);
 }
 
 #[test]

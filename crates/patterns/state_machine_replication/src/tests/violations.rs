@@ -11,9 +11,9 @@ use crate::checks::history::{HighWaterMarks, History, Violation};
 use crate::engine::message::{Item, Note};
 use crate::engine::state::Server;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::{NodeId, Status, Time};
-use testing::{assert_holds, assert_violated, excuse, metric, property_status};
+use testing::{assert_holds, assert_violated, excuse, metric, verdict_status};
 
 const A: NodeId = NodeId(0);
 /// Settings under which Node C leads from 248 ms on.
@@ -57,7 +57,7 @@ fn a_short_log_differs_only_once_an_entry_lands_in_the_wrong_place() {
 #[test]
 fn an_earlier_committed_entry_must_stay_on_a_majority() {
     let trace = run(link("two-changes"));
-    assert!(matches!(property_status(&trace, DURABLE), PropertyStatus::Broken(..=82, _)));
+    assert!(matches!(verdict_status(&trace, DURABLE), VerdictStatus::Broken(..=82, _)));
 }
 
 #[test]
@@ -75,7 +75,7 @@ fn a_published_change_needs_its_own_entry_to_be_committed() {
         "mistake=uncommitted&check_quorum=off&do=320ms.reading.S1.temperature.71~\
          400ms.split.C,S1,ES,DB,OP~900ms.alert.S1~1.3s.heal",
     );
-    assert!(matches!(property_status(&trace, PUBLISHED), PropertyStatus::Broken(233, _)));
+    assert!(matches!(verdict_status(&trace, PUBLISHED), VerdictStatus::Broken(233, _)));
     let repeated = play("mistake=no-sessions&do=320ms.alert.S1~0.drop.C-S1.1~400ms.reset.OP");
     assert_eq!(metric(&repeated, "events"), Some(3.0));
     assert_holds(&repeated, PUBLISHED);

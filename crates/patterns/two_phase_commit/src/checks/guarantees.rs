@@ -20,7 +20,7 @@ use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
-use sim::{NodeId, Property, Scope, Status, World};
+use sim::{GuaranteeCheck, NodeId, Scope, Status, World};
 
 pub(crate) use super::balances::total_money;
 
@@ -214,11 +214,11 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
 ];
 
 /// Returns the guarantees of the chosen protocol, in the order in which its runs list them.
-pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
+pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<GuaranteeCheck<TwoPhaseCommit>> {
     if lesson.variant == Variant::Saga {
         // A saga has no votes or prepared state, so the other guarantees do not apply.
         let ids = [ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED, PROGRESS];
-        return GUARANTEES.properties_in_order(&ids);
+        return GUARANTEES.checks_in_order(&ids);
     }
     let mut ids = vec![
         AGREEMENT,
@@ -236,18 +236,18 @@ pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<Property<TwoPhaseCommit>> {
     // only follows from a violation that is reported already.
     if has_safe_protocol(lesson).is_ok() && switched_off(lesson).is_empty() {
         ids.push(ISOLATED);
-        return GUARANTEES.properties_in_order(&ids);
+        return GUARANTEES.checks_in_order(&ids);
     }
     // A conflicting decision may reach a disk during a crash, which adds nothing to the history.
-    let after_every_event = |property| Property { scope: Scope::World, ..property };
-    GUARANTEES.properties_in_order(&ids).into_iter().map(after_every_event).collect()
+    let after_every_event = |guarantee| GuaranteeCheck { scope: Scope::World, ..guarantee };
+    GUARANTEES.checks_in_order(&ids).into_iter().map(after_every_event).collect()
 }
 
 /// Creates an invariant about votes and decisions, which is not judged without a protocol.
 fn voting_guarantee(
     id: &'static str,
     holds: fn(&TwoPhaseCommit, &World<TwoPhaseCommit>) -> CheckResult,
-) -> Property<TwoPhaseCommit> {
+) -> GuaranteeCheck<TwoPhaseCommit> {
     guarantee(id, Always, holds).given(has_votes).within(|lesson, _| has_votes(lesson))
 }
 

@@ -14,8 +14,8 @@ use crate::{TwoPhaseCommit, Variant, text};
 use sim::fingerprint::fingerprint;
 use sim::sorted::SortedMap;
 use sim::{
-    Context, Fault, Input, Lines, NodeId, PendingActivity, Property, Protocol, Role, Symmetry,
-    Time, World,
+    Context, Fault, GuaranteeCheck, Input, Lines, NodeId, PendingActivity, Protocol, Role,
+    Symmetry, Time, World,
 };
 
 impl Protocol for TwoPhaseCommit {
@@ -97,23 +97,23 @@ impl Protocol for TwoPhaseCommit {
     fn may_restore(
         &self,
         world: &World<Self>,
-        property: &'static str,
+        guarantee: &'static str,
         to: NodeId,
         message: &Message,
     ) -> bool {
-        self.is_restorable(property) && transit::is_only_record(self, world, to, message)
+        self.is_restorable(guarantee) && transit::is_only_record(self, world, to, message)
     }
 
     fn symmetry(&self, commands: &[(NodeId, Command)]) -> Option<Symmetry<Self>> {
         symmetry::largest_symmetry(self, commands)
     }
 
-    fn properties(&self) -> Vec<Property<Self>> {
+    fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>> {
         guarantees::all(self)
     }
 
-    fn excuse(&self, world: &World<Self>, property: &'static str) -> Option<String> {
-        guarantees::GUARANTEES.excuse(self, world, property)
+    fn excuse(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+        guarantees::GUARANTEES.excuse(self, world, guarantee)
     }
 
     /// Treats the messages and timers of retries as background traffic, which does not keep a run

@@ -7,8 +7,8 @@ use crate::checks::guarantees::PROGRESS;
 use crate::story::adaptive::no_vote::Refusal;
 use crate::story::adaptive::wording;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
-use testing::{metric, property_status};
+use lesson::run::trace::VerdictStatus;
+use testing::{metric, verdict_status};
 
 fn event_of(trace: &Trace, part: &str) -> Option<u32> {
     trace.parts.iter().find(|it| it.name == part)?.at
@@ -30,7 +30,7 @@ fn the_commit_point_is_the_event_at_which_a_majority_has_commit_on_disk() {
 fn a_transfer_is_committed_even_if_no_node_ever_learns_it() {
     let trace = run("coordinators=3&latency=constant&do=60ms.crash.C~60ms.crash.N3");
     let event = event_of(&trace, "commit-point").expect("a majority accepts COMMIT");
-    assert_eq!(*property_status(&trace, PROGRESS), PropertyStatus::Reached(event));
+    assert_eq!(*verdict_status(&trace, PROGRESS), VerdictStatus::Reached(event));
     assert_eq!(metric(&trace, "committed"), Some(1.0));
     assert_eq!(metric(&trace, "undecided"), Some(2.0));
 }

@@ -84,13 +84,13 @@ fn proves(checker: &Checker<TwoPhaseCommit>, least: u32) {
 #[track_caller]
 fn finds_nothing(
     checker: Checker<TwoPhaseCommit>,
-    properties: &[&str],
+    guarantee_checks: &[&str],
     states_max: u32,
     depth: u32,
 ) {
     let (states_max, depth) =
         (effort::state_limit(states_max), effort::by_level(depth / 2, depth, depth));
-    let explored = Checker { states_max, ..checker }.explore(properties);
+    let explored = Checker { states_max, ..checker }.explore(guarantee_checks);
     assert!(explored.violation.is_none(), "{:?}", explored.violation);
     assert!(explored.depth >= depth, "only {} moves deep", explored.depth);
 }
@@ -204,7 +204,7 @@ fn the_shortest_disagreement_of_three_phase() {
 /// Disabling any rule yields a shortest counterexample.
 #[test]
 fn every_mistake_is_found() {
-    for (mistake, property, moves) in [
+    for (mistake, guarantee, moves) in [
         ("vote-early", LOGGED, 2),
         ("decide-alone", AGREEMENT, 9),
         ("decide-alone", GROUNDED, 4),
@@ -213,7 +213,7 @@ fn every_mistake_is_found() {
         ("forget-prepared", LOCKED, 4),
     ] {
         let checker = with_faults(&format!("mistake={mistake}"), 1);
-        let explored = checker.explore(&[property]);
+        let explored = checker.explore(&[guarantee]);
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }

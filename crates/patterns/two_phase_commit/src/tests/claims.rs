@@ -227,8 +227,8 @@ fn claim_10_three_phase() {
             let crash = format!("{query}&participants={nodes}&do={after_us}us.crash.{who}");
             for crash in [crash.clone(), format!("{crash}~3s.restart.{who}")] {
                 let trace = run(&crash);
-                for property in [AGREEMENT, GROUNDED, TERMINATION, MONEY] {
-                    assert_holds(&trace, property);
+                for guarantee in [AGREEMENT, GROUNDED, TERMINATION, MONEY] {
+                    assert_holds(&trace, guarantee);
                 }
                 let restarts = crash.contains("restart");
                 assert!(!restarts || metric(&trace, "undecided") == Some(0.0), "{crash}");

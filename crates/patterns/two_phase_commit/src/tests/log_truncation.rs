@@ -8,9 +8,9 @@ use crate::engine::message::Message;
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::{Event, NodeId};
-use testing::{assert_holds, metric, moments, property_status};
+use testing::{assert_holds, metric, moments, verdict_status};
 
 /// Returns the event at which a forced write made exactly these records durable at the coordinator.
 fn flush_event(query: &str, records: &[&str]) -> Option<u32> {
@@ -78,8 +78,8 @@ fn forgetting_transactions_preserves_agreement() {
             let query =
                 format!("protocol={protocol}&latency=constant&seed={step}&do={interventions}");
             let trace = run(&query);
-            for property in [AGREEMENT, STABILITY, MONEY] {
-                assert_holds(&trace, property);
+            for guarantee in [AGREEMENT, STABILITY, MONEY] {
+                assert_holds(&trace, guarantee);
             }
             assert_eq!(metric(&trace, "undecided"), Some(0.0), "{query}");
         }
@@ -98,14 +98,14 @@ fn a_presumed_abort_for_a_stale_request_is_ignored() {
     assert_eq!(answers.last().map(|answer| answer.to), Some(NodeId(2)));
     let aborts = |(_, tx, decision, _): &(_, _, _, _)| (*tx, *decision) == (T1, Decision::Abort);
     assert!(!applied(&query).iter().any(aborts));
-    for property in [AGREEMENT, STABILITY, MONEY] {
-        assert_holds(&trace, property);
+    for guarantee in [AGREEMENT, STABILITY, MONEY] {
+        assert_holds(&trace, guarantee);
     }
     assert_eq!(metric(&trace, "committed"), Some(2.0));
 }
 
 fn is_reached(trace: &Trace) -> bool {
-    matches!(property_status(trace, PROGRESS), PropertyStatus::Reached(_))
+    matches!(verdict_status(trace, PROGRESS), VerdictStatus::Reached(_))
 }
 
 /// The `committed` metric and the `progress` guarantee agree that a transfer is committed once

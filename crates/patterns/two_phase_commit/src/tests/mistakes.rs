@@ -9,7 +9,7 @@ use lesson::{Choice, Lesson};
 use testing::{assert_no_violations, assert_violated, promised};
 
 #[test]
-fn every_mistake_breaks_a_promised_property() {
+fn every_mistake_breaks_a_promised_guarantee() {
     for (id, broken) in [
         ("log-then-vote", &[LOGGED, MONEY][..]),
         ("never-guess", &[AGREEMENT, GROUNDED, MONEY]),
@@ -19,9 +19,9 @@ fn every_mistake_breaks_a_promised_property() {
     ] {
         let link = link(id);
         let trace = run(link);
-        for property in broken {
-            assert_violated(&trace, property);
-            assert_eq!(promised(&trace, property), Ok(()), "{id}");
+        for guarantee in broken {
+            assert_violated(&trace, guarantee);
+            assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
         }
         let param = link.split('&').find(|part| part.starts_with("mistake=")).expect("a mistake");
         assert_no_violations(&run(&link.replace(param, "mistake=none")));

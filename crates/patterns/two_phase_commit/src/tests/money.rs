@@ -70,10 +70,10 @@ fn money_is_conserved_in_chaos_runs() {
         let protocol = ["basic", "presumed-abort", "cooperative"][number as usize % 3];
         let query = chaos_query(protocol, number);
         let trace = run(&query);
-        for property in
+        for guarantee in
             [MONEY, OVERDRAFT, AGREEMENT, UNANIMITY, GROUNDED, STABILITY, LOGGED, LOCKED]
         {
-            assert_holds(&trace, property);
+            assert_holds(&trace, guarantee);
         }
         // Every node is up and the partition has healed, so all nodes eventually decide.
         assert_holds(&trace, TERMINATION);

@@ -15,11 +15,11 @@ use crate::story::adaptive::wording::saga::SagaEnding;
 use crate::text::cards::wording as words;
 use lesson::Picture;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::NodeId;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, moments, promised,
-    property_status,
+    verdict_status,
 };
 
 /// The balances at the end, without the coordinator.
@@ -42,8 +42,8 @@ fn a_saga_needs_no_vote_and_no_lock() {
     assert_eq!(metric(&trace, "commit_ms"), Some(80.0));
     assert_eq!(metric(&trace, "everywhere_ms"), Some(90.0));
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(0.0));
-    for property in [ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED] {
-        assert_holds(&trace, property);
+    for guarantee in [ATOMIC, ISOLATED, MONEY, OVERDRAFT, RESOLVED] {
+        assert_holds(&trace, guarantee);
     }
     assert_eq!(promised(&trace, ISOLATED), Err(unless::NOTHING_IS_LOCKED.to_string()));
     for participants in 2..=6_u64 {
@@ -92,14 +92,10 @@ fn claim_13_the_crash_that_blocks_two_phase_commit_locks_nothing() {
 fn a_saga_that_stays_half_done_says_so() {
     for query in [link("saga-same-crash"), "protocol=saga&do=28.271ms.crash.C"] {
         let trace = run(query);
-        let unjudged = PropertyStatus::Unjudged;
+        let unjudged = VerdictStatus::Unjudged;
+        assert_eq!(*verdict_status(&trace, ATOMIC), unjudged(open::half_done(TRANSFER)), "{query}");
         assert_eq!(
-            *property_status(&trace, ATOMIC),
-            unjudged(open::half_done(TRANSFER)),
-            "{query}"
-        );
-        assert_eq!(
-            *property_status(&trace, MONEY),
+            *verdict_status(&trace, MONEY),
             unjudged(open::in_transit(TRANSFER, 1_000)),
             "{query}"
         );
@@ -129,8 +125,8 @@ fn a_saga_that_stays_half_done_says_so() {
     assert_holds(&pending, MONEY);
     // Once the coordinator restarts, all three guarantees hold.
     let restarted = run(link("saga-goes-on"));
-    for property in [ATOMIC, MONEY, RESOLVED] {
-        assert_holds(&restarted, property);
+    for guarantee in [ATOMIC, MONEY, RESOLVED] {
+        assert_holds(&restarted, guarantee);
     }
 }
 
@@ -141,8 +137,8 @@ fn a_compensation_does_not_wait_for_another() {
     let trace = run("protocol=saga&latency=constant&do=0.drop.N2-C.1~70ms.crash.N2");
     assert_eq!(balances(&trace), ["$2,500", "$3,500"]);
     assert_eq!(
-        *property_status(&trace, MONEY),
-        PropertyStatus::Unjudged(open::in_transit(TRANSFER, -1_000)),
+        *verdict_status(&trace, MONEY),
+        VerdictStatus::Unjudged(open::in_transit(TRANSFER, -1_000)),
         "Node 2 has to undo its step, too"
     );
 }

@@ -7,8 +7,8 @@ use crate::checks::guarantees::{ATOMIC, MONEY};
 use crate::checks::violations::{broken, open};
 use crate::story::adaptive::wording::saga::{self, SagaEnding};
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, RecordKind};
-use testing::{assert_holds, assert_violated, badges, measure, metric, property_status};
+use lesson::run::trace::{RecordKind, VerdictStatus};
+use testing::{assert_holds, assert_violated, badges, measure, metric, verdict_status};
 
 const SAGA: &str = "protocol=saga&latency=constant";
 
@@ -46,14 +46,14 @@ fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
         let intervention = format!("~0.drop.{message}");
         let trace = with(query, &intervention);
         assert_eq!(assert_violated(&trace, MONEY), broken::wrong_total(4_000, 5_000), "{query}");
-        let PropertyStatus::Broken(event, _) = *property_status(&trace, MONEY) else {
+        let VerdictStatus::Broken(event, _) = *verdict_status(&trace, MONEY) else {
             unreachable!()
         };
         assert_eq!(trace.record(event).kind, RecordKind::Lost, "{query}");
         let measured =
             measure::<TwoPhaseCommit>(&format!("latency=constant&{query}{intervention}"));
         let verdict = measured.verdicts.iter().find(|verdict| verdict.name == MONEY);
-        assert_eq!(verdict.map(|it| &it.standing), Some(property_status(&trace, MONEY)), "{query}");
+        assert_eq!(verdict.map(|it| &it.status), Some(verdict_status(&trace, MONEY)), "{query}");
     }
 }
 
@@ -61,8 +61,8 @@ fn money_is_missing_from_the_event_at_which_its_message_is_lost() {
 fn money_in_a_message_that_is_held_is_not_judged() {
     let trace = with("protocol=none&do=40ms.crash.C", "~0.hold.C-N2.1");
     assert_eq!(
-        *property_status(&trace, MONEY),
-        PropertyStatus::Unjudged(open::IN_A_MESSAGE.to_string())
+        *verdict_status(&trace, MONEY),
+        VerdictStatus::Unjudged(open::IN_A_MESSAGE.to_string())
     );
     assert_eq!(metric(&trace, "money"), Some(5_000.0));
 }

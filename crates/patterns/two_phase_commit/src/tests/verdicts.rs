@@ -6,9 +6,9 @@ use crate::checks::guarantees::{
     UNANIMITY,
 };
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use testing::{
-    assert_holds, assert_not_judged, assert_violated, metric, promised, property_status, times_of,
+    assert_holds, assert_not_judged, assert_violated, metric, promised, times_of, verdict_status,
 };
 
 #[test]
@@ -74,7 +74,7 @@ fn timed(query: &str) -> Trace {
 }
 
 fn is_goal_reached(trace: &Trace) -> bool {
-    matches!(property_status(trace, PROGRESS), PropertyStatus::Reached(_))
+    matches!(verdict_status(trace, PROGRESS), VerdictStatus::Reached(_))
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn without_a_protocol_votes_and_decisions_are_not_judged() {
 #[test]
 fn an_answer_that_contradicts_a_decision_breaks_stability() {
     let early = run(link("commit-point"));
-    assert!(matches!(property_status(&early, STABILITY), PropertyStatus::Broken(19, _)));
+    assert!(matches!(verdict_status(&early, STABILITY), VerdictStatus::Broken(19, _)));
     assert_violated(&timed("off=read-log&do=20ms.crash.C.1~200ms.restart.C"), STABILITY);
 }
 

@@ -51,14 +51,14 @@ fn proves(checker: &Checker<VectorClocks>) -> u32 {
     explored.states
 }
 
-/// Finds a shortest counterexample to `property` and replays it in a fresh world. The property must
-/// hold until the last move and fail after it.
+/// Finds a shortest counterexample to `guarantee` and replays it in a fresh world. The guarantee
+/// must hold until the last move and fail after it.
 #[track_caller]
-fn breaks(checker: &Checker<VectorClocks>, property: &str) -> Vec<String> {
-    let explored = checker.explore(&[property]);
+fn breaks(checker: &Checker<VectorClocks>, guarantee: &str) -> Vec<String> {
+    let explored = checker.explore(&[guarantee]);
     let violation = explored.violation.as_ref().expect("a violation");
     let lesson = &checker.protocol;
-    let declared = lesson.properties().into_iter().find(|one| one.name == property);
+    let declared = lesson.guarantee_checks().into_iter().find(|one| one.name == guarantee);
     let holds = declared.expect("a property of this name").holds;
     let mut world = World::new(lesson);
     let mut random = Random::Recorded(Vec::new().into_iter());

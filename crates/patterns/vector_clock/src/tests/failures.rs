@@ -118,8 +118,9 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
         ] {
             world.apply(&protocol, &event, Time(0), &mut random);
         }
-        let properties = protocol.properties();
-        let owner = properties.iter().find(|property| property.name == OWNER).expect("declared");
+        let guarantee_checks = protocol.guarantee_checks();
+        let owner =
+            guarantee_checks.iter().find(|guarantee| guarantee.name == OWNER).expect("declared");
         (owner.holds)(&protocol, &world)
     };
     assert_eq!(

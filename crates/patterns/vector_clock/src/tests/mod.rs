@@ -21,10 +21,10 @@ use crate::checks::guarantees::{
 use crate::engine::feed::VersionOrder;
 use crate::engine::message::{Comparison, Early, Note};
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, Relation};
+use lesson::run::trace::{Relation, VerdictStatus};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
-    promised, property_status,
+    promised, verdict_status,
 };
 
 testing::use_library!(vector_clock);
@@ -43,9 +43,9 @@ fn mean(query: &str, name: &str, seeds: u64) -> f64 {
 }
 
 #[track_caller]
-fn assert_reached(trace: &Trace, property: &str) {
-    let found = property_status(trace, property);
-    assert!(matches!(found, PropertyStatus::Reached(_)), "{property}: {found:?}");
+fn assert_reached(trace: &Trace, guarantee: &str) {
+    let found = verdict_status(trace, guarantee);
+    assert!(matches!(found, VerdictStatus::Reached(_)), "{guarantee}: {found:?}");
 }
 
 /// Returns the like count that each server shows at the end.
@@ -145,8 +145,8 @@ fn claim_4_adding_counts_twice_the_second_time() {
     let trace = run(query);
     assert_eq!(shown(&trace), ["3 likes", "2 likes"]);
     assert_eq!(badges(&trace), ["[1, 1]", "[1, 1]"], "at the same version");
-    for property in [NO_MORE, SAME, LAWS] {
-        assert_violated(&trace, property);
+    for guarantee in [NO_MORE, SAME, LAWS] {
+        assert_violated(&trace, guarantee);
     }
     assert!(promised(&trace, MET).is_err());
     for seed in 0..50 {
@@ -228,7 +228,7 @@ fn claim_6_over_many_seeds() {
             let trace = run(&format!("{comments}&causal={causal}&seed={seed}"));
             assert_holds(&trace, CONVERGED);
             waited += metric(&trace, "comments_waited").expect("a number");
-            *property_status(&trace, CAUSAL) != PropertyStatus::Held
+            *verdict_status(&trace, CAUSAL) != VerdictStatus::Held
         };
         let early = (0..200).filter(broken).count();
         assert_eq!(waited > 20.0, causal == "on", "{waited} were held back");
@@ -310,7 +310,7 @@ fn claim_9_vectors_grow_with_the_number_of_servers() {
 
 #[test]
 fn every_broken_rule_breaks_a_guarantee() {
-    for (id, property) in [
+    for (id, guarantee) in [
         ("by-entry", EXACT),
         ("keep-larger", GROWS),
         ("used-again", OWNER),
@@ -318,8 +318,8 @@ fn every_broken_rule_breaks_a_guarantee() {
     ] {
         let link = link(id);
         let trace = run(link);
-        assert_eq!(promised(&trace, property), Ok(()), "{id}");
-        assert_violated(&trace, property);
+        assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
+        assert_violated(&trace, guarantee);
         let word = link.split('&').find(|part| part.starts_with("mistake=")).expect("a rule");
         assert_no_violations(&run(&link.replace(word, "mistake=none")));
     }

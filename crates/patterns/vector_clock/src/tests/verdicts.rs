@@ -2,8 +2,8 @@
 
 use super::{assert_reached, run};
 use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, MET, ORDERED, SAME};
-use lesson::run::trace::PropertyStatus;
-use testing::{assert_holds, assert_not_judged, assert_violated, property_status};
+use lesson::run::trace::VerdictStatus;
+use testing::{assert_holds, assert_not_judged, assert_violated, verdict_status};
 
 #[test]
 fn different_servers_that_are_all_alone_have_not_converged() {
@@ -27,7 +27,7 @@ fn the_clock_condition_covers_every_kind_of_event() {
         assert_holds(&run(&query), ORDERED);
         let trace = run(&format!("{query}&off={rule}"));
         assert!(
-            matches!(property_status(&trace, ORDERED), PropertyStatus::Broken(2, _)),
+            matches!(verdict_status(&trace, ORDERED), VerdictStatus::Broken(2, _)),
             "{interventions}"
         );
     }
@@ -58,7 +58,7 @@ fn a_copy_on_a_lost_disk_equals_no_other() {
     let query = "gossip=off&skip=all&do=10ms.like.S1.B~20ms.sync.S1~21ms.crash.S1";
     assert_reached(&run(query), MET);
     let lost = run(&format!("{query}&disk=lost"));
-    assert_eq!(*property_status(&lost, MET), PropertyStatus::NeverReached);
+    assert_eq!(*verdict_status(&lost, MET), VerdictStatus::NeverReached);
 }
 
 #[test]

@@ -17,11 +17,11 @@ use crate::engine::version::Vector;
 use crate::story::adaptive::wording::{self, Resolution};
 use crate::text::cards::wording as cards;
 use crate::{Resolve, VersionVectors};
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::{LocalTime, Time, VectorClock};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, metric, notes, promised,
-    property_status,
+    verdict_status,
 };
 
 #[test]
@@ -72,8 +72,8 @@ fn claim_3_merging_keeps_every_movement() {
     assert_eq!(shown(&trace), ["65"; 3]);
     assert_eq!(badges(&trace), ["[2, 1, 1]"; 3]);
     assert_eq!(promised(&trace, STOCK), Ok(()));
-    for property in [KEEPS, COUNTED, STOCK] {
-        assert_holds(&trace, property);
+    for guarantee in [KEEPS, COUNTED, STOCK] {
+        assert_holds(&trace, guarantee);
     }
     for seed in 0..50 {
         assert_eq!(shown(&run(&format!("seed={seed}"))), ["65"; 3], "seed {seed}");
@@ -124,7 +124,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
     let trace = run(link("keep-one"));
     assert_eq!(shown(&trace), ["60"; 3]);
     assert!(
-        matches!(property_status(&trace, STOCK), PropertyStatus::Unjudged(_)),
+        matches!(verdict_status(&trace, STOCK), VerdictStatus::Unjudged(_)),
         "given up by a person"
     );
     assert_holds(&trace, KEEPS);
@@ -292,7 +292,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert_eq!(shown(&trace), ["−1"; 3]);
     assert!(promised(&trace, NOT_OVERSOLD).is_err());
     let second_sale = events(&trace, "records")[1];
-    assert!(matches!(property_status(&trace, NOT_OVERSOLD), PropertyStatus::Broken(found, _)
+    assert!(matches!(verdict_status(&trace, NOT_OVERSOLD), VerdictStatus::Broken(found, _)
             if *found == second_sale));
     let noticed = events(&trace, "finds-concurrent")[0];
     let told: Vec<_> = trace.parts.iter().filter(|part| part.name == "oversold").collect();
@@ -312,7 +312,7 @@ fn claim_11_no_vector_prevents_overselling() {
     assert!(notes::<VersionVectors>(query).iter().any(rejection));
     let alone = run(query);
     assert_eq!(shown(&alone), ["0"; 3]);
-    assert!(matches!(property_status(&alone, MET), PropertyStatus::Reached(_)));
+    assert!(matches!(verdict_status(&alone, MET), VerdictStatus::Reached(_)));
 }
 
 /// A warehouse's card shows one pile of crates for the resolved stock, or one pile for each sibling

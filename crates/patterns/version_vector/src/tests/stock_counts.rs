@@ -5,12 +5,12 @@
 use super::{events, narration, run, shown};
 use crate::checks::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use sim::random::below;
 use testing::support::{pick, seeded_rng};
 use testing::wording::assert_only_in;
 use testing::{
-    assert_holds, assert_no_violations, assert_violated, metric, promised, property_status,
+    assert_holds, assert_no_violations, assert_violated, metric, promised, verdict_status,
 };
 
 fn run_interventions(interventions: &str) -> Trace {
@@ -110,7 +110,7 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
         assert_eq!(events(&trace, "rejects"), [0; 0], "{query}");
         assert_eq!(metric(&trace, "stock_due"), Some(shelf as f64), "{query}");
         let is_right = shown(&trace).iter().all(|stock| *stock == shelf.to_string());
-        assert_eq!(*property_status(&trace, STOCK) == PropertyStatus::Held, is_right, "{query}");
+        assert_eq!(*verdict_status(&trace, STOCK) == VerdictStatus::Held, is_right, "{query}");
         assert_no_violations(&trace);
         *(if is_right { &mut right } else { &mut wrong }) += 1;
     }

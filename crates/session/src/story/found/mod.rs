@@ -31,7 +31,7 @@ use export::narrator::{Cause, counterexample};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, StoryPart, Verdict};
+use lesson::run::trace::{StoryPart, Verdict, VerdictStatus};
 use lesson::telling::label;
 use sim::sorted::sort_by_key;
 
@@ -46,7 +46,7 @@ pub(super) fn parts(
     trace: &Trace,
     verdict: &Verdict,
 ) -> Vec<StoryPart> {
-    let PropertyStatus::Broken(event, _) = verdict.standing else {
+    let VerdictStatus::Broken(event, _) = verdict.status else {
         return counterexample(trace, verdict, &[], None);
     };
     let failure = Failure { lesson, link, trace, verdict, event };
@@ -109,7 +109,7 @@ impl<'r> Failure<'r> {
 
     /// Quotes why the guarantee is not promised, unless its violation names a cause itself.
     fn tell_reason(&self) -> Option<Cause> {
-        let PropertyStatus::Broken(_, why) = &self.verdict.standing else { return None };
+        let VerdictStatus::Broken(_, why) = &self.verdict.status else { return None };
         if why.contains(", because ") {
             return None;
         }
@@ -164,8 +164,8 @@ impl<'r> Failure<'r> {
 }
 
 fn broken_at(verdict: &Verdict) -> Option<u32> {
-    match verdict.standing {
-        PropertyStatus::Broken(event, _) => Some(event),
+    match verdict.status {
+        VerdictStatus::Broken(event, _) => Some(event),
         _ => None,
     }
 }

@@ -22,7 +22,7 @@ use crate::Session;
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{PropertyStatus, StoryPart};
+use lesson::run::trace::{StoryPart, VerdictStatus};
 use std::rc::Rc;
 use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 
@@ -158,7 +158,7 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
 
 fn now_broken([trace, baseline]: [&Trace; 2], edits: &Edits, rows: &[Row]) -> Option<Broken> {
     let verdict = newly_broken(trace, baseline)?;
-    let PropertyStatus::Broken(event, ref reason) = verdict.standing else { return None };
+    let VerdictStatus::Broken(event, ref reason) = verdict.status else { return None };
     if rows.iter().all(|row| !row.is_changed) {
         let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
         return Some(Broken { title: verdict.title, event, remark });

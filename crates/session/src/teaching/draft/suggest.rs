@@ -7,7 +7,7 @@ use crate::Session;
 use course::exercise::goal::verdict;
 use course::exercise::is_repair;
 use lesson::link::intervention::split_time;
-use lesson::run::trace::{PropertyStatus, Trace, Verdict};
+use lesson::run::trace::{Trace, Verdict, VerdictStatus};
 
 impl Draft {
     /// Returns the goals: the author's, or else the suggested ones.
@@ -45,14 +45,14 @@ fn suggested_goal(Runs { start, solution }: &Runs) -> Option<GoalRow> {
         let best = solution.statements().most_important(solution.verdicts.iter().filter(is_new))?;
         Some(GoalRow::new(kind, best.id.unwrap_or(best.name)))
     };
-    gained(GoalKind::Break, |it| matches!(it.standing, PropertyStatus::Broken(..)))
+    gained(GoalKind::Break, |it| matches!(it.status, VerdictStatus::Broken(..)))
         .or_else(|| gained(GoalKind::Keep, is_kept))
         .or_else(|| changed_metric(start, solution))
 }
 
 fn is_kept(verdict: &Verdict) -> bool {
     verdict.promised.is_ok()
-        && matches!(verdict.standing, PropertyStatus::Held | PropertyStatus::Reached(_))
+        && matches!(verdict.status, VerdictStatus::Held | VerdictStatus::Reached(_))
 }
 
 /// Returns a bound on a metric that `solution` meets and `start` does not. Skips metrics that the

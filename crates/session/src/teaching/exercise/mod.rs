@@ -15,7 +15,7 @@ use course::catalog::Catalog;
 use course::exercise::altered::goal_without_record;
 use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
 use lesson::link::Link;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 use lesson::{Param, Value};
 use sim::NodeId;
 
@@ -67,8 +67,8 @@ impl Session {
             let Goal::Break(name) = goal else { return None };
             let named = self.trace.verdicts.iter();
             let named = named.filter(|it| it.id == Some(name.as_str()) || it.name == name.as_str());
-            let broken = named.filter_map(|it| match it.standing {
-                PropertyStatus::Broken(event, _) => Some(event),
+            let broken = named.filter_map(|it| match it.status {
+                VerdictStatus::Broken(event, _) => Some(event),
                 _ => None,
             });
             broken.min()

@@ -33,7 +33,7 @@ fingerprints! {
     struct IndirectProbe { asker, number, period }
     struct Gossip { queue }
     struct Suspicion { began, accusers, wanted, least, most, forgiven }
-    struct Update { about, standing, by }
+    struct Update { about, status, by }
     enum State { Alive, Suspect, Dead, Left }
     enum Route { Straight, Around }
 }

@@ -21,7 +21,7 @@ pub struct Update {
     /// The member that the update describes.
     pub(crate) about: NodeId,
     /// That member's state and incarnation.
-    pub(crate) standing: MemberStatus,
+    pub(crate) status: MemberStatus,
     /// The member that originated the update. Suspicions with different originators count as
     /// independent confirmations.
     pub(crate) by: NodeId,
@@ -83,7 +83,7 @@ impl Handler<'_, '_> {
         let status = self.member.roster.get(&to).copied();
         let first = status.filter(|status| status.state != State::Alive);
         let first = first.filter(|_| self.line(Line::TellSuspect));
-        let first = first.map(|status| Update { about: to, standing: status, by });
+        let first = first.map(|status| Update { about: to, status, by });
         let has_updates = self.member.gossip.queued().next().is_some();
         let limit = if has_updates && self.line(Line::SpreadNews) {
             retransmit_limit(self.config().gossip, self.member.group_size())
@@ -101,7 +101,7 @@ mod tests {
 
     fn alive_update(about: u16) -> Update {
         let status = MemberStatus::alive(Incarnation::FIRST);
-        Update { about: NodeId(about), standing: status, by: NodeId(about) }
+        Update { about: NodeId(about), status, by: NodeId(about) }
     }
 
     fn piggybacked_ids(gossip: &mut Gossip, limit: u32) -> Vec<u16> {

@@ -98,7 +98,7 @@ impl Handler<'_, '_> {
 
     pub(super) fn on_leave(&mut self, who: NodeId, of: Incarnation) {
         self.apply_update(
-            Update { about: who, standing: MemberStatus::left(of), by: who },
+            Update { about: who, status: MemberStatus::left(of), by: who },
             Source::Itself,
         );
     }
@@ -153,7 +153,7 @@ impl Handler<'_, '_> {
     pub(super) fn on_join(&mut self, who: NodeId, of: Incarnation) {
         self.line(Line::JoinAgain);
         self.apply_update(
-            Update { about: who, standing: MemberStatus::alive(of), by: who },
+            Update { about: who, status: MemberStatus::alive(of), by: who },
             Source::Joins,
         );
         let me = (self.io.me(), MemberStatus::alive(self.member.incarnation));

@@ -17,7 +17,7 @@ impl Handler<'_, '_> {
     /// Applies first-hand evidence that `who` is alive in the given incarnation.
     pub(super) fn mark_alive(&mut self, who: NodeId, incarnation: Incarnation) {
         let status = MemberStatus::alive(incarnation);
-        self.apply_update(Update { about: who, standing: status, by: who }, Source::Itself);
+        self.apply_update(Update { about: who, status, by: who }, Source::Itself);
         self.bump_foreign_incarnation(who);
     }
 
@@ -29,10 +29,7 @@ impl Handler<'_, '_> {
         if known.state == State::Suspect && !self.line(Line::OwnIncarnation) {
             let number = known.incarnation.number + 1;
             let status = MemberStatus::alive(Incarnation { number, ..known.incarnation });
-            self.accept_update(
-                Update { about: who, standing: status, by: self.io.me() },
-                Source::Raised,
-            );
+            self.accept_update(Update { about: who, status, by: self.io.me() }, Source::Raised);
         }
     }
 
@@ -49,19 +46,19 @@ impl Handler<'_, '_> {
         }
         if update.about == self.io.me() {
             if let Source::Told(by) = source {
-                self.on_update_about_self(update.standing, by);
+                self.on_update_about_self(update.status, by);
             }
             return;
         }
         let known = self.member.roster.get(&update.about).copied();
-        if update.standing.overrides(known) {
+        if update.status.overrides(known) {
             if matches!(source, Source::Told(_) | Source::Itself) {
                 self.line(Line::LaterWins);
             }
             self.accept_update(update, source);
-        } else if self.clears_suspicion(update.standing, known) {
+        } else if self.clears_suspicion(update.status, known) {
             self.accept_update(update, source);
-        } else if known == Some(update.standing) && update.standing.state == State::Suspect {
+        } else if known == Some(update.status) && update.status.state == State::Suspect {
             self.confirm_suspicion(update);
         }
     }
@@ -77,7 +74,7 @@ impl Handler<'_, '_> {
 
     /// Writes `update` to the membership list and queues it for gossip.
     pub(super) fn accept_update(&mut self, update: Update, source: Source) {
-        let Update { about, standing: status, by } = update;
+        let Update { about, status, by } = update;
         let was = Rc::make_mut(&mut self.member.roster).insert(about, status);
         self.note(Note::Learns { about, was, is: status, from: source });
         self.member.gossip.enqueue(update);

@@ -59,6 +59,6 @@ impl Handler<'_, '_> {
     pub(super) fn gossip_alive(&mut self) {
         let me = self.io.me();
         let status = MemberStatus::alive(self.member.incarnation);
-        self.member.gossip.enqueue(Update { about: me, standing: status, by: me });
+        self.member.gossip.enqueue(Update { about: me, status, by: me });
     }
 }

@@ -83,7 +83,7 @@ impl Handler<'_, '_> {
         } else {
             MemberStatus::dead(incarnation)
         };
-        let update = Update { about: target, standing: status, by };
+        let update = Update { about: target, status, by };
         match known.state {
             State::Suspect if has_time => self.confirm_suspicion(update),
             _ => self.accept_update(update, Source::Silence),
@@ -148,7 +148,7 @@ impl Handler<'_, '_> {
         }
         self.line(Line::DeclareDead);
         let incarnation = self.member.roster[&about].incarnation;
-        let update = Update { about, standing: MemberStatus::dead(incarnation), by: self.io.me() };
+        let update = Update { about, status: MemberStatus::dead(incarnation), by: self.io.me() };
         self.accept_update(update, Source::Unrefuted(after));
     }
 }

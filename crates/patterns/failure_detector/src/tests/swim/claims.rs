@@ -9,11 +9,11 @@ use crate::engine::message::{Message as DetectorMessage, Note as DetectorNote};
 use crate::engine::swim::{Message, Note};
 use crate::tests::count;
 use lesson::Lesson;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 use std::f64::consts::E;
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, messages, metric,
-    notes, promised, property_status, run, samples,
+    notes, promised, run, samples, verdict_status,
 };
 
 type L = FailureDetector;
@@ -167,7 +167,7 @@ fn indirect_probes_survive_a_bad_link() {
         );
         assert_holds(&run::<L>(&query), LIVE);
         let no_relays = run::<L>(&format!("{query}&k=0"));
-        assert!(matches!(property_status(&no_relays, LIVE), PropertyStatus::Broken(..)), "{seed}");
+        assert!(matches!(verdict_status(&no_relays, LIVE), VerdictStatus::Broken(..)), "{seed}");
     }
 }
 
@@ -256,16 +256,16 @@ fn a_member_leaves_and_joins_again() {
 /// Each broken rule violates the guarantee that it protects, and does not violate the other
 /// guarantees listed for it.
 #[test]
-fn every_mistake_breaks_its_property() {
-    for (id, property, others) in [
+fn every_mistake_breaks_its_guarantee() {
+    for (id, guarantee, others) in [
         ("own-incarnation", OWNER, &[FORWARD, LIVES][..]),
         ("refute", REFUTES, &[OWNER, FORWARD, LIVES]),
         ("later-wins", FORWARD, &[OWNER, SUICIDE, REFUTES, LIVES]),
         ("new-instance", LIVES, &[OWNER, SUICIDE, FORWARD, REFUTES]),
     ] {
         let trace = run_experiment(id);
-        assert_eq!(promised(&trace, property), Ok(()), "{id}");
-        assert_violated(&trace, property);
+        assert_eq!(promised(&trace, guarantee), Ok(()), "{id}");
+        assert_violated(&trace, guarantee);
         others.iter().for_each(|other| assert_holds(&trace, other));
     }
     let trace = run_experiment("refute");

@@ -6,10 +6,10 @@ use crate::checks::swim::guarantees::{LEARN, bound};
 use crate::tests::count;
 use lesson::Lesson;
 use lesson::link::Link;
-use lesson::run::trace::{FaultInterval, FaultIntervalKind, PropertyStatus};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, VerdictStatus};
 use rand_pcg::Pcg32;
 use sim::random::{Random, Tag, below};
-use testing::{assert_no_violations, badges, property_status, run};
+use testing::{assert_no_violations, badges, run, verdict_status};
 
 type L = FailureDetector;
 
@@ -64,12 +64,12 @@ fn guarantees_hold_under_random_faults() {
         let (query, _) = random_faults(number, &["0", "0", "5", "30"]);
         let trace = run::<L>(&query);
         for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-            let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
-            assert!(!broken, "{query}\n{}: {:?}", verdict.name, verdict.standing);
+            let broken = matches!(verdict.status, VerdictStatus::Broken(..));
+            assert!(!broken, "{query}\n{}: {:?}", verdict.name, verdict.status);
         }
         let is_down = |one: &FaultInterval| matches!(one.kind, FaultIntervalKind::Down(_));
         let crashed = trace.fault_intervals.iter().any(is_down);
-        checked += u32::from(crashed && *property_status(&trace, LEARN) == PropertyStatus::Held);
+        checked += u32::from(crashed && *verdict_status(&trace, LEARN) == VerdictStatus::Held);
         deaths += u32::from(count(&trace, "declares-dead") > 0);
     }
     assert!(checked > effort::by_level(8, 300, 300), "{checked}");

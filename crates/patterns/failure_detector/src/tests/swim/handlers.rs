@@ -71,7 +71,7 @@ fn has_note(effects: &[Effect<FailureDetector>], wanted: fn(&Note) -> bool) -> b
 }
 
 fn update(about: NodeId, status: MemberStatus, by: NodeId) -> Update {
-    Update { about, standing: status, by }
+    Update { about, status, by }
 }
 
 fn incarnation(life: u32, number: u32) -> Incarnation {
@@ -86,7 +86,7 @@ fn a_suspicion_is_refuted_in_the_ack() {
     assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
     let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((*to, *of), (PEER, incarnation(1, 1)));
-    assert_eq!(news[0].standing, MemberStatus::alive(incarnation(1, 1)));
+    assert_eq!(news[0].status, MemberStatus::alive(incarnation(1, 1)));
     // Suspicions of an older incarnation are ignored, including those from an earlier life.
     for old in [incarnation(1, 0), incarnation(0, 7)] {
         let effects =
@@ -199,7 +199,7 @@ fn messages_to_a_suspect_carry_the_suspicion() {
     fixture.receive_ping(PEER, &[suspect]);
     let effects = fixture.receive_ping(THIRD, &[]);
     let (_, Message::Ack { news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
-    assert_eq!((news.len(), news[0].standing), (1, suspect.standing));
+    assert_eq!((news.len(), news[0].status), (1, suspect.status));
     let effects = fixture.receive_ping(NodeId(5), &[]);
     assert_eq!(sent(&effects)[0].1.updates(), [], "other members get no update");
 }

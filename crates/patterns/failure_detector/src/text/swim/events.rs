@@ -69,7 +69,7 @@ impl fmt::Display for MemberStatus {
 
 impl fmt::Display for Update {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} {}", code(self.about), self.standing)
+        write!(f, "{} {}", code(self.about), self.status)
     }
 }
 
@@ -90,9 +90,9 @@ pub(crate) fn message_name(message: &Message) -> &'static str {
 pub(crate) fn message_title(message: &Message) -> String {
     let name = message_name(message);
     let [first, rest @ ..] = message.updates() else { return name.to_string() };
-    let verb = if first.standing.state == State::Left { "has" } else { "is" };
+    let verb = if first.status.state == State::Left { "has" } else { "is" };
     let more = if rest.is_empty() { String::new() } else { format!(" + {} more", rest.len()) };
-    format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.standing.state)
+    format!("{name} + “{} {verb} {}”{more}", first.about.0 + 1, first.status.state)
 }
 
 /// Returns a member's state as the scene names it.

@@ -2,7 +2,7 @@
 //! state.
 
 use lesson::link::Link;
-use lesson::run::trace::{PropertyStatus, Trace};
+use lesson::run::trace::{Trace, VerdictStatus};
 
 fn run(query: &str) -> Trace {
     let lesson = crate::tests::lesson();
@@ -18,7 +18,7 @@ fn metric_value(trace: &Trace, name: &str) -> f64 {
 
 fn is_complete(trace: &Trace) -> bool {
     let found = trace.verdicts.iter().find(|it| it.name == "whole");
-    matches!(found.expect("the guarantee").standing, PropertyStatus::Reached(_))
+    matches!(found.expect("the guarantee").status, VerdictStatus::Reached(_))
 }
 
 /// Returns the notes that the engine emits when it receives rows from node `code`. Each note states

@@ -4,7 +4,7 @@
 use super::random::Rng;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::PropertyStatus;
+use lesson::run::trace::VerdictStatus;
 
 const RUNS: u64 = 1_200;
 
@@ -55,8 +55,8 @@ fn with_faults(fault_free: &Link, cast: &[String], rng: &mut Rng) -> Link {
 fn check(link: &Link, trace: &Trace) {
     assert_eq!(trace.complaints, [], "{link}");
     for verdict in trace.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
-        let broken = matches!(verdict.standing, PropertyStatus::Broken(..));
-        assert!(!broken, "{link}\n{}: {:?}", verdict.name, verdict.standing);
+        let broken = matches!(verdict.status, VerdictStatus::Broken(..));
+        assert!(!broken, "{link}\n{}: {:?}", verdict.name, verdict.status);
     }
 }
 

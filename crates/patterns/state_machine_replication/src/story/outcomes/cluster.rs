@@ -13,7 +13,7 @@ use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
 use lesson::kit::words::{capitalize, counted};
-use lesson::run::trace::{PropertyStatus, Verdict};
+use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::{barrier, one_way_barrier};
 use sim::NodeId;
@@ -158,7 +158,7 @@ fn unreplicated_states(run: &Run) -> (Outcome, &'static str) {
 }
 
 fn violation(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
-    let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
+    let VerdictStatus::Broken(at, _) = verdict.status else { return None };
     let (result, cell, cause) = match verdict.name {
         COMPLETE | SAME => (
             "The nodes disagree about an entry that has already been applied.",
@@ -175,7 +175,7 @@ fn violation(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
 
 /// Explains a guarantee that a missing rule breaks, in a run whose nodes agree in the end.
 fn near_miss(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
-    let PropertyStatus::Broken(at, _) = verdict.standing else { return None };
+    let VerdictStatus::Broken(at, _) = verdict.status else { return None };
     let (result, cell, cause) = match verdict.name {
         DURABLE if !run.settings.is_enabled(Line::DiskFirst) => (
             "A committed entry is on too few disks.",

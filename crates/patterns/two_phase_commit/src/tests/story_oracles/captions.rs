@@ -4,7 +4,7 @@
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PropertyStatus};
+use lesson::run::trace::{Ending, Message, VerdictStatus};
 use sim::{NodeId, Status};
 use std::collections::BTreeMap;
 use testing::story_oracles::phrases::UnseenPhrases;
@@ -176,7 +176,7 @@ fn commit_point(trace: &Trace) -> Option<bool> {
 
 fn missing_money(trace: &Trace) -> Option<bool> {
     let verdict = trace.verdicts.iter().find(|verdict| verdict.name == "money")?;
-    let PropertyStatus::Broken(at, why) = &verdict.standing else { return None };
+    let VerdictStatus::Broken(at, why) = &verdict.status else { return None };
     why.find("is missing")?;
     let banks = of_kind(trace, "bank");
     let sum = |at: u32| banks.iter().map(|node| balance(trace, at, *node)).sum::<i64>();

@@ -167,7 +167,7 @@ fn gossip_row(protocol: &FailureDetector, member: &Member) -> Row {
         .filter(|(sent, _)| *sent < retransmit_limit)
         .map(|(sent, update)| Cell {
             about: words::transmit_count(update, sent, retransmit_limit),
-            tone: tone(update.standing.state),
+            tone: tone(update.status.state),
             ..Cell::new(code(update.about), format!("{sent}/{retransmit_limit}"))
         })
         .collect();

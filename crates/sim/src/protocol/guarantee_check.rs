@@ -1,10 +1,10 @@
-//! Defines `Property`, which declares one guarantee of a protocol and says when to check that
+//! Defines `GuaranteeCheck`, which declares one guarantee of a protocol and says when to check that
 //! guarantee.
 
 use super::Protocol;
 use crate::world::World;
 
-/// The temporal kind of a property, which determines when it is checked.
+/// The temporal kind of a guarantee, which determines when it is checked.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum When {
     /// An invariant: checked after every event.
@@ -15,8 +15,8 @@ pub enum When {
     Finally,
 }
 
-/// The state that a property reads. A property that reads only the history is checked only when the
-/// history changes.
+/// The state that a guarantee reads. A guarantee that reads only the history is checked only when
+/// the history changes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Scope {
     /// The nodes, the network links and the history.
@@ -25,52 +25,52 @@ pub enum Scope {
     History,
 }
 
-/// A correctness property (a guarantee, in the lab).
-pub struct Property<P: Protocol> {
-    /// The property's id, such as `fresh`, by which its title is looked up in `Lesson::phrases`. A
+/// A correctness guarantee (a guarantee, in the lab).
+pub struct GuaranteeCheck<P: Protocol> {
+    /// The guarantee's id, such as `fresh`, by which its title is looked up in `Lesson::phrases`. A
     /// pattern without such a table puts the title here: "No read returns an older version".
     pub name: &'static str,
     /// An explanation in one or two sentences.
     pub about: &'static str,
     /// The temporal kind: always, sometimes or finally.
     pub when: When,
-    /// The state that the property reads.
+    /// The state that the guarantee reads.
     pub scope: Scope,
-    /// Whether the protocol's settings guarantee the property. The error says why not.
+    /// Whether the protocol's settings guarantee the guarantee. The error says why not.
     pub promised: fn(&P) -> Result<(), String>,
-    /// Whether the property holds. The error is a sentence that describes the violation.
+    /// Whether the guarantee holds. The error is a sentence that describes the violation.
     pub holds: fn(&P, &World<P>) -> Result<(), String>,
-    /// Whether the property could be checked to the end of the run. The error names the bound that
+    /// Whether the guarantee could be checked to the end of the run. The error names the bound that
     /// was reached.
     pub judged: fn(&P, &World<P>) -> Result<(), String>,
 }
 
-/// The `judged` function of a property that can always be checked.
+/// The `judged` function of a guarantee that can always be checked.
 pub fn judged<P: Protocol>(_: &P, _: &World<P>) -> Result<(), String> {
     Ok(())
 }
 
-/// The `promised` function of a property that is guaranteed under all settings.
+/// The `promised` function of a guarantee that is guaranteed under all settings.
 pub fn promised<P>(_: &P) -> Result<(), String> {
     Ok(())
 }
 
-impl<P: Protocol> Property<P> {
+impl<P: Protocol> GuaranteeCheck<P> {
     /// Declares that the guarantee depends only on the history. It is then checked only when the
     /// history changes, not after every step.
-    pub fn of_history(self) -> Property<P> {
-        Property { scope: Scope::History, ..self }
+    pub fn of_history(self) -> GuaranteeCheck<P> {
+        GuaranteeCheck { scope: Scope::History, ..self }
     }
 
     /// Limits the guarantee to the settings for which `promised` returns `Ok`. For other settings,
     /// the error of `promised` says why the guarantee does not apply.
-    pub fn given(self, promised: fn(&P) -> Result<(), String>) -> Property<P> {
-        Property { promised, ..self }
+    pub fn given(self, promised: fn(&P) -> Result<(), String>) -> GuaranteeCheck<P> {
+        GuaranteeCheck { promised, ..self }
     }
 
     /// Declares that checking the guarantee can reach a limit, such as a maximum history length. If
     /// the limit is reached, `judged` returns an error that names it.
-    pub fn within(self, judged: fn(&P, &World<P>) -> Result<(), String>) -> Property<P> {
-        Property { judged, ..self }
+    pub fn within(self, judged: fn(&P, &World<P>) -> Result<(), String>) -> GuaranteeCheck<P> {
+        GuaranteeCheck { judged, ..self }
     }
 }

@@ -251,7 +251,7 @@ impl<'l> Pattern<'l> {
 fn nodes(variant: &Variant) -> Vec<Row<2>> {
     let cast = &variant.start.cast;
     let codes = |kind| cast.iter().filter(move |it| it.kind == kind).map(|it| it.code.as_str());
-    cast.iter().map(|actor| [actor.kind.to_owned(), code_list(codes(actor.kind))]).collect()
+    cast.iter().map(|info| [info.kind.to_owned(), code_list(codes(info.kind))]).collect()
 }
 
 fn guarantees(variant: &Variant) -> Vec<Row<3>> {

@@ -66,7 +66,7 @@ impl fmt::Display for Token {
     }
 }
 
-/// A timer is its name; a command and an announcement are what they display.
+/// A timer is its name; a command and a note are what they display.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 enum Word {
     Done,

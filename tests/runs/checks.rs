@@ -22,7 +22,7 @@ fn expected_event(trace: &Trace, text: &str) -> Option<String> {
         return Some(format!("{node}: a timer"));
     }
     let subject = text.split_once(": ").map(|(subject, _)| subject);
-    let node = subject.filter(|name| trace.cast.iter().any(|actor| actor.name == *name));
+    let node = subject.filter(|name| trace.cast.iter().any(|info| info.name == *name));
     match (node, text.rsplit(' ').next()) {
         (Some(node), Some("durable")) => Some(format!("{node}: a write")),
         (None, Some("arrives" | "crashes" | "restarts")) => Some(text.to_string()),

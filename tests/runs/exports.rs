@@ -199,7 +199,7 @@ fn hosts_of_a_log_are_the_nodes_of_the_run() {
         let trace = catalog().run(&link).expect("a known pattern");
         let text = shiviz(&trace);
         let entries = parse_shiviz(&text);
-        let nodes: Vec<String> = trace.cast.iter().map(|actor| actor.name.clone()).collect();
+        let nodes: Vec<String> = trace.cast.iter().map(|info| info.name.clone()).collect();
         let host_name = |name: &str| name.replace(|c: char| !c.is_ascii_alphanumeric(), "_");
         for entry in &entries {
             assert!(nodes.iter().any(|name| host_name(name) == entry.host), "{link}: {entry:?}");

@@ -134,7 +134,7 @@ struct Pin {
     end_us: u64,
     /// Number of events of each kind.
     kinds: BTreeMap<String, usize>,
-    /// Number of announcements of each fact.
+    /// Number of notes of each fact.
     facts: BTreeMap<String, usize>,
     /// For each guarantee: its verdict, the deciding event, and whether it was promised.
     verdicts: BTreeMap<String, (String, Option<u32>, bool)>,

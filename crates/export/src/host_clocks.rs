@@ -67,8 +67,8 @@ pub fn event_hosts(trace: &Trace, record: &Record) -> Range<usize> {
 /// `_`.
 pub fn host_names(trace: &Trace, is_kept: fn(char) -> bool) -> Vec<String> {
     let mut hosts: Vec<String> = Vec::with_capacity(trace.cast.len());
-    for actor in &trace.cast {
-        let mut host = actor.name.replace(|c| ends_host_name(c) || !is_kept(c), "_");
+    for info in &trace.cast {
+        let mut host = info.name.replace(|c| ends_host_name(c) || !is_kept(c), "_");
         while host.is_empty() || hosts.contains(&host) {
             host.push('_');
         }
@@ -97,8 +97,8 @@ mod tests {
     #[test]
     fn host_names_are_unique_and_have_no_javascript_spaces() {
         let mut trace = catalog().run(&Link::parse("quorum?n=3")).expect("a known pattern");
-        for (actor, name) in trace.cast.iter_mut().zip(["a b", "a\u{3000}b", "a\u{feff}b"]) {
-            actor.name = name.into();
+        for (info, name) in trace.cast.iter_mut().zip(["a b", "a\u{3000}b", "a\u{feff}b"]) {
+            info.name = name.into();
         }
         assert_eq!(host_names(&trace, |_| true)[..3], ["a_b", "a_b_", "a_b__"]);
     }

@@ -34,7 +34,7 @@ pub struct Document<'t> {
     /// The invalid parts of the link.
     pub complaints: &'t [Complaint],
     /// The code, name and kind of each node, in order of ids.
-    pub cast: Vec<ActorLine<'t>>,
+    pub cast: Vec<NodeLine<'t>>,
     /// Every event.
     pub events: Vec<EventLine<'t>>,
     /// Every message.
@@ -69,7 +69,7 @@ pub struct Document<'t> {
 
 /// A node.
 #[derive(Serialize)]
-pub struct ActorLine<'t> {
+pub struct NodeLine<'t> {
     code: &'t str,
     name: &'t str,
     kind: &'t str,
@@ -306,11 +306,8 @@ impl<'t> Document<'t> {
             }
         });
         let actors = trace.cast.iter();
-        let actors = actors.map(|actor| ActorLine {
-            code: &actor.code,
-            name: &actor.name,
-            kind: actor.kind,
-        });
+        let actors =
+            actors.map(|info| NodeLine { code: &info.code, name: &info.name, kind: info.kind });
         let state_intervals = trace.state_intervals.iter().map(|interval| StateIntervalLine {
             node: code(interval.node),
             what: &interval.what.words,

@@ -84,8 +84,8 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     let mut writer = Writer { trace, ids: ids(trace), out: String::new() };
     writer.push_line("sequenceDiagram");
     writer.push_line(&format!("    %% {link}"));
-    for (id, actor) in writer.ids.clone().iter().zip(&trace.cast) {
-        writer.push_line(&format!("    participant {id} as {}", escaped(&actor.name)));
+    for (id, info) in writer.ids.clone().iter().zip(&trace.cast) {
+        writer.push_line(&format!("    participant {id} as {}", escaped(&info.name)));
     }
     if trace.is_imported() {
         writer.imported_events();
@@ -122,7 +122,7 @@ impl Writer<'_> {
     }
 
     /// Writes an event: an arrow for a delivered or lost message, and a Mermaid note otherwise.
-    /// Adds one more note for each announcement of a node and for each guarantee that the event
+    /// Adds a Mermaid note for each note of a node and for each guarantee that the event
     /// breaks.
     fn event(&mut self, index: u32) {
         let trace = self.trace;
@@ -207,9 +207,9 @@ impl Writer<'_> {
 /// Returns a unique Mermaid id for each node: letters, digits and `_`, and never a keyword.
 fn ids(trace: &Trace) -> Vec<String> {
     let mut ids: Vec<String> = Vec::with_capacity(trace.cast.len());
-    for actor in &trace.cast {
+    for info in &trace.cast {
         let safe = |c: char| if c.is_ascii_alphanumeric() { c } else { '_' };
-        let mut id: String = actor.code.chars().map(safe).collect();
+        let mut id: String = info.code.chars().map(safe).collect();
         while id.is_empty() || ids.contains(&id) || is_reserved(&id) {
             id.push('_');
         }

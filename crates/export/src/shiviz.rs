@@ -47,8 +47,8 @@ pub fn shiviz(trace: &Trace) -> String {
     out
 }
 
-/// Returns the log text of an event: its caption, its announcements, and which of its messages will
-/// be lost. An event at several hosts lists only the announcements and messages of `host`.
+/// Returns the log text of an event: its caption, its notes, and which of its messages will
+/// be lost. An event at several hosts lists only the notes and messages of `host`.
 fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     let mut text = record.text.clone();
     let is_shared = event_hosts(trace, record).len() > 1;

@@ -14,7 +14,7 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, CommandSpec, OptionalCommand};
 use lesson::live::Dice;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use lesson::run::trial::{Observation, Sent, Trial};
 use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
@@ -27,7 +27,7 @@ const REACTIONS_MAX: usize = 120;
 /// The generator for one pattern with one set of settings.
 pub struct Nemesis {
     seed: u64,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     commands: Vec<CommandSpec>,
     scales: Scales,
     /// The time by which the cluster has started up, in microseconds.
@@ -375,8 +375,8 @@ impl<'r> Run<'r> {
         let (victim, share) =
             (&self.nemesis.cast[node.index()], one_of(&[0, 25, 50], &mut self.dice));
         let (mut near, mut far) = (Vec::new(), Vec::new());
-        for (other, actor) in (0..).map(NodeId).zip(&self.nemesis.cast) {
-            let stays = self.happens(if actor.kind == victim.kind { share } else { 40 });
+        for (other, info) in (0..).map(NodeId).zip(&self.nemesis.cast) {
+            let stays = self.happens(if info.kind == victim.kind { share } else { 40 });
             if stays || other == node { &mut near } else { &mut far }.push(other);
         }
         match self.dice.between(0, 5) {

@@ -2,13 +2,13 @@
 
 use lesson::link::intervention::{AnyIntervention, Arg, ArgKind, CommandSpec};
 use lesson::live::Dice;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use sim::time::NodeId;
 
 /// The requests of one run. Each run uses only some of the commands (swarm testing), so that rare
 /// combinations become frequent in some runs.
 pub(super) struct Requests<'n> {
-    cast: &'n [Actor],
+    cast: &'n [NodeInfo],
     commands: Vec<&'n CommandSpec>,
     /// Whether numbers are small. Requests then tend to concern the same key.
     has_small_numbers: bool,
@@ -17,7 +17,7 @@ pub(super) struct Requests<'n> {
 }
 
 impl<'n> Requests<'n> {
-    pub(super) fn new(all: &'n [CommandSpec], cast: &'n [Actor], dice: &mut Dice) -> Self {
+    pub(super) fn new(all: &'n [CommandSpec], cast: &'n [NodeInfo], dice: &mut Dice) -> Self {
         // Patterns list their everyday commands first.
         let is_used =
             |(index, _): &(usize, _)| dice.between(1, 8) <= if *index < 2 { 7 } else { 3 };
@@ -46,7 +46,7 @@ impl<'n> Requests<'n> {
     }
 
     fn node(&self, kind: &str, dice: &mut Dice) -> Option<NodeId> {
-        let all = (0..).map(NodeId).zip(self.cast).filter(|(_, actor)| actor.kind == kind);
+        let all = (0..).map(NodeId).zip(self.cast).filter(|(_, info)| info.kind == kind);
         dice.pick(&all.map(|(node, _)| node).collect::<Vec<_>>()).copied()
     }
 

@@ -6,7 +6,7 @@ use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::live::FaultName;
 use lesson::run::limits::INTERVENTIONS_MAX;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use lesson::run::trial::Trial;
 use sim::fault::{MessageFault, MessageName};
 use sim::sorted::sort_by_key;
@@ -18,7 +18,7 @@ pub struct Scenario {
     /// The run without `interventions`.
     pub base: Link,
     /// The nodes under the settings of `base`.
-    pub cast: Vec<Actor>,
+    pub cast: Vec<NodeInfo>,
     /// The interventions.
     pub interventions: Vec<(Time, AnyIntervention)>,
 }
@@ -26,7 +26,7 @@ pub struct Scenario {
 impl Scenario {
     /// Reads the interventions that the run of `link` has. A mistyped one is no part of that run,
     /// whose trace has a complaint about it.
-    pub fn parse(lesson: &dyn AnyLesson, link: &Link, cast: &[Actor]) -> Scenario {
+    pub fn parse(lesson: &dyn AnyLesson, link: &Link, cast: &[NodeInfo]) -> Scenario {
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
         let parse = |text: &String| AnyIntervention::parse_live(&commands, cast, text).ok();
         let interventions =
@@ -89,7 +89,7 @@ impl Scenario {
 
     /// Returns the run with the parameters of `settings`, whose nodes are `cast`. It lacks the
     /// interventions that name a node that `cast` does not have.
-    pub(super) fn under(&self, settings: &Link, cast: &[Actor]) -> Scenario {
+    pub(super) fn under(&self, settings: &Link, cast: &[NodeInfo]) -> Scenario {
         let namesake = |target: &Target| {
             let code = &self.cast[target.node()?.index()].code;
             cast.iter().position(|it| it.code == *code).map(|index| NodeId(index as u16).into())

@@ -5,7 +5,7 @@ use super::Execution;
 use lesson::inspect::Tone;
 use lesson::run::Trace;
 use lesson::run::imported::ImportedRun;
-use lesson::run::trace::Announcement;
+use lesson::run::trace::EventNote;
 use sim::sorted::sort_by;
 use std::cmp::Ordering;
 use std::rc::Rc;
@@ -85,7 +85,7 @@ pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
         let Some(node) = record.node else { continue };
         let flag = Some(FLAG.to_string());
         let text = String::new();
-        record.notes.push(Announcement { node, fact: "", text, flag, tone: Tone::Warn });
+        record.notes.push(EventNote { node, fact: "", text, flag, tone: Tone::Warn });
     }
     Rc::new(imported.trace())
 }

@@ -89,7 +89,7 @@ pub fn table(execution: &Execution) -> Result<String, String> {
     Ok(out)
 }
 
-/// Returns an event's text and announcements as a single line.
+/// Returns an event's text and notes as a single line.
 fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
     // Leave out the marks that the importer added, such as the one for an error. They are derived

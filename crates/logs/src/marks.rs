@@ -7,7 +7,7 @@ use super::columns::leaf;
 use super::entry::is_blank;
 use super::words::{is_in, words};
 use lesson::inspect::Tone;
-use lesson::run::trace::{Announcement, Record};
+use lesson::run::trace::{EventNote, Record};
 
 const ERROR_LEVELS: &str =
     "e f err error eror fatal crit critical alert emerg emergency panic dpanic severe";
@@ -55,7 +55,7 @@ impl Mark {
 
     pub(super) fn add_to(self, record: &mut Record) {
         let Some(node) = record.node else { return };
-        record.notes.push(Announcement {
+        record.notes.push(EventNote {
             node,
             fact: self.label(),
             text: self.sentence().to_string(),

@@ -12,7 +12,7 @@ use super::marks::{Mark, is_error};
 use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
 use lesson::run::imported::ImportedRun;
-use lesson::run::trace::{Actor, Ending, Message, MessageRole, Record, RecordKind};
+use lesson::run::trace::{Ending, Message, MessageRole, NodeInfo, Record, RecordKind};
 use sim::fault::MessageName;
 use sim::lines::Lines;
 use sim::sorted::sort_by_key;
@@ -43,7 +43,7 @@ impl TraceBuilder<'_> {
     ) -> (ImportedRun, Vec<EventDetails>) {
         let cast = self.hosts.names(self.entries).into_iter().map(|name| {
             let name = if name.is_empty() { "?" } else { name }.to_string();
-            Actor { code: name.clone(), name, kind: "node" }
+            NodeInfo { code: name.clone(), name, kind: "node" }
         });
         let start = self.times.and_then(|ns| ns.iter().min().copied()).unwrap_or(0);
         let mut records = vec![blank_record("The log begins.", RecordKind::Start)];

@@ -119,7 +119,7 @@
 //! | `event-compared` | path | square around the compared event |
 //! | `chain-path` | path | the causal chain: wide and faint, below everything else |
 //! | `chip` | group | a badge that changed; rect `chip-box`, text `chip-text`; with `tone-…` |
-//! | `flag` | group | an announcement; path `flag-cloth`, text `flag-text` |
+//! | `flag` | group | a note; path `flag-cloth`, text `flag-text` |
 //! | `clocked` | group | an event's logical clock: text `clock-text` |
 //! | `break` | group | a guarantee first found broken: line `break-line`, path `cross` |
 //! | `ticks` | path | many events of a lane at once; `ticks lost` for losses |

@@ -79,8 +79,8 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
         let spec = &specs[k % specs.len()];
         let to: Vec<&str> = cast
             .iter()
-            .filter(|actor| actor.kind == spec.to)
-            .map(|actor| actor.code.as_str())
+            .filter(|info| info.kind == spec.to)
+            .map(|info| info.code.as_str())
             .collect();
         let mut intervention = format!("{}ms.{}.{}", 7 * k + 1, spec.verb, to[k % to.len()]);
         for arg in spec.args {
@@ -90,7 +90,7 @@ fn long_run(lesson: &dyn AnyLesson, commands: usize) -> Trace {
                 ArgKind::Row(_, example) => intervention.push_str(example),
                 ArgKind::Number(.., default) => intervention.push_str(&default.to_string()),
                 ArgKind::Node(kind) => {
-                    let node = cast.iter().find(|actor| actor.kind == kind);
+                    let node = cast.iter().find(|info| info.kind == kind);
                     intervention.push_str(&node.expect("a node of this kind").code);
                 }
             }

@@ -217,24 +217,24 @@ fn defaults(session: &Session, spec: &CommandSpec, to: Option<NodeId>) -> Vec<Op
         }
         ArgKind::Word(words) => words.first().copied().unwrap_or("").to_string(),
         ArgKind::Number(..) | ArgKind::Row(..) => String::new(),
-        ArgKind::Node(kind) if let Some(actor) = suggested.filter(|it| it.kind == kind) => {
-            actor.code.clone()
+        ArgKind::Node(kind) if let Some(info) = suggested.filter(|it| it.kind == kind) => {
+            info.code.clone()
         }
         // The argument is a node of the same kind as the command's receiver. Use the node that the
         // user clicked, or else the last node of that kind, because the first is the default
         // receiver.
         ArgKind::Node(kind) if kind == spec.to => {
             let clicked = to.map(|to| &trace.cast[to.index()]);
-            let target = clicked.or_else(|| trace.cast.iter().rfind(|actor| actor.kind == kind));
-            target.map_or_else(String::new, |actor| actor.code.clone())
+            let target = clicked.or_else(|| trace.cast.iter().rfind(|info| info.kind == kind));
+            target.map_or_else(String::new, |info| info.code.clone())
         }
         ArgKind::Node(kind) => {
             // If several arguments are nodes of the same kind, each defaults to a different node,
             // such as the two accounts of a transfer.
             let earlier = spec.args.iter().take_while(|other| other.label != arg.label);
             let same = earlier.filter(|other| other.kind == arg.kind).count();
-            let mut fitting = trace.cast.iter().filter(|actor| actor.kind == kind);
-            fitting.nth(same).map_or_else(String::new, |actor| actor.code.clone())
+            let mut fitting = trace.cast.iter().filter(|info| info.kind == kind);
+            fitting.nth(same).map_or_else(String::new, |info| info.code.clone())
         }
     };
     spec.args.iter().map(|arg| Some(default(arg)).filter(|text| !text.is_empty())).collect()

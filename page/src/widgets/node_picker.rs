@@ -71,10 +71,10 @@ pub fn node_field(
             let typed = input.value();
             let typed = typed.trim();
             let fits = |node: &NodeId| {
-                let actor = &trace.cast[node.index()];
-                let own = [&actor.code, &actor.name];
+                let info = &trace.cast[node.index()];
+                let own = [&info.code, &info.name];
                 own.iter().any(|it| it.eq_ignore_ascii_case(typed))
-                    && (kind.is_empty() || actor.kind == kind)
+                    && (kind.is_empty() || info.kind == kind)
             };
             let found = nodes(&trace).find(fits);
             if found.is_none() && !typed.is_empty() {
@@ -101,14 +101,14 @@ pub fn node_lists(panel: &Panel) -> Html {
     if !has_many_nodes(trace) {
         return html! {};
     }
-    let mut kinds: SortedSet<&str> = trace.cast.iter().map(|actor| actor.kind).collect();
+    let mut kinds: SortedSet<&str> = trace.cast.iter().map(|info| info.kind).collect();
     kinds.insert("");
     let list = |kind: &&str| {
-        let fits = |actor: &&lesson::run::trace::Actor| kind.is_empty() || actor.kind == *kind;
+        let fits = |info: &&lesson::run::trace::NodeInfo| kind.is_empty() || info.kind == *kind;
         let actors = trace.cast.iter().filter(fits);
         html! {
             <datalist id={list_id(kind)}>
-                { for actors.map(|actor| html! { <option value={actor.name.clone()} /> }) }
+                { for actors.map(|info| html! { <option value={info.name.clone()} /> }) }
             </datalist>
         }
     };

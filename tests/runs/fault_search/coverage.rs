@@ -89,7 +89,7 @@ fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
     unused.retain(|it| Some(it.verb) != optional && !lesson.bulk_commands().contains(&it.verb));
     lesson.with_trial(&base, EVENTS, &mut |trial| {
         let nemesis = Nemesis::new(lesson, &base, trial);
-        unused.retain(|spec| trial.cast().iter().any(|actor| actor.kind == spec.to));
+        unused.retain(|spec| trial.cast().iter().any(|info| info.kind == spec.to));
         for number in 0..FIRST_RUNS {
             if unused.is_empty() && unjudged.is_empty() {
                 return;

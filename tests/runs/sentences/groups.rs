@@ -11,9 +11,9 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
     let groups: Vec<String> =
         whole.unwrap_or(list).split(" | ").map(|it| format!(", {it}, ")).collect();
     let mut group_of = Vec::new();
-    for actor in &trace.cast {
-        let group = groups.iter().position(|it| it.contains(&format!(", {}, ", actor.name)));
-        group_of.push(group.ok_or_else(|| format!("{} is in no group", actor.name))?);
+    for info in &trace.cast {
+        let group = groups.iter().position(|it| it.contains(&format!(", {}, ", info.name)));
+        group_of.push(group.ok_or_else(|| format!("{} is in no group", info.name))?);
     }
     let cuts = trace.stage().cuts(text.at);
     let nodes = || (0..).map(NodeId).zip(&group_of);

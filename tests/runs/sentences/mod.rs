@@ -76,9 +76,9 @@ pub fn false_sentences(trace: &Trace) -> Vec<String> {
 fn node_named(trace: &Trace, words: &str) -> Option<NodeId> {
     let words = words.to_lowercase();
     let words = words.strip_prefix("the ").unwrap_or(&words);
-    let named = (0..).map(NodeId).zip(&trace.cast).filter(|(_, actor)| {
-        let rest = words.strip_prefix(&actor.name.to_lowercase());
+    let named = (0..).map(NodeId).zip(&trace.cast).filter(|(_, info)| {
+        let rest = words.strip_prefix(&info.name.to_lowercase());
         rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
     });
-    named.max_by_key(|(_, actor)| actor.name.len()).map(|(id, _)| id)
+    named.max_by_key(|(_, info)| info.name.len()).map(|(id, _)| id)
 }

@@ -37,7 +37,7 @@ fn crashed_halfway(start: &Session) -> Session {
     let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
     let crash =
         |code: &str| send(&catalog(), &before, Action::AddIntervention(format!("crash.{code}")));
-    let mut all = acting.into_iter().chain(cast).map(|actor| crash(&actor.code));
+    let mut all = acting.into_iter().chain(cast).map(|info| crash(&info.code));
     all.find(Session::has_what_if).unwrap()
 }
 
@@ -166,8 +166,8 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
             let start = open(chapter.link(lesson.about().name));
             let stops = start.stops();
             let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
-            for actor in &start.trace.cast {
-                let crash = Action::AddIntervention(format!("crash.{}", actor.code));
+            for info in &start.trace.cast {
+                let crash = Action::AddIntervention(format!("crash.{}", info.code));
                 let crashed = send(&catalog(), &before, crash);
                 for stop in crashed.stops().iter().filter(|it| it.at > before.cursor) {
                     let session = crashed.update(&catalog(), Action::Go(stop.at));

@@ -220,10 +220,10 @@ fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() 
 #[test]
 fn a_fault_gives_a_role_an_article_and_a_person_none() {
     let cast = at("leader-follower").trace.cast.clone();
-    for (actor, start) in
+    for (info, start) in
         [(&cast[0], "Ana's phone crashes"), (&cast[5], "The failover manager crashes")]
     {
-        let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", actor.code));
+        let crashed = at(&format!("leader-follower?do=1ms.crash.{}&note=chapter.2", info.code));
         assert!(fault_title(&crashed) == start, "{}", crashed.printed_story());
     }
 }

@@ -58,8 +58,8 @@ fn every_closing_part_follows_a_crash_and_keeps_its_result() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = super::open(chapter.link(lesson.about().name));
             let usual = closing_parts(&start);
-            for actor in effort::thin(3, start.trace.cast.iter().filter(|_| !usual.is_empty())) {
-                let crashed = with(&start, &format!("crash.{}", actor.code));
+            for info in effort::thin(3, start.trace.cast.iter().filter(|_| !usual.is_empty())) {
+                let crashed = with(&start, &format!("crash.{}", info.code));
                 if crashed.has_what_if() {
                     assert_eq!(read_on(&crashed), usual, "{}", crashed.link);
                     unoffered += usize::from(crashed.chapter().unwrap().1.offered.is_empty());

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, VerdictStatus};
+use lesson::run::trace::{EventNote, VerdictStatus};
 use session::{Action, Session};
 use test_catalog::catalog;
 
@@ -19,7 +19,7 @@ pub const ORACLE: Oracle = Oracle {
 };
 
 /// Returns the notes after event `after`, each with its event.
-fn notes(trace: &Trace, after: u32) -> impl Iterator<Item = (u32, &Announcement)> {
+fn notes(trace: &Trace, after: u32) -> impl Iterator<Item = (u32, &EventNote)> {
     let records = (0..).zip(&trace.records).skip(after as usize + 1);
     records.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)))
 }
@@ -33,7 +33,7 @@ fn word(text: &str, sign: char) -> &str {
 fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> bool {
     let later = || notes(trace, event);
     let own = trace.record(event).node;
-    let is_named = |note: &Announcement| question.contains(trace.name(note.node));
+    let is_named = |note: &EventNote| question.contains(trace.name(note.node));
     let right = match part {
         "holds" => {
             let mut replies = later().filter(|(_, it)| is_named(it) && Some(it.node) != own);
@@ -54,7 +54,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             let new = trace.record(event).notes.iter().find_map(|note| note.flag.as_ref());
             let mut reads = later().filter(|(_, it)| it.fact == "asks-for-price");
             let (asked, read) = reads.find(|(_, it)| it.text.contains("Node B")).expect("a read");
-            let is_own = |it: &Announcement| it.node == read.node && !it.text.contains("Node A");
+            let is_own = |it: &EventNote| it.node == read.node && !it.text.contains("Node A");
             notes(trace, asked).filter(|(_, it)| is_own(it)).find_map(|(_, it)| match it.fact {
                 "trades" if it.flag.as_ref() == new => Some("The new price"),
                 "trades" => Some("An older price"),
@@ -78,7 +78,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             question.contains(&format!("token {token} ")).then_some(verdict)
         }),
         "asks" => {
-            let is_start = |it: &Announcement| it.fact.starts_with("starts-");
+            let is_start = |it: &EventNote| it.fact.starts_with("starts-");
             later().find_map(|(at, note)| {
                 let answer = match note.fact {
                     "has-no-lease" => "Only one of them",
@@ -135,7 +135,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 
 /// Returns the first late write that the store rejects.
 fn turns(trace: &Trace) -> Vec<u32> {
-    let has_token = |note: &Announcement| !note.text.contains("without a token");
+    let has_token = |note: &EventNote| !note.text.contains("without a token");
     let rejected = notes(trace, 0).find(|(_, it)| it.fact == "rejects-write" && has_token(it));
     rejected.map(|(at, _)| at).into_iter().collect()
 }

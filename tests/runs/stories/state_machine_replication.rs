@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use super::walk;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, FaultIntervalKind, VerdictStatus};
+use lesson::run::trace::{EventNote, FaultIntervalKind, VerdictStatus};
 use sim::NodeId;
 use test_catalog::catalog;
 
@@ -23,7 +23,7 @@ pub const ORACLE: Oracle = Oracle {
 };
 
 /// Returns the notes that state `fact`, each with its event.
-fn facts<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t Announcement)> {
+fn facts<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t EventNote)> {
     let records = (0..).zip(&trace.records);
     let all = records.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)));
     all.filter(|(_, note)| note.fact == fact).collect()
@@ -36,7 +36,7 @@ fn last_number(text: &str) -> u32 {
 
 fn servers(trace: &Trace) -> Vec<NodeId> {
     let actors = (0..).map(NodeId).zip(&trace.cast);
-    actors.filter(|(_, actor)| actor.kind == "node").map(|(id, _)| id).collect()
+    actors.filter(|(_, info)| info.kind == "node").map(|(id, _)| id).collect()
 }
 
 fn is_up(trace: &Trace, id: NodeId, at: u32) -> bool {
@@ -61,7 +61,7 @@ fn committed(trace: &Trace, at: u32) -> u32 {
 fn is_true(asked: &Asked, option: &str) -> bool {
     let Asked { trace, event, .. } = *asked;
     let who = trace.record(event).node.expect("a node");
-    let next = |fact: &str, wanted: &dyn Fn(&Announcement) -> bool| {
+    let next = |fact: &str, wanted: &dyn Fn(&EventNote) -> bool| {
         facts(trace, fact).into_iter().find(|(at, note)| *at > event && wanted(note))
     };
     let right = match asked.part {
@@ -139,7 +139,7 @@ fn acknowledgments(trace: &Trace, leader: NodeId, index: u32, at: u32) -> &'stat
 }
 
 /// Classifies how many running nodes have applied an alert between `sent` and its answer.
-fn applied_count(trace: &Trace, sent: u32, answer: Option<(u32, &Announcement)>) -> &'static str {
+fn applied_count(trace: &Trace, sent: u32, answer: Option<(u32, &EventNote)>) -> &'static str {
     let (at, _) = answer.expect("the question promises an answer");
     let running: Vec<NodeId> =
         servers(trace).into_iter().filter(|it| is_up(trace, *it, at)).collect();

@@ -315,8 +315,8 @@ fn every_pattern_has_a_crash_that_makes_a_result_worse() {
         let mut rows = Vec::new();
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
-            for actor in &start.trace.cast {
-                rows.extend(with(&start, &format!("crash.{}", actor.code)).what_if().unwrap().rows);
+            for info in &start.trace.cast {
+                rows.extend(with(&start, &format!("crash.{}", info.code)).what_if().unwrap().rows);
             }
         }
         assert!(rows.iter().any(|row| row.trend == Trend::Worse), "{}", lesson.about().name);

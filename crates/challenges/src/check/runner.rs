@@ -10,7 +10,7 @@ use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, shown_time};
 use lesson::run::recorder::cast;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use lesson::run::trial::{Breach, Observation, Trial};
 use lesson::{Lesson, intervention, limits};
 use sim::simulation::Priority;
@@ -22,7 +22,7 @@ const IDLE_DISCOUNT: u64 = 5;
 
 pub(super) struct Runner<'p> {
     protocol: &'p Scripted,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     initial_world: World<Scripted>,
     simulation: Simulation<'p, Scripted>,
     /// The time up to which the run continues at least.
@@ -163,7 +163,7 @@ impl<'p> Runner<'p> {
 }
 
 impl Trial for Runner<'_> {
-    fn cast(&self) -> &[Actor] {
+    fn cast(&self) -> &[NodeInfo] {
         &self.cast
     }
 

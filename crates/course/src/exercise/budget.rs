@@ -23,7 +23,7 @@ use super::Exercise;
 use lesson::link::Link;
 use lesson::link::intervention::{self, CommandSpec};
 use lesson::link::params::Params;
-use lesson::run::trace::{Actor, FaultIntervalKind, Source, Trace};
+use lesson::run::trace::{FaultIntervalKind, NodeInfo, Source, Trace};
 
 /// One entry of a budget: a kind of intervention that is allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub struct Vocabulary<'p> {
     /// The pattern's commands.
     pub commands: &'p [CommandSpec],
     /// The nodes.
-    pub cast: &'p [Actor],
+    pub cast: &'p [NodeInfo],
 }
 
 /// The part of a budget that an attempt uses.
@@ -148,7 +148,7 @@ impl Allowed {
     }
 
     /// Whether this entry covers an intervention with `verb` and `args`.
-    fn covers(&self, verb: &str, args: &str, cast: &[Actor]) -> bool {
+    fn covers(&self, verb: &str, args: &str, cast: &[NodeInfo]) -> bool {
         if self.verb != verb {
             return false;
         }
@@ -272,8 +272,8 @@ impl Spent {
         }
         self.count += 1;
         let name = |code: &String| {
-            let actor = vocabulary.cast.iter().find(|actor| actor.code == *code);
-            actor.map_or_else(|| code.clone(), |actor| actor.name.clone())
+            let info = vocabulary.cast.iter().find(|info| info.code == *code);
+            info.map_or_else(|| code.clone(), |info| info.name.clone())
         };
         let allowed = exercise.may.iter().filter(|one| one.verb == verb);
         let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();

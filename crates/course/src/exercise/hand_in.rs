@@ -46,7 +46,7 @@ use super::Exercise;
 use super::assignment::{normalize_id, student_of};
 use crate::catalog::Catalog;
 use lesson::link::Link;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use list::List;
 
 pub(crate) use judge::{Judge, Judgment};
@@ -60,7 +60,7 @@ pub const LINES_MAX: usize = 10_000;
 /// copies, see [`gradebook`](super::gradebook).
 pub struct ExerciseGrader {
     judge: Judge,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
 }
 
 impl ExerciseGrader {

@@ -13,7 +13,7 @@ use lesson::link::Link;
 use lesson::link::intervention::{ArgKind, CommandSpec};
 use lesson::link::params::{Kind, Param, Params, Value, Values};
 use lesson::metric::Measured;
-use lesson::run::trace::{Actor, Trace};
+use lesson::run::trace::{NodeInfo, Trace};
 use rand_pcg::Pcg32;
 use sim::random::below;
 use sim::time::{Span, Time};
@@ -45,7 +45,7 @@ pub struct Solver {
     exercise: Exercise,
     params: Params,
     commands: Vec<CommandSpec>,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     /// The candidates, starting with the declared solution.
     candidates: Vec<Candidate>,
     random: Pcg32,
@@ -216,7 +216,7 @@ impl Generator<'_> {
             }
             "clock" => {
                 let settings = ["-2s,100%", "2s,100%", "0,50%", "0,200%"];
-                let codes = self.trace.cast.iter().map(|actor| &actor.code);
+                let codes = self.trace.cast.iter().map(|info| &info.code);
                 all.extend(codes.flat_map(|code| {
                     settings.map(|setting| single(format!("0.clock.{code}.{setting}")))
                 }));
@@ -254,7 +254,7 @@ impl Generator<'_> {
 
     /// Returns the possible targets of a fault, in link syntax.
     fn targets(&self, verb: &str) -> Vec<String> {
-        let codes = || self.trace.cast.iter().map(|actor| actor.code.as_str());
+        let codes = || self.trace.cast.iter().map(|info| info.code.as_str());
         match verb {
             "cut" => {
                 let pairs = codes().flat_map(|a| codes().map(move |b| (a, b)));
@@ -267,8 +267,8 @@ impl Generator<'_> {
     /// Returns the command `spec` for each node that accepts it, with a few sample arguments.
     fn sample_commands(&self, spec: &CommandSpec) -> Vec<String> {
         let codes_of = |kind: &str| -> Vec<String> {
-            let all = self.trace.cast.iter().filter(|actor| actor.kind == kind);
-            all.map(|actor| actor.code.clone()).collect()
+            let all = self.trace.cast.iter().filter(|info| info.kind == kind);
+            all.map(|info| info.code.clone()).collect()
         };
         let mut all: Vec<String> =
             codes_of(spec.to).into_iter().map(|code| format!("{}.{code}", spec.verb)).collect();

@@ -6,7 +6,7 @@ use super::{is_narrated, part};
 use lesson::inspect::Tone;
 use lesson::kit::words::capitalize;
 use lesson::narration::ENDING;
-use lesson::run::trace::{Announcement, Record, RecordKind, StoryPart, Trace, VerdictStatus};
+use lesson::run::trace::{EventNote, Record, RecordKind, StoryPart, Trace, VerdictStatus};
 
 const GOES_WRONG: &str = "Something goes wrong";
 
@@ -27,7 +27,7 @@ pub fn outcomes(trace: &Trace) -> Vec<StoryPart> {
     parts
 }
 
-fn flagged(record: &Record) -> impl Iterator<Item = &Announcement> {
+fn flagged(record: &Record) -> impl Iterator<Item = &EventNote> {
     record.notes.iter().filter(|note| note.flag.is_some())
 }
 

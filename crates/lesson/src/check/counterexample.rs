@@ -38,7 +38,7 @@
 
 use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage};
-use crate::run::trace::{Actor, RecordKind, Verdict, VerdictStatus};
+use crate::run::trace::{NodeInfo, RecordKind, Verdict, VerdictStatus};
 use sim::fault::{Fault, MessageName};
 use sim::protocol::Protocol;
 use sim::search::Move;
@@ -108,7 +108,7 @@ type Name = String;
 /// A type-erased interface for running the links of one pattern.
 pub(crate) trait LinkRunner {
     /// Returns the nodes.
-    fn cast(&self) -> &[Actor];
+    fn cast(&self) -> &[NodeInfo];
     /// Runs `link` until `keep_going` returns false, and returns the messages sent so far. `rest`
     /// says whether the messages that the link does not mention are held or delivered.
     fn probe(

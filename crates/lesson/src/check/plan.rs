@@ -4,7 +4,7 @@ use super::Check;
 use crate::lesson::text::describe_intervention;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use sim::fault::Intervention;
 use sim::time::NodeId;
 
@@ -24,7 +24,7 @@ pub fn describe_commands<L: Lesson>(check: &Check) -> Vec<String> {
 /// A check with its settings and commands parsed.
 pub(super) struct Plan<L: Lesson> {
     pub(super) lesson: L,
-    pub(super) cast: Vec<Actor>,
+    pub(super) cast: Vec<NodeInfo>,
     pub(super) check: Check,
     pub(super) base: Link,
     pub(super) commands: Vec<(NodeId, L::Command)>,

@@ -7,7 +7,7 @@ use super::plan::Plan;
 use crate::lesson::Lesson;
 use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage, measure, run_probe};
-use crate::run::trace::{Actor, Verdict};
+use crate::run::trace::{NodeInfo, Verdict};
 use serde::{Deserialize, Serialize};
 use sim::search::{Explored, Move};
 
@@ -71,7 +71,7 @@ impl<L: Lesson> Plan<L> {
 }
 
 impl<L: Lesson> LinkRunner for Plan<L> {
-    fn cast(&self) -> &[Actor] {
+    fn cast(&self) -> &[NodeInfo] {
         &self.cast
     }
 

@@ -46,7 +46,7 @@ pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
     let Timers::Counted(pace) = check.bounds.timers else { return begin::<L>(check) };
     let plan = plan::<L>(check);
     let node = |code: &str| {
-        let at = plan.cast.iter().position(|actor| actor.code == code);
+        let at = plan.cast.iter().position(|info| info.code == code);
         let at = at.unwrap_or_else(|| panic!("{}: {code} is not a node", check.title));
         NodeId(u16::try_from(at).expect("at most 65,535 nodes"))
     };

@@ -1,7 +1,7 @@
 //! Describes a cut of network connections in words. A partition lists the groups that exist after
 //! it, which depend on earlier cuts too.
 
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use sim::SortedSet;
 use sim::time::NodeId;
 
@@ -11,7 +11,7 @@ use sim::time::NodeId;
 pub(crate) fn describe_cut(
     pairs: &[(NodeId, NodeId)],
     all: &[(NodeId, NodeId)],
-    cast: &[Actor],
+    cast: &[NodeInfo],
 ) -> String {
     let names = |ids: &[NodeId]| {
         let names: Vec<&str> = ids.iter().map(|id| cast[id.index()].name.as_str()).collect();
@@ -44,13 +44,13 @@ pub(crate) fn describe_cut(
 }
 
 /// Whether cutting `pairs` partitions the network, as opposed to cutting single connections.
-pub(crate) fn splits_network(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> bool {
+pub(crate) fn splits_network(pairs: &[(NodeId, NodeId)], cast: &[NodeInfo]) -> bool {
     let cut = pairs.iter().copied().collect();
     is_partition(&groups(&cut, cast), &cut)
 }
 
 /// Returns the groups of nodes between which no message can pass in either direction.
-fn groups(cut: &SortedSet<(NodeId, NodeId)>, cast: &[Actor]) -> Vec<Vec<NodeId>> {
+fn groups(cut: &SortedSet<(NodeId, NodeId)>, cast: &[NodeInfo]) -> Vec<Vec<NodeId>> {
     let mut left: Vec<NodeId> = (0..).map(NodeId).take(cast.len()).collect();
     let mut groups = Vec::new();
     while !left.is_empty() {

@@ -2,15 +2,15 @@
 //! [`crate::link::intervention`] has the syntax.
 
 use super::interface::Lesson;
-use crate::link::actor::Actor;
 use crate::link::intervention::{AnyIntervention, Parsed, Target, parse_with_fallback, verb_of};
+use crate::link::node_info::NodeInfo;
 use sim::fault::{Fault, Intervention};
 use sim::time::{NodeId, Time};
 
 /// Parses one intervention. The error is a message for the user, and does not repeat `text`.
 pub fn parse<L: Lesson>(
     lesson: &L,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     text: &str,
 ) -> Result<(Time, Intervention<L>), String> {
     parse_with_warning(lesson, cast, text).map(|(time, intervention, _)| (time, intervention))
@@ -19,7 +19,7 @@ pub fn parse<L: Lesson>(
 /// Like `parse`, but also returns a warning if `text` is ambiguous.
 pub fn parse_with_warning<L: Lesson>(
     lesson: &L,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     text: &str,
 ) -> Result<(Time, Intervention<L>, Option<String>), String> {
     let explain = |why: String| lesson.why_unavailable(&verb_of(text)).map_or(why, String::from);
@@ -31,7 +31,7 @@ pub fn parse_with_warning<L: Lesson>(
 /// Returns `intervention` in the pattern's types. The error is a message for the user.
 pub fn resolve<L: Lesson>(
     lesson: &L,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     intervention: &AnyIntervention,
 ) -> Result<Intervention<L>, String> {
     let commands = if matches!(intervention, AnyIntervention::Command(..)) {
@@ -47,7 +47,7 @@ pub fn resolve<L: Lesson>(
 
 fn convert<L: Lesson>(
     lesson: &L,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     intervention: &AnyIntervention,
 ) -> Result<Intervention<L>, String> {
     Ok(match intervention {
@@ -69,7 +69,7 @@ fn convert<L: Lesson>(
     })
 }
 
-fn fault(intervention: &AnyIntervention, cast: &[Actor]) -> Option<Fault> {
+fn fault(intervention: &AnyIntervention, cast: &[NodeInfo]) -> Option<Fault> {
     let nodes = |all: &[Target]| all.iter().map(Target::node).collect::<Option<Vec<_>>>();
     Some(match intervention {
         AnyIntervention::Crash(it) => Fault::Crash(it.node()?),

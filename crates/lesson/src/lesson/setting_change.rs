@@ -6,12 +6,12 @@ use crate::link::Link;
 use crate::link::intervention::{self, AnyIntervention, CommandSpec, Target};
 use crate::live;
 use crate::run::recorder::cast;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use sim::time::{NodeId, Span};
 
 /// The nodes, commands and script lines that a link may name under some settings.
 pub struct Scope {
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     commands: Vec<CommandSpec>,
     script_lines: usize,
     accepts: Box<dyn Fn(&AnyIntervention) -> bool>,

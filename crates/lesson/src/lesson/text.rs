@@ -6,7 +6,7 @@
 //! in that pattern's `text` module.
 
 use super::cuts::describe_cut;
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use sim::fault::{Fault, Intervention, MessageFault, MessageName};
 use sim::machines::Devices;
 use sim::protocol::Protocol;
@@ -148,7 +148,7 @@ pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every or
 /// Describes an intervention: "Clinic E crashes".
 pub fn describe_intervention<P: Protocol>(
     intervention: &Intervention<P>,
-    cast: &[Actor],
+    cast: &[NodeInfo],
 ) -> String {
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
@@ -159,12 +159,16 @@ pub fn describe_intervention<P: Protocol>(
     }
 }
 
-fn describe_command(node: NodeId, command: &dyn Display, cast: &[Actor]) -> String {
+fn describe_command(node: NodeId, command: &dyn Display, cast: &[NodeInfo]) -> String {
     format!("{}: {command}", cast[node.index()].name)
 }
 
 /// Describes a message fault.
-pub fn describe_message_fault(message: MessageName, fault: MessageFault, cast: &[Actor]) -> String {
+pub fn describe_message_fault(
+    message: MessageName,
+    fault: MessageFault,
+    cast: &[NodeInfo],
+) -> String {
     message_fault(message, fault, cast, ["is", "takes"])
 }
 
@@ -172,7 +176,7 @@ pub fn describe_message_fault(message: MessageName, fault: MessageFault, cast: &
 pub(crate) fn describe_future_message_fault(
     message: MessageName,
     fault: MessageFault,
-    cast: &[Actor],
+    cast: &[NodeInfo],
 ) -> String {
     message_fault(message, fault, cast, ["will be", "will take"])
 }
@@ -180,7 +184,7 @@ pub(crate) fn describe_future_message_fault(
 fn message_fault(
     MessageName { from, to, ordinal }: MessageName,
     message_fault: MessageFault,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     [is, takes]: [&str; 2],
 ) -> String {
     let name = |id: NodeId| cast[id.index()].name.as_str();
@@ -195,7 +199,7 @@ fn message_fault(
 }
 
 /// Describes a fault in a pattern whose people have these `devices`.
-pub(crate) fn describe_fault(devices: Devices, fault: &Fault, cast: &[Actor]) -> String {
+pub(crate) fn describe_fault(devices: Devices, fault: &Fault, cast: &[NodeInfo]) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
     let machine = |id: &NodeId| cast[id.index()].machine(devices);
     match fault {

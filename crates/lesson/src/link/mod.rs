@@ -22,7 +22,7 @@
 //! Parsing does not correct misspelled settings or interventions. Those are interpreted later, once
 //! the pattern's declarations are known.
 
-pub(crate) mod actor;
+pub(crate) mod node_info;
 pub mod choice;
 pub mod complaint;
 mod format;

@@ -10,7 +10,7 @@ use crate::link::Link;
 use crate::link::intervention::{AnyIntervention, Target, split_time};
 use crate::run::clocks::ClockHistory;
 use crate::run::limits::INTERVENTIONS_MAX;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use sim::fault::{Fault, Intervention};
 use sim::sorted::sort_by_key;
 use sim::time::{NodeId, Time};
@@ -38,7 +38,7 @@ impl<L: Lesson> Action<L> {
     /// Interprets `intervention` in the state `world`.
     pub(crate) fn read<P: Play<L>>(
         lesson: &L,
-        cast: &[Actor],
+        cast: &[NodeInfo],
         world: &World<L>,
         any: &AnyIntervention,
     ) -> Result<Action<L>, String> {
@@ -126,11 +126,11 @@ pub(crate) fn hardware_resets<L: Lesson>(world: &World<L>, clocks: &ClockHistory
 /// Returns a sentence for each fault that a repair leaves.
 pub(crate) fn lasting_faults<L: Lesson, P: Play<L>>(
     lesson: &L,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     world: &World<L>,
 ) -> Vec<String> {
     let armed = cast.iter().zip(world.slots()).filter(|(_, slot)| slot.fuse.is_some());
-    let armed = armed.map(|(actor, _)| format!("{} will still crash while it sends.", actor.name));
+    let armed = armed.map(|(info, _)| format!("{} will still crash while it sends.", info.name));
     armed.chain(P::lasting_faults(lesson, world)).collect()
 }
 

@@ -3,7 +3,7 @@
 use crate::draw::Color;
 use crate::kit::words::listed;
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::{Actor, Trace};
+use crate::run::trace::{NodeInfo, Trace};
 use sim::time::NodeId;
 use std::borrow::Cow;
 
@@ -103,8 +103,8 @@ impl Click {
 pub fn nodes_of_kind<'t>(
     trace: &'t Trace,
     kind: &'static str,
-) -> impl Iterator<Item = (NodeId, &'t Actor)> {
-    (0..).map(NodeId).zip(&trace.cast).filter(move |(_, actor)| actor.kind == kind)
+) -> impl Iterator<Item = (NodeId, &'t NodeInfo)> {
+    (0..).map(NodeId).zip(&trace.cast).filter(move |(_, info)| info.kind == kind)
 }
 
 /// Sets `button` to cut off `nodes` from all others.

@@ -8,7 +8,7 @@ use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
 use crate::lesson::{Arg, ArgKind, CommandSpec, Lesson, Shot};
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use rand_pcg::Pcg32;
 use sim::fault::Intervention;
 use sim::random::{Random, Tag, below};
@@ -225,7 +225,7 @@ impl<L: Lesson> Play<L> for Plain {
         };
         let crash = Button::new("crash", "Crash a node", Style::Crash);
         let crash = match running.last() {
-            Some((id, actor)) => crash.does(AnyIntervention::crash(*id), &actor.name),
+            Some((id, info)) => crash.does(AnyIntervention::crash(*id), &info.name),
             None => crash.unavailable("no node is running"),
         };
         lesson.commands().iter().take(3).map(request).chain([crash]).collect()
@@ -237,9 +237,9 @@ impl<L: Lesson> Play<L> for Plain {
 /// Returns a command with its default arguments, and the first running node that accepts it.
 fn default_command<'a>(
     spec: &CommandSpec,
-    running: &[(NodeId, &'a Actor)],
-) -> Option<(AnyIntervention, &'a Actor)> {
-    let (id, to) = running.iter().find(|(_, actor)| actor.kind == spec.to)?;
+    running: &[(NodeId, &'a NodeInfo)],
+) -> Option<(AnyIntervention, &'a NodeInfo)> {
+    let (id, to) = running.iter().find(|(_, info)| info.kind == spec.to)?;
     let mut args = Vec::new();
     for arg in spec.args {
         args.push(match arg.kind {

@@ -5,7 +5,7 @@ use super::buttons::Style;
 use super::play::Play;
 use crate::kit::words::listed;
 use crate::lesson::Lesson;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use sim::fault::{Fault, Intervention, MessageFault};
 use sim::machines::Devices;
 use sim::time::{NodeId, Span, TRUE_RATE_PPM};
@@ -29,7 +29,7 @@ pub fn duration(Span(us): Span) -> String {
 /// Returns the look of an intervention, and its title without a subject: "crashed Node C".
 pub(crate) fn title<L: Lesson, P: Play<L>>(
     intervention: &Intervention<L>,
-    cast: &[Actor],
+    cast: &[NodeInfo],
 ) -> (Style, String) {
     let name = |node: NodeId| &cast[node.index()].name;
     match intervention {
@@ -56,7 +56,7 @@ pub(crate) fn repair_title(lasting: &[String]) -> &'static str {
     if lasting.is_empty() { "repaired everything" } else { "repaired what can be repaired" }
 }
 
-fn fault_title(fault: &Fault, cast: &[Actor], devices: Devices) -> (Style, String) {
+fn fault_title(fault: &Fault, cast: &[NodeInfo], devices: Devices) -> (Style, String) {
     let name = fault.node().map(|node| cast[node.index()].machine(devices)).unwrap_or_default();
     match fault {
         Fault::Crash(_) => (Style::Crash, format!("crashed {name}")),
@@ -74,7 +74,7 @@ fn fault_title(fault: &Fault, cast: &[Actor], devices: Devices) -> (Style, Strin
 }
 
 /// Names the smaller side of a split into two groups.
-fn cut_title(pairs: &[(NodeId, NodeId)], cast: &[Actor]) -> String {
+fn cut_title(pairs: &[(NodeId, NodeId)], cast: &[NodeInfo]) -> String {
     // Nodes that cannot be cut off are on neither side.
     let is_affected = |node: &NodeId| pairs.iter().any(|(from, to)| from == node || to == node);
     let ids = (0..).map(NodeId).take(cast.len()).filter(is_affected);

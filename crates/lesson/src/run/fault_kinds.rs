@@ -1,6 +1,6 @@
 //! The kind of fault or repair that an event injects, for views that label it in one word.
 
-use super::trace::{Actor, Trace};
+use super::trace::{NodeInfo, Trace};
 use crate::lesson::cuts::splits_network;
 use sim::fault::{Fault, MessageFault};
 
@@ -28,7 +28,7 @@ pub enum FaultKind {
 }
 
 impl FaultKind {
-    pub(super) fn of(fault: &Fault, cast: &[Actor]) -> FaultKind {
+    pub(super) fn of(fault: &Fault, cast: &[NodeInfo]) -> FaultKind {
         match fault {
             Fault::Crash(_) | Fault::CrashAfter(..) => FaultKind::Crash,
             Fault::Restart(_) => FaultKind::Restart,

@@ -9,7 +9,7 @@ use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
 use super::titles::Titles;
-use super::trace::{Actor, FaultInterval, Message, Record, Stage, Trace};
+use super::trace::{FaultInterval, Message, NodeInfo, Record, Stage, Trace};
 use crate::lesson::algorithm::Algorithm;
 use crate::lesson::chart::{Chart, Distribution, Walk};
 use crate::lesson::inspect::{Card, NodeState};
@@ -29,7 +29,7 @@ pub const NAME: &str = "your-log";
 #[derive(Clone, Debug, Default)]
 pub struct ImportedRun {
     /// The nodes, in order of ids.
-    pub cast: Vec<Actor>,
+    pub cast: Vec<NodeInfo>,
     /// Every event, beginning with the start event. Causes precede their effects.
     pub records: Vec<Record>,
     /// Every message, in order of sending.
@@ -78,7 +78,7 @@ impl ImportedRun {
     pub fn trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
-        let labels = abbreviations(self.cast.iter().map(|actor| actor.name.as_str()));
+        let labels = abbreviations(self.cast.iter().map(|info| info.name.as_str()));
         let imported = ImportedData { merges: self.merges, is_timed: self.is_timed, labels };
         Trace {
             pattern: NAME,

@@ -17,8 +17,8 @@ use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
 use crate::lesson::tree::{Detail, OPERATORS_MAX, Tree};
-pub use crate::link::actor::Actor;
 use crate::link::complaint::Complaint;
+pub use crate::link::node_info::NodeInfo;
 use crate::live::LiveRun;
 use serde::{Deserialize, Serialize};
 use sim::fault::MessageName;
@@ -60,7 +60,7 @@ impl RecordKind {
 
 /// A note that a node reported during a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Announcement {
+pub struct EventNote {
     /// The reporting node.
     pub node: NodeId,
     /// A stable id for what happened. Empty if the pattern has none.
@@ -95,7 +95,7 @@ pub struct Record {
     /// The messages that the event sent, as indexes into `Trace::messages`.
     pub sent: Vec<u32>,
     /// The notes that nodes reported.
-    pub notes: Vec<Announcement>,
+    pub notes: Vec<EventNote>,
     /// The text and tone of the node's badge, if the event changed the text. A badge sums up a
     /// node's state.
     pub chip: Option<(String, Tone)>,
@@ -263,7 +263,7 @@ pub struct Trace {
     /// The pattern's name in links.
     pub pattern: &'static str,
     /// The nodes, in order of ids.
-    pub cast: Vec<Actor>,
+    pub cast: Vec<NodeInfo>,
     /// The connections to draw. Each pair of nodes occurs once, with the lower id first. A small
     /// cluster has a connection for every pair that may communicate. A large cluster has one only
     /// for the pairs that exchanged a message.
@@ -359,7 +359,7 @@ impl Trace {
 
     /// Returns the node with this code. A code is a node's short name in links, such as "A".
     pub fn node(&self, code: &str) -> Option<NodeId> {
-        let at = self.cast.iter().position(|actor| actor.code == code)?;
+        let at = self.cast.iter().position(|info| info.code == code)?;
         u16::try_from(at).ok().map(NodeId)
     }
 

@@ -3,14 +3,14 @@
 
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::Actor;
+use crate::run::trace::NodeInfo;
 use sim::fault::MessageName;
 use sim::time::{NodeId, Span, Time};
 
 /// A simulator for many runs with the same settings.
 pub trait Trial {
     /// Returns the nodes.
-    fn cast(&self) -> &[Actor];
+    fn cast(&self) -> &[NodeInfo];
 
     /// Whether the protocol reads the time of day on the clock of `node`.
     fn keeps_time(&self, node: NodeId) -> bool;

@@ -6,7 +6,7 @@ use crate::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};
 use lesson::inspect::Tone;
 use lesson::run::imported::ImportedRun;
 use lesson::run::trace::{
-    Actor, Announcement, Ending, FaultInterval, FaultIntervalKind, Message, MessageRole, Record,
+    Ending, EventNote, FaultInterval, FaultIntervalKind, Message, MessageRole, NodeInfo, Record,
     RecordKind,
 };
 use lesson::with_thousands_separators;
@@ -80,12 +80,12 @@ impl Reader<'_> {
         if count == 0 || cast.is_empty() {
             return None;
         }
-        let actor = |actor: &Value| Actor {
-            code: text(actor, "code"),
-            name: text(actor, "name"),
+        let info = |info: &Value| NodeInfo {
+            code: text(info, "code"),
+            name: text(info, "name"),
             kind: "node",
         };
-        let cast: Vec<Actor> = cast.iter().map(actor).collect();
+        let cast: Vec<NodeInfo> = cast.iter().map(info).collect();
         let mut records = Vec::with_capacity(count);
         for (at, event) in (0..).zip(events) {
             checkpoint(records.len()).await;
@@ -122,8 +122,8 @@ impl Reader<'_> {
         counted
             .filter(|it| self.nodes.contains_key(it.as_str()))
             .for_each(|it| _ = names.insert(it));
-        let has_clock = |actor: &Actor| names.contains(&actor.code);
-        let ids = (0..).map(NodeId).zip(&cast).filter(|(_, actor)| has_clock(actor));
+        let has_clock = |info: &NodeInfo| names.contains(&info.code);
+        let ids = (0..).map(NodeId).zip(&cast).filter(|(_, info)| has_clock(info));
         let clock_owners = ids.map(|(id, _)| id).collect();
         let details = records.iter().map(|record| EventDetails {
             line: 0,
@@ -151,7 +151,7 @@ impl Reader<'_> {
         let earlier = |name: &str| number(event, name).filter(|other| *other < at);
         let is_message_id = |id: &u32| (*id as usize) < message_count;
         let node = self.node(&event["node"]);
-        let note = |note: &Value| Announcement {
+        let note = |note: &Value| EventNote {
             node: node.unwrap_or(NodeId(0)),
             fact: "",
             text: note.as_str().unwrap_or_default().to_string(),

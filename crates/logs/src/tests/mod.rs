@@ -35,7 +35,7 @@ fn events(execution: &Execution) -> Vec<String> {
 }
 
 fn hosts(execution: &Execution) -> Vec<&str> {
-    execution.trace.cast.iter().map(|actor| actor.name.as_str()).collect()
+    execution.trace.cast.iter().map(|info| info.name.as_str()).collect()
 }
 
 fn has_note(execution: &Execution, words: &str) -> bool {

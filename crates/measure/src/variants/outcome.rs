@@ -42,8 +42,8 @@ impl Outcome {
         let costs = trace.costs.figures().into_iter();
         facts.extend(costs.map(|(label, it)| fact(Topic::Cost, label, plain(format_number(it)))));
         let nodes = (0..).map(NodeId).zip(&trace.cast);
-        facts.extend(nodes.filter_map(|(node, actor)| {
-            let label = format!("{} at the end", actor.name);
+        facts.extend(nodes.filter_map(|(node, info)| {
+            let label = format!("{} at the end", info.name);
             Some(fact(Topic::Node, &label, final_state(trace, node)?))
         }));
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;

@@ -186,10 +186,10 @@ impl<'r> Search<'r> {
 
     /// Returns a name for the middle of a sentence: "Node A", but "the coordinator".
     fn name(&self, node: NodeId) -> String {
-        let actor = &self.trace.cast[node.index()];
-        let role = actor.name.to_ascii_lowercase();
-        let is_role = role.ends_with(actor.kind) && !role.contains('\'');
-        if is_role { format!("the {role}") } else { actor.name.clone() }
+        let info = &self.trace.cast[node.index()];
+        let role = info.name.to_ascii_lowercase();
+        let is_role = role.ends_with(info.kind) && !role.contains('\'');
+        if is_role { format!("the {role}") } else { info.name.clone() }
     }
 }
 

@@ -71,8 +71,8 @@ impl Session {
             let passage = Passage { text: word.text, color: Some(word.color), node };
             (is_name || is_person).then_some(passage)
         });
-        let actors = (0..).map(NodeId).zip(&self.trace.cast).map(|(node, actor)| Passage {
-            text: &actor.name,
+        let actors = (0..).map(NodeId).zip(&self.trace.cast).map(|(node, info)| Passage {
+            text: &info.name,
             color: Some(Color::Ink),
             node: Some(node),
         });

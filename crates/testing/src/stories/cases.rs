@@ -58,7 +58,7 @@ impl Subject {
         let mut faults: Vec<Vec<String>> = Vec::new();
         for time in times {
             let [now, later] = [time, time.after(Span(length.0 / 4))].map(|it| it.exact());
-            for code in trace.cast.iter().map(|actor| &actor.code) {
+            for code in trace.cast.iter().map(|info| &info.code) {
                 faults.extend([
                     vec![format!("{now}.crash.{code}")],
                     vec![format!("{now}.crash.{code}"), format!("{later}.restart.{code}")],

@@ -123,7 +123,7 @@ impl Subject {
     fn names(&self, trace: &Trace) -> Vec<Vec<String>> {
         let story = self.lesson().story().expect("a story");
         let names = |name: &str| [name, story.noun_of(name).unwrap_or(name)].map(String::from);
-        trace.cast.iter().map(|actor| names(&actor.name).to_vec()).collect()
+        trace.cast.iter().map(|info| names(&info.name).to_vec()).collect()
     }
 }
 

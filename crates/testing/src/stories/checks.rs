@@ -192,7 +192,7 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
         let is_known = match storyboard.word(word) {
             Some(word) => word.node.is_empty() || session.trace.node(word.node).is_some(),
-            None => session.trace.cast.iter().any(|actor| actor.name == word),
+            None => session.trace.cast.iter().any(|info| info.name == word),
         };
         if !is_known && part.words.iter().all(|(own, _)| own != word) {
             faults.push(format!("{} marks “{word}”, which this run does not have", part.id));

@@ -178,13 +178,13 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
     events.dedup();
     let mut all = Vec::new();
     for event in events {
-        for actor in &start.trace.cast {
+        for info in &start.trace.cast {
             all.extend(
-                ["crash", "split", "pause"].map(|verb| (event, format!("{verb}.{}", actor.code))),
+                ["crash", "split", "pause"].map(|verb| (event, format!("{verb}.{}", info.code))),
             );
         }
     }
-    for code in start.trace.cast.iter().map(|actor| &actor.code) {
+    for code in start.trace.cast.iter().map(|info| &info.code) {
         all.push((start.cursor, format!("disk.{code}.50ms")));
         all.push((start.cursor, format!("clock.{code}.-1s,100%")));
     }

@@ -1,4 +1,4 @@
-//! Trace queries for the oracles of all patterns: announcements, messages, intervals and metrics.
+//! Trace queries for the oracles of all patterns: notes, messages, intervals and metrics.
 
 use lesson::run::Trace;
 use lesson::run::trace::{Ending, FaultIntervalKind, Message, StateInterval, VerdictStatus};
@@ -61,7 +61,7 @@ pub fn first_bar(trace: &Trace, predicate: impl Fn(&StateInterval) -> bool) -> O
 /// Returns the nodes of the given kind.
 pub fn of_kind(trace: &Trace, kind: &str) -> Vec<NodeId> {
     let ids = (0..).map(NodeId).zip(&trace.cast);
-    ids.filter(|(_, actor)| actor.kind == kind).map(|(id, _)| id).collect()
+    ids.filter(|(_, info)| info.kind == kind).map(|(id, _)| id).collect()
 }
 
 /// Returns the downtimes of `nodes`, each with its start and end events.

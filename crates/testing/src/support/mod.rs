@@ -162,7 +162,7 @@ const KEYWORD_ARGS: [&str; 1] = ["Color"];
 /// kind.
 pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> String {
     let of_kind = |kind: &str, rng: &mut Pcg32| {
-        let all: Vec<_> = trace.cast.iter().filter(|actor| actor.kind == kind).collect();
+        let all: Vec<_> = trace.cast.iter().filter(|info| info.kind == kind).collect();
         pick(rng, &all).code.clone()
     };
     let mut text = format!("{}.{}", spec.verb, of_kind(spec.to, rng));

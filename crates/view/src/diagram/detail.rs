@@ -1,5 +1,5 @@
 //! The space-time diagram's levels of detail, which keep the number of SVG elements within a limit.
-//! The level determines which events get labels, and how many messages, faults and announcements
+//! The level determines which events get labels, and how many messages, faults and notes
 //! are drawn individually.
 //!
 //! There are three levels. *Full* draws everything. *Plain* has simpler arrows and fewer labels.

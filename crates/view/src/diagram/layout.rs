@@ -296,14 +296,14 @@ pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
 }
 
 fn lane_text<'t>(trace: &'t Trace, options: &SpacetimeOptions, node: NodeId) -> &'t str {
-    let actor = &trace.cast[node.index()];
+    let info = &trace.cast[node.index()];
     // In a narrow diagram, abbreviate only numbered names: "S2" still reads as "Service 2", but a
     // lone letter does not identify a role. If the lanes are very close, abbreviate all names.
-    let is_numbered = actor.name.contains(' ');
+    let is_numbered = info.name.contains(' ');
     if lane_gap(options) < 14.0 || (options.width < NARROW_WIDTH && is_numbered) {
-        &actor.code
+        &info.code
     } else {
-        &actor.name
+        &info.name
     }
 }
 

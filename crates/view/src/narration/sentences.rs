@@ -3,7 +3,7 @@
 
 use super::names::{is_code, list};
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, Record};
+use lesson::run::trace::{EventNote, Record};
 use lesson::text::capitalize;
 
 /// A subtitle stays for this long, plus `WORD_MS` for each word.
@@ -28,8 +28,8 @@ pub fn sentence(text: &str) -> String {
 }
 
 /// Returns the reports of `record` that a subtitle has room for.
-fn shown_reports(record: &Record) -> Vec<&Announcement> {
-    let mut shown: Vec<&Announcement> = Vec::new();
+fn shown_reports(record: &Record) -> Vec<&EventNote> {
+    let mut shown: Vec<&EventNote> = Vec::new();
     let mut words = record.text.split(' ').count();
     for note in &record.notes {
         let with_note = words + note.text.split(' ').count();
@@ -44,7 +44,7 @@ fn shown_reports(record: &Record) -> Vec<&Announcement> {
 /// Returns the description of an event with the nodes' reports.
 pub fn described(record: &Record) -> String {
     let mut all = record.text.clone();
-    let is_fragment = |note: &Announcement| note.text.split(' ').count() <= FRAGMENT_WORDS;
+    let is_fragment = |note: &EventNote| note.text.split(' ').count() <= FRAGMENT_WORDS;
     if record.notes.len() > FRAGMENTS_MAX && record.notes.iter().all(is_fragment) {
         return all;
     }

@@ -7,7 +7,7 @@
 use super::{TopologyOptions, cards};
 use crate::labels::{Face, text_width};
 use crate::shapes::Point;
-use lesson::run::trace::{Actor, Trace};
+use lesson::run::trace::{NodeInfo, Trace};
 use std::f64::consts::{PI, TAU};
 
 /// Stage height below which compact cards are used.
@@ -112,7 +112,7 @@ impl Ring {
     /// Lays out `cast` on a stage of this size, in the largest form that fits. Cards shrink to tags
     /// only as a last resort. Before that, the layout tries to drop the gaps between kinds of
     /// nodes, then to use compact cards, and then to drop the row of cells.
-    pub fn new(cast: &[Actor], stage: Point, requirements: Requirements<'_>) -> Ring {
+    pub fn new(cast: &[NodeInfo], stage: Point, requirements: Requirements<'_>) -> Ring {
         let margin = Point::new(MARGIN, if requirements.loops { LOOP_MARGIN } else { MARGIN });
         let (card, tag) = (card_width(cast, &requirements), tag_width(cast, requirements.badges));
         let Point { x: full_width, y: full_height } =
@@ -160,7 +160,7 @@ impl Ring {
         ring
     }
 
-    fn of(cast: &[Actor], stage: Point, margin: Point, form: Form, (w, h): (f64, f64)) -> Ring {
+    fn of(cast: &[NodeInfo], stage: Point, margin: Point, form: Form, (w, h): (f64, f64)) -> Ring {
         let middle = Point::new(stage.x / 2.0, stage.y / 2.0);
         let rx = (stage.x / 2.0 - w / 2.0 - margin.x).max(0.0);
         let ry = (stage.y / 2.0 - h / 2.0 - margin.y).max(0.0);
@@ -303,19 +303,19 @@ impl Ring {
 
 /// Returns each node's angle. Nodes are grouped by kind, with the first kind at the top. `gap` is
 /// the extra space between kinds, as a fraction of the angle between neighbors.
-fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
+fn angles(cast: &[NodeInfo], gap: f64) -> Vec<f64> {
     let count = cast.len();
     let mut kinds: Vec<&'static str> = Vec::new();
-    for actor in cast {
-        if !kinds.contains(&actor.kind) {
-            kinds.push(actor.kind);
+    for info in cast {
+        if !kinds.contains(&info.kind) {
+            kinds.push(info.kind);
         }
     }
     let gap = if kinds.len() > 1 { gap } else { 0.0 };
     let slots = count as f64 + gap * kinds.len() as f64;
     let mut angles = vec![0.0; count];
     let mut slot = 0.0;
-    let of_kind = |kind: &'static str| cast.iter().filter(move |actor| actor.kind == kind).count();
+    let of_kind = |kind: &'static str| cast.iter().filter(move |info| info.kind == kind).count();
     let first = match kinds.first() {
         Some(kind) if kinds.len() > 1 => (of_kind(kind) as f64 - 1.0) / 2.0,
         _ => 0.0,
@@ -323,7 +323,7 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     // Two nodes face each other horizontally, because the stage is wider than it is high.
     let start = if count == 2 { PI } else { -PI / 2.0 };
     for kind in kinds {
-        for (at, _) in cast.iter().enumerate().filter(|(_, actor)| actor.kind == kind) {
+        for (at, _) in cast.iter().enumerate().filter(|(_, info)| info.kind == kind) {
             angles[at] = match count {
                 2 => start + PI * at as f64,
                 // Place three nodes counterclockwise, so that the second and third read from left
@@ -338,19 +338,19 @@ fn angles(cast: &[Actor], gap: f64) -> Vec<f64> {
     angles
 }
 
-fn card_width(cast: &[Actor], requirements: &Requirements<'_>) -> f64 {
+fn card_width(cast: &[NodeInfo], requirements: &Requirements<'_>) -> f64 {
     let badge_and_dial = |at: usize| {
         let width_in = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
         width_in(requirements.badges).max(32.0) + width_in(requirements.dials)
     };
-    let name = |actor: &Actor| text_width(&actor.name, 13.0, Face::Sans);
-    let widths = cast.iter().enumerate().map(|(at, actor)| name(actor) + badge_and_dial(at));
+    let name = |info: &NodeInfo| text_width(&info.name, 13.0, Face::Sans);
+    let widths = cast.iter().enumerate().map(|(at, info)| name(info) + badge_and_dial(at));
     let widest = widths.fold(0.0, f64::max);
     (widest + 34.0).clamp(CARD_WIDTHS.0, CARD_WIDTHS.1)
 }
 
-fn tag_width(cast: &[Actor], badges: &[f64]) -> f64 {
-    let codes = cast.iter().map(|actor| text_width(&actor.code, 13.0, Face::Sans));
+fn tag_width(cast: &[NodeInfo], badges: &[f64]) -> f64 {
+    let codes = cast.iter().map(|info| text_width(&info.code, 13.0, Face::Sans));
     let badges = badges.iter().map(|badge| badge - 6.0);
     (codes.chain(badges).fold(0.0, f64::max) + 20.0).clamp(54.0, 80.0)
 }

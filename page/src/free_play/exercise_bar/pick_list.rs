@@ -61,7 +61,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
 }
 
 fn names(trace: &Trace) -> Vec<String> {
-    let names = trace.cast.iter().map(|actor| actor.name.clone());
+    let names = trace.cast.iter().map(|info| info.name.clone());
     std::iter::once("any node".to_string()).chain(names).collect()
 }
 

@@ -32,10 +32,10 @@ fn no_sentence_of_a_chapter_has_more_than_25_words() {
 pub fn absent_names(scene: &Scene, trace: &Trace, text: &str) -> Vec<String> {
     let drawn: Vec<_> = scene.items.iter().flat_map(Item::texts).map(|it| &it.content).collect();
     let mut absent = Vec::new();
-    for (node, actor) in (0..).map(NodeId).zip(&trace.cast) {
-        let is_shown = scene.node(node).is_some() || drawn.iter().any(|it| names(it, &actor.name));
-        if names(text, &actor.name) && !is_shown {
-            absent.push(format!("{} in “{text}”", actor.name));
+    for (node, info) in (0..).map(NodeId).zip(&trace.cast) {
+        let is_shown = scene.node(node).is_some() || drawn.iter().any(|it| names(it, &info.name));
+        if names(text, &info.name) && !is_shown {
+            absent.push(format!("{} in “{text}”", info.name));
         }
     }
     absent

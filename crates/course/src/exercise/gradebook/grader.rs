@@ -20,7 +20,7 @@ use crate::exercise::hand_in::uploaded::Uploaded;
 use crate::exercise::hand_in::{HandIn, Judge, LINES_MAX, wrapped};
 use crate::worksheet::{Kind, Submission};
 use lesson::link::Link;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use sim::sorted::SortedMap;
 use std::collections::VecDeque;
 
@@ -89,7 +89,7 @@ pub struct Grader {
     /// The origin of each list, in order.
     pub(super) sources: Vec<Source>,
     pub(super) is_for_page: bool,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     /// The files that are still to be read.
     pub(super) files: VecDeque<String>,
     /// The file that is being read.

@@ -13,7 +13,7 @@ use lesson::AnyLesson;
 use lesson::link::intervention::canonicalize;
 use lesson::link::{LENGTH_MAX, Link, TOO_LONG};
 use lesson::run::limits::INTERVENTIONS_MAX;
-use lesson::run::trace::{Actor, Trace};
+use lesson::run::trace::{NodeInfo, Trace};
 use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 
@@ -89,16 +89,16 @@ impl Judge {
 
     /// Returns the nodes that hand-ins may name. It includes those of sampled variants, because a
     /// variant may have more nodes than the original exercise.
-    pub(crate) fn cast(&self, catalog: &Catalog) -> Vec<Actor> {
+    pub(crate) fn cast(&self, catalog: &Catalog) -> Vec<NodeInfo> {
         let name = base_name(&self.exercise.id);
         let numbers = (1..=CAST_SAMPLES).filter(|_| !name.is_empty());
         let ids =
             numbers.flat_map(|it| [format!("{name}.{it}"), variant_id(name, &it.to_string())]);
         let variants = ids.filter_map(|id| self.exercise_by_id(catalog, id));
         let mut cast = self.lesson.run_within(&self.exercise.start, 1).cast;
-        for actor in variants.flat_map(|it| self.lesson.run_within(&it.start, 1).cast) {
-            if cast.iter().all(|known| known.code != actor.code) {
-                cast.push(actor);
+        for info in variants.flat_map(|it| self.lesson.run_within(&it.start, 1).cast) {
+            if cast.iter().all(|known| known.code != info.code) {
+                cast.push(info);
             }
         }
         cast

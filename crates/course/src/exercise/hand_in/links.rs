@@ -17,7 +17,7 @@ use crate::catalog::Catalog;
 use export::csv::Field;
 use lesson::link::intervention::split_time;
 use lesson::link::{LENGTH_MAX, Link};
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use std::ops::Range;
 
 /// Maximum number of links that are examined in a field, and in a record.
@@ -176,7 +176,7 @@ fn starts_next_link(before: &str, rest: &str, has_route: bool) -> bool {
 /// `columns` is the number of fields in the header, if there is one. A record with exactly that
 /// many fields is valid CSV as it is, so its fields are joined only where they certainly continue
 /// the link.
-pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -> Vec<Field> {
+pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[NodeInfo]) -> Vec<Field> {
     let mut spare = columns.and_then(|it| fields.len().checked_sub(it)).unwrap_or(usize::MAX);
     let (mut joined, mut rest) = (Vec::new(), fields);
     while let Some((first, after)) = rest.split_first() {
@@ -208,7 +208,13 @@ pub(super) fn rejoin(fields: &[Field], columns: Option<usize>, cast: &[Actor]) -
 /// A field that only possibly continues the link is appended if it is among the first `spare`
 /// fields. Callers pass the number of surplus fields in the record, or `usize::MAX` if that is
 /// unknown.
-fn extend(text: &mut String, start: usize, next: &[Field], spare: usize, cast: &[Actor]) -> usize {
+fn extend(
+    text: &mut String,
+    start: usize,
+    next: &[Field],
+    spare: usize,
+    cast: &[NodeInfo],
+) -> usize {
     let pieces = pieces(next);
     let certain_count =
         pieces.iter().rposition(|(delimiter, piece)| has_link_syntax(*delimiter, piece));
@@ -282,14 +288,14 @@ enum Fit {
 /// The result depends on the link's last parameter. In `do` and `given`, it also depends on the
 /// last intervention. For example, a `split` can continue with node codes, which are looked up in
 /// `cast`.
-fn fit(link: &str, piece: &str, cast: &[Actor]) -> Fit {
+fn fit(link: &str, piece: &str, cast: &[NodeInfo]) -> Fit {
     let part = link.rsplit(['?', '&']).next().unwrap_or_default();
     let (name, value) = part.trim_start_matches("amp;").split_once('=').unwrap_or_default();
     let last = value.rsplit('~').next().unwrap_or_default();
     // Ignore trailing punctuation, which may belong to the sentence around the link.
     let piece = piece.split([')', ']']).next().unwrap_or_default();
     let piece = piece.trim_end_matches(['.', '!', '`', '*']);
-    let is_node = |code: &str| cast.iter().any(|actor| actor.code.eq_ignore_ascii_case(code));
+    let is_node = |code: &str| cast.iter().any(|info| info.code.eq_ignore_ascii_case(code));
     let is_nodes = piece.split(['.', '-']).all(is_node);
     let is_number = piece.starts_with(|c: char| c.is_ascii_digit());
     let possible = |is: bool| if is { Fit::Possible } else { Fit::No };

@@ -8,7 +8,7 @@ use super::links::{self, FoundLink, LINKS_MAX};
 use super::roster::Sender;
 use super::uploaded::Uploaded;
 use export::csv::{Field, Reader, unescape_formula};
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use std::slice::from_ref;
 
 /// Maximum length of a name, in characters.
@@ -150,7 +150,7 @@ pub(crate) struct List {
 impl List {
     /// Reads up to `count` more records of `text`, skipping headers and blank rows. Returns whether
     /// any text remains. The node codes in `cast` help to rejoin a link that was split at a comma.
-    pub(crate) fn read(&mut self, text: &str, cast: &[Actor], count: usize) -> bool {
+    pub(crate) fn read(&mut self, text: &str, cast: &[NodeInfo], count: usize) -> bool {
         let mut reader = Reader::new(&text[self.bytes_read..]);
         reader.line += self.lines_read;
         for _ in 0..count {
@@ -223,7 +223,7 @@ impl List {
         self.header = Some(header);
     }
 
-    fn push(&mut self, line: u32, fields: &[Field], after: &str, cast: &[Actor]) {
+    fn push(&mut self, line: u32, fields: &[Field], after: &str, cast: &[NodeInfo]) {
         let (mut hand_in, rest) = parse_record(line, fields, after, self.header.as_ref(), cast);
         let is_row = rest.len() > 1 || self.column_indexes.len() == 1;
         for link in &mut hand_in.links {
@@ -252,7 +252,7 @@ impl List {
 }
 
 /// Reads `text` as a single hand-in without a header; `None` if it is blank.
-pub(super) fn read_one(line: u32, text: &str, cast: &[Actor]) -> Option<HandIn> {
+pub(super) fn read_one(line: u32, text: &str, cast: &[NodeInfo]) -> Option<HandIn> {
     let fields = Reader::new(&text.trim().replace(['\r', '\n'], " ")).record(&DELIMITERS)?;
     (!is_blank(&fields)).then(|| parse_record(line, &fields, "", None, cast).0)
 }
@@ -278,7 +278,7 @@ fn parse_record(
     fields: &[Field],
     after: &str,
     header: Option<&Header>,
-    cast: &[Actor],
+    cast: &[NodeInfo],
 ) -> (HandIn, Vec<Cell>) {
     let mut fields = links::rejoin(fields, header.map(|it| it.fields.len()), cast);
     let (mut links, mut has_link) = (Vec::<FoundLink>::new(), Vec::new());

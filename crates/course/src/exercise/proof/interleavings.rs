@@ -19,7 +19,7 @@ use lesson::AnyLesson;
 use lesson::check::{Bounds, Check, DeliveryMode, Expected, Timers};
 use lesson::link::Link;
 use lesson::link::intervention::{ArgKind, CommandSpec, canonicalize, split_time};
-use lesson::run::trace::{Actor, Source, Trace};
+use lesson::run::trace::{NodeInfo, Source, Trace};
 use sim::sorted::sort_by_key;
 
 /// Maximum number of checks in a proof.
@@ -32,7 +32,7 @@ const MESSAGE_FAULTS: [&str; 5] = ["drop", "dup", "delay", "hold", "deliver"];
 pub(super) struct Interleavings<'e> {
     exercise: &'e Exercise,
     guarantee: &'static str,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     /// The commands that the exercise itself provides (`given=` in its link), in order of time.
     given: Vec<String>,
     /// The kinds of command that the student may add, each with its maximum number of uses.

@@ -2,7 +2,7 @@
 //! search and the shrinker pass these values. This file also writes them in the syntax of links.
 
 use super::{Arg, ArgKind, CommandSpec};
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Percent, Span, Time};
 use std::borrow::Cow;
@@ -190,7 +190,7 @@ impl AnyIntervention {
     }
 
     /// Whether a pattern with these commands and nodes has the nodes, the verb and the arguments.
-    pub fn is_valid(&self, commands: &[CommandSpec], cast: &[Actor]) -> bool {
+    pub fn is_valid(&self, commands: &[CommandSpec], cast: &[NodeInfo]) -> bool {
         let is_kind = |node: NodeId, kind| cast.get(node.index()).is_some_and(|it| it.kind == kind);
         let fits = |(arg, kind): (&Arg, ArgKind)| match (arg, kind) {
             (Arg::Word(_), ArgKind::Word(_) | ArgKind::Row(..)) => true,
@@ -210,13 +210,13 @@ impl AnyIntervention {
     }
 
     /// Returns the text in a link, with the time: `12ms.crash.E`.
-    pub fn text_at(&self, time: Time, cast: &[Actor]) -> String {
+    pub fn text_at(&self, time: Time, cast: &[NodeInfo]) -> String {
         format!("{}.{}", time.exact(), self.text(cast))
     }
 
     /// Returns the text in a link, without a time: `crash.E`.
-    pub fn text(&self, cast: &[Actor]) -> String {
-        let code = |node: NodeId| cast.get(node.index()).map_or("?", |actor| &actor.code);
+    pub fn text(&self, cast: &[NodeInfo]) -> String {
+        let code = |node: NodeId| cast.get(node.index()).map_or("?", |info| &info.code);
         let name = |target: &Target| match target {
             Target::Node(node) => code(*node).to_string(),
             Target::Role(role) => format!("@{role}"),
@@ -283,8 +283,8 @@ mod tests {
         ],
     };
 
-    fn cast(codes: &[&str]) -> Vec<Actor> {
-        let actor = |code: &&str| Actor { code: (*code).into(), name: "n".into(), kind: "node" };
+    fn cast(codes: &[&str]) -> Vec<NodeInfo> {
+        let actor = |code: &&str| NodeInfo { code: (*code).into(), name: "n".into(), kind: "node" };
         codes.iter().map(actor).collect()
     }
 

@@ -6,7 +6,7 @@
 //! parser alone decides what is valid. Free-text arguments are left unchanged.
 
 use super::{ArgKind, CommandSpec, Specs, VERBS};
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use crate::link::spelling::amounts::{guess_durations, guess_numbers, split_number, unit};
 use crate::link::spelling::{find_equivalent, fold, normalize_text, to_halfwidth};
 use sim::time::{Exact, parse_us};
@@ -96,7 +96,7 @@ pub fn may_have_free_text(text: &str) -> bool {
 }
 
 /// Rewrites `text` in canonical form, or returns `None` if it cannot be interpreted.
-pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<Normalized> {
+pub(crate) fn normalize(specs: Specs<'_>, cast: &[NodeInfo], text: &str) -> Option<Normalized> {
     let (times, rest) = time_guesses(text)?;
     let mut normalizer = Normalizer { cast, warnings: Vec::new() };
     if let [time, other, ..] = times.as_slice() {
@@ -128,7 +128,7 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[Actor], text: &str) -> Option<
 }
 
 /// Normalizes a reference to a node, an event or a message: `B`, `event.12`, `A-B.3`.
-pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
+pub fn normalize_selection(cast: &[NodeInfo], text: &str) -> String {
     let text = normalize_text(text);
     let folded = fold(bounded_prefix(&text));
     let number = folded.strip_prefix("event").unwrap_or_default();
@@ -146,29 +146,29 @@ pub fn normalize_selection(cast: &[Actor], text: &str) -> String {
 }
 
 struct Normalizer<'c> {
-    cast: &'c [Actor],
+    cast: &'c [NodeInfo],
     warnings: Vec<String>,
 }
 
 impl Normalizer<'_> {
     /// Returns the code of the node that `text` refers to, or else `text` itself.
     fn node(&self, text: &str) -> String {
-        let codes = || self.cast.iter().map(|actor| actor.code.as_str());
-        let names = || self.cast.iter().map(|actor| actor.name.as_str());
+        let codes = || self.cast.iter().map(|info| info.code.as_str());
+        let names = || self.cast.iter().map(|info| info.name.as_str());
         let last_word = |name: &'_ str| name.rsplit(' ').next().unwrap_or_default().to_string();
-        let by_name = |name: &str| self.cast.iter().find(|actor| actor.name == name);
+        let by_name = |name: &str| self.cast.iter().find(|info| info.name == name);
         if let Some(code) = find_equivalent(text, codes()) {
             return code.to_string();
         }
         let named = find_equivalent(text, names()).and_then(by_name).or_else(|| {
             let folded = fold(text);
-            let mut all = self.cast.iter().filter(|actor| fold(&last_word(&actor.name)) == folded);
+            let mut all = self.cast.iter().filter(|info| fold(&last_word(&info.name)) == folded);
             all.next().filter(|_| all.next().is_none())
         });
         // Also accept a generic noun before a node's code, as in "node E" or "the clinic E". That
         // is not the node's name, but it is unambiguous.
         let is_generic_noun = |word: &str| {
-            let kinds = self.cast.iter().map(|actor| actor.kind);
+            let kinds = self.cast.iter().map(|info| info.kind);
             find_equivalent(word, kinds.chain(["node", "server", "replica", "member", "machine"]))
                 .is_some()
         };
@@ -176,7 +176,7 @@ impl Normalizer<'_> {
         let has_generic_noun = before.rsplit(' ').next().is_some_and(is_generic_noun);
         let by_code =
             has_generic_noun.then_some(code).and_then(|code| find_equivalent(code, codes()));
-        let found = named.map(|actor| actor.code.as_str()).or(by_code);
+        let found = named.map(|info| info.code.as_str()).or(by_code);
         found.unwrap_or(text.trim()).to_string()
     }
 
@@ -268,9 +268,9 @@ mod tests {
 
     const WORD: &[ArgSpec] = &[ArgSpec { label: "allergy", kind: ArgKind::Word(&[]) }];
 
-    fn clinics() -> Vec<Actor> {
+    fn clinics() -> Vec<NodeInfo> {
         let clinic =
-            |c: char| Actor { code: c.into(), name: format!("Clinic {c}"), kind: "clinic" };
+            |c: char| NodeInfo { code: c.into(), name: format!("Clinic {c}"), kind: "clinic" };
         "ABCDE".chars().map(clinic).collect()
     }
 

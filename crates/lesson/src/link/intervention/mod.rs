@@ -39,7 +39,7 @@ pub(crate) use lenient::{may_have_free_text, split_leading_time, verb_of};
 pub use strict::VERBS;
 pub use strict::split_time;
 
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use sim::time::Time;
 use strict::{parse_strict, parse_strict_live};
 
@@ -47,7 +47,7 @@ impl AnyIntervention {
     /// Parses an intervention with its time. The error is a message for the user.
     pub fn parse(
         commands: &[CommandSpec],
-        cast: &[Actor],
+        cast: &[NodeInfo],
         text: &str,
     ) -> Result<(Time, AnyIntervention), String> {
         parse_with_fallback(&|| commands.to_vec(), cast, text).map(|it| (it.time, it.intervention))
@@ -56,7 +56,7 @@ impl AnyIntervention {
     /// Like [`parse`](Self::parse), but also accepts the roles and switches of a live run.
     pub fn parse_live(
         commands: &[CommandSpec],
-        cast: &[Actor],
+        cast: &[NodeInfo],
         text: &str,
     ) -> Result<(Time, AnyIntervention), String> {
         parse_strict_live(&|| commands.to_vec(), cast, text).or_else(|why| {
@@ -68,7 +68,7 @@ impl AnyIntervention {
 
 /// Returns `text` in canonical form. Text that is already canonical or cannot be parsed is
 /// unchanged.
-pub fn canonicalize(commands: &[CommandSpec], cast: &[Actor], text: &str) -> String {
+pub fn canonicalize(commands: &[CommandSpec], cast: &[NodeInfo], text: &str) -> String {
     let Ok(parsed) = parse_with_fallback(&|| commands.to_vec(), cast, text) else {
         return text.to_string();
     };
@@ -90,7 +90,7 @@ pub(crate) struct Parsed {
 /// Parses `text` strictly, and falls back to lenient parsing only if that fails.
 pub(crate) fn parse_with_fallback(
     specs: Specs<'_>,
-    cast: &[Actor],
+    cast: &[NodeInfo],
     text: &str,
 ) -> Result<Parsed, String> {
     let why = match parse_strict(specs, cast, text) {

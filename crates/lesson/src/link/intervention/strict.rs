@@ -2,7 +2,7 @@
 //! times, clock rates, message numbers and the length of a command's text arguments.
 
 use super::{AnyIntervention, Arg, ArgKind, ArgSpec, CommandSpec, Specs, Target};
-use crate::link::actor::Actor;
+use crate::link::node_info::NodeInfo;
 use crate::link::spelling::{did_you_mean, is_invisible};
 use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time, parse_us};
@@ -17,11 +17,11 @@ const WORD_LENGTH_MAX: usize = 40;
 
 type Timed = Result<(Time, AnyIntervention), String>;
 
-pub(super) fn parse_strict(specs: Specs<'_>, cast: &[Actor], text: &str) -> Timed {
+pub(super) fn parse_strict(specs: Specs<'_>, cast: &[NodeInfo], text: &str) -> Timed {
     Parser { cast, is_live: false }.timed(specs, text)
 }
 
-pub(super) fn parse_strict_live(specs: Specs<'_>, cast: &[Actor], text: &str) -> Timed {
+pub(super) fn parse_strict_live(specs: Specs<'_>, cast: &[NodeInfo], text: &str) -> Timed {
     Parser { cast, is_live: true }.timed(specs, text)
 }
 
@@ -53,7 +53,7 @@ pub fn split_time(text: &str) -> Option<(Time, &str)> {
 }
 
 struct Parser<'c> {
-    cast: &'c [Actor],
+    cast: &'c [NodeInfo],
     is_live: bool,
 }
 
@@ -92,12 +92,12 @@ impl Parser<'_> {
     }
 
     fn node(&self, code: &str) -> Result<NodeId, String> {
-        let at = self.cast.iter().position(|actor| actor.code == code);
+        let at = self.cast.iter().position(|info| info.code == code);
         let id = at.and_then(|at| u16::try_from(at).ok()).map(NodeId);
         id.ok_or_else(|| {
-            let known = self.cast.iter().take(12).map(|actor| actor.code.as_str());
+            let known = self.cast.iter().take(12).map(|info| info.code.as_str());
             let known = known.collect::<Vec<_>>().join(", ");
-            let names = self.cast.iter().map(|actor| actor.name.as_str());
+            let names = self.cast.iter().map(|info| info.name.as_str());
             let suggestion = did_you_mean(code, names);
             format!("there is no node called “{}”; there are {known}{suggestion}", truncate(code))
         })

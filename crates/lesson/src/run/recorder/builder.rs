@@ -25,7 +25,7 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
-    Actor, Announcement, Ending, FaultInterval, Message, PlannedIntervention, Record, RecordKind,
+    Ending, EventNote, FaultInterval, Message, NodeInfo, PlannedIntervention, Record, RecordKind,
     Source, Stage, Trace, Verdict, VerdictStatus,
 };
 use sim::fault::Fault;
@@ -39,7 +39,7 @@ use std::rc::Rc;
 
 #[derive(Clone)]
 pub(super) struct TraceBuilder {
-    pub(super) cast: Vec<Actor>,
+    pub(super) cast: Vec<NodeInfo>,
     pub(super) records: Vec<Record>,
     pub(super) interventions: Vec<PlannedIntervention>,
     pub(super) fault_intervals: Vec<FaultInterval>,
@@ -64,7 +64,7 @@ pub(super) struct StepDetails {
     pub(super) caption: String,
     /// The sentence about a crash in the middle of the step.
     pub(super) crash: Option<String>,
-    pub(super) notes: Vec<Announcement>,
+    pub(super) notes: Vec<EventNote>,
     pub(super) badge: Option<(String, Tone)>,
     pub(super) clock: Option<VectorClock>,
     /// A hash of the states of the nodes that the step may have changed.
@@ -108,7 +108,7 @@ pub(super) struct FinalDetails {
 }
 
 impl TraceBuilder {
-    pub(super) fn new(cast: Vec<Actor>) -> TraceBuilder {
+    pub(super) fn new(cast: Vec<NodeInfo>) -> TraceBuilder {
         TraceBuilder {
             records: Vec::new(),
             interventions: Vec::new(),

@@ -10,7 +10,7 @@ use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::run::titles::Titles;
-use crate::run::trace::{Announcement, Ending, Message};
+use crate::run::trace::{Ending, EventNote, Message};
 use sim::fingerprint::fingerprint;
 use sim::simulation::{DeliveryStatus, Envelope};
 use sim::time::NodeId;
@@ -55,7 +55,7 @@ impl<L: Lesson> Recorder<'_, L> {
             }
         }
         let verbs = |note| if crash.is_some() { L::sending_verbs(note) } else { &[] };
-        let notes = moment.notes().map(|(node, note)| Announcement {
+        let notes = moment.notes().map(|(node, note)| EventNote {
             node,
             fact: lesson.fact(note),
             text: text::as_intention(lesson.tell_note(world, note), verbs(note)),

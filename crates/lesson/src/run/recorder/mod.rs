@@ -31,7 +31,7 @@ mod trial;
 use super::countdowns::Countdown;
 use super::digest::Release;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
-use super::trace::{Actor, FaultInterval, FaultIntervalKind, Message, Record, Trace};
+use super::trace::{FaultInterval, FaultIntervalKind, Message, NodeInfo, Record, Trace};
 use crate::lesson::narration::Finished;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
@@ -150,8 +150,8 @@ fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) ->
 }
 
 /// Returns the type-erased nodes of a lesson.
-pub fn cast<L: Lesson>(lesson: &L) -> Vec<Actor> {
-    let actor = |role: Role| Actor { code: role.code, name: role.name, kind: role.kind };
+pub fn cast<L: Lesson>(lesson: &L) -> Vec<NodeInfo> {
+    let actor = |role: Role| NodeInfo { code: role.code, name: role.name, kind: role.kind };
     lesson.cast().into_iter().map(actor).collect()
 }
 

@@ -8,7 +8,7 @@
 use crate::lesson::cuts::describe_cut;
 use crate::lesson::text;
 use crate::run::digest::EventFacts;
-use crate::run::trace::{Actor, FaultIntervalKind, RecordKind};
+use crate::run::trace::{FaultIntervalKind, NodeInfo, RecordKind};
 use sim::fault::{Fault, MessageFault, MessageName};
 use sim::lines::Lines;
 use sim::machines::Devices;
@@ -120,7 +120,7 @@ impl<'m> StepSummary<'m> {
     /// `cuts` are the connections that are cut after the step.
     pub(super) fn default_caption(
         &self,
-        cast: &[Actor],
+        cast: &[NodeInfo],
         devices: Devices,
         cuts: &[(NodeId, NodeId)],
         title: Option<String>,

@@ -10,7 +10,7 @@ use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
-use crate::run::trace::{Actor, Verdict, VerdictStatus};
+use crate::run::trace::{NodeInfo, Verdict, VerdictStatus};
 use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
 use sim::protocol::Effect;
 use sim::simulation::{End, Priority, Simulation, Step};
@@ -44,7 +44,7 @@ pub fn with_trial<L: Lesson>(link: &Link, events: u32, visit: &mut dyn FnMut(&mu
 
 struct TypedTrial<'l, L: Lesson> {
     lesson: &'l L,
-    cast: Vec<Actor>,
+    cast: Vec<NodeInfo>,
     seed: u64,
     initial_world: World<L>,
     initial_verdicts: Vec<Verdict>,
@@ -61,7 +61,7 @@ struct TypedTrial<'l, L: Lesson> {
 }
 
 impl<L: Lesson> Trial for TypedTrial<'_, L> {
-    fn cast(&self) -> &[Actor] {
+    fn cast(&self) -> &[NodeInfo] {
         &self.cast
     }
 

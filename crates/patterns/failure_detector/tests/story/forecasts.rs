@@ -14,9 +14,9 @@ fn next_crash(sequel: &Sequel) -> Result<(), String> {
         before.fault_intervals.iter().all(|it| it.to.is_some() || !outages.contains(&it.kind))
     };
     let mut stops = Vec::new();
-    for (id, actor) in (0..).map(NodeId).zip(&before.cast) {
-        if actor.name.starts_with("Service") && is_running(id) {
-            stops.push(format!("stop.{}", actor.code));
+    for (id, info) in (0..).map(NodeId).zip(&before.cast) {
+        if info.name.starts_with("Service") && is_running(id) {
+            stops.push(format!("stop.{}", info.code));
         }
     }
     let trace = sequel.with(&Vec::from_iter(stops.iter().map(String::as_str)), Span(1));

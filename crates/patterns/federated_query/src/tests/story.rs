@@ -322,7 +322,7 @@ fn command_captions_describe_their_effect() {
 #[test]
 fn nodes_have_display_names_and_sentence_names() {
     let trace = run("replicas=3");
-    let names: Vec<&str> = trace.cast.iter().take(5).map(|actor| actor.name.as_str()).collect();
+    let names: Vec<&str> = trace.cast.iter().take(5).map(|info| info.name.as_str()).collect();
     assert_eq!(names[2..], ["Portfolio DB", "Portfolio DB replica 1", "Portfolio DB replica 2"]);
     let (values, _) = Federation::params().resolve(&[]);
     let it = Federation::new(&values);

@@ -5,7 +5,7 @@ mod forecasts;
 use leader_follower::{LeaderFollower, guide};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, VerdictStatus};
+use lesson::run::trace::{EventNote, VerdictStatus};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
 /// Returns the query of chapter 3, or of its further run `copy`, with these settings and faults.
@@ -162,8 +162,8 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
     }
 }
 
-fn anas_note<'t>(trace: &'t Trace, fact: &str) -> Option<(u32, &'t Announcement)> {
-    let is_wanted = |it: &&Announcement| it.fact == fact && Some(it.node) == trace.node("Ana");
+fn anas_note<'t>(trace: &'t Trace, fact: &str) -> Option<(u32, &'t EventNote)> {
+    let is_wanted = |it: &&EventNote| it.fact == fact && Some(it.node) == trace.node("Ana");
     (0..).zip(&trace.records).find_map(|(at, it)| Some((at, it.notes.iter().find(is_wanted)?)))
 }
 

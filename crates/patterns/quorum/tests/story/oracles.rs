@@ -29,7 +29,7 @@ fn needed(trace: &Trace, fact: &str) -> usize {
 }
 
 fn clinics(trace: &Trace) -> impl Iterator<Item = NodeId> {
-    let count = trace.cast.iter().filter(|actor| actor.kind == "clinic").count();
+    let count = trace.cast.iter().filter(|info| info.kind == "clinic").count();
     (0..count as u16).map(NodeId)
 }
 

@@ -33,7 +33,7 @@ fn log(trace: &Trace, code: &str, ms: u64) -> String {
 /// Returns each server's status line at the end of the run, starting with A.
 fn machines(trace: &Trace) -> Vec<String> {
     let cards = trace.stage().cards(trace.last());
-    let nodes = cards.iter().zip(&trace.cast).filter(|(_, actor)| actor.kind == "node");
+    let nodes = cards.iter().zip(&trace.cast).filter(|(_, info)| info.kind == "node");
     nodes.map(|(card, _)| card.line.clone()).collect()
 }
 

@@ -8,7 +8,7 @@ use lesson::Lesson;
 use lesson::intervention::parse;
 use lesson::link::Link;
 use lesson::run::limits::limits;
-use lesson::run::trace::Actor;
+use lesson::run::trace::NodeInfo;
 use sim::simulation::Priority;
 use sim::{Effect, NodeId, Protocol, Simulation, Step};
 
@@ -32,8 +32,9 @@ impl Script {
         let raft = &self.raft;
         let bounds = limits(raft.settle());
         let mut simulation = Simulation::new(raft, raft.network(), 1, bounds);
-        let actor = |role: sim::Role| Actor { code: role.code, name: role.name, kind: role.kind };
-        let cast: Vec<Actor> = raft.cast().into_iter().map(actor).collect();
+        let actor =
+            |role: sim::Role| NodeInfo { code: role.code, name: role.name, kind: role.kind };
+        let cast: Vec<NodeInfo> = raft.cast().into_iter().map(actor).collect();
         for (number, text) in (0..).zip(&self.link.interventions) {
             let (time, intervention) = parse(raft, &cast, text).expect("an intervention");
             simulation.post((time, Priority::Person), intervention, number, None);

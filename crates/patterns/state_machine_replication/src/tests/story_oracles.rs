@@ -4,7 +4,7 @@
 use crate::engine::message::Why;
 use lesson::Tone;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, Ending, FaultIntervalKind};
+use lesson::run::trace::{Ending, EventNote, FaultIntervalKind};
 use sim::{Loss, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
@@ -71,8 +71,7 @@ const OPTIONAL_ORACLES: &[Oracle] = &[
     ("takes-over", |trace| {
         let mut leader = None;
         let elected = notes(trace).filter(|(_, note)| note.fact == "leads");
-        let other =
-            |note: &Announcement, last: Option<NodeId>| last.is_some_and(|it| it != note.node);
+        let other = |note: &EventNote, last: Option<NodeId>| last.is_some_and(|it| it != note.node);
         let mut later = elected.filter(|(_, note)| other(note, leader.replace(note.node)));
         later.next().map(|(at, _)| at)
     }),
@@ -91,14 +90,14 @@ fn nodes(trace: &Trace) -> Vec<NodeId> {
 }
 
 /// Returns every announcement with its event.
-fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &Announcement)> {
+fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &EventNote)> {
     let all = (0..).zip(&trace.records);
     all.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)))
 }
 
 /// If the note announces `fact`, returns the number after the first of `prefixes` that it contains.
 /// A note has its numbers only in its text, so this panics if a rewording has removed the prefixes.
-fn announced_number(note: &Announcement, fact: &str, prefixes: &[&str]) -> Option<u32> {
+fn announced_number(note: &EventNote, fact: &str, prefixes: &[&str]) -> Option<u32> {
     (note.fact == fact).then(|| {
         let number = prefixes.iter().find_map(|prefix| number_after(&note.text, prefix));
         number.unwrap_or_else(|| panic!("no number follows {prefixes:?} in “{}”", note.text))
@@ -106,7 +105,7 @@ fn announced_number(note: &Announcement, fact: &str, prefixes: &[&str]) -> Optio
 }
 
 /// Whether the note announces that a node steps down for the reason `why`.
-fn has_reason(note: &Announcement, why: Why) -> bool {
+fn has_reason(note: &EventNote, why: Why) -> bool {
     note.fact == "steps-down" && note.text.contains(&why.to_string())
 }
 
@@ -114,13 +113,13 @@ fn has_reason(note: &Announcement, why: Why) -> bool {
 const LAST_ENTRY: &[&str] = &["–", "entry "];
 
 /// Returns the last log index that the note announces as durable.
-fn saves(note: &Announcement) -> Option<u32> {
+fn saves(note: &EventNote) -> Option<u32> {
     // If the log is empty or its disk is damaged, the note's only number is the term.
     if note.text.contains(" and entr") { announced_number(note, "saves", LAST_ENTRY) } else { None }
 }
 
 /// Returns the commit index that the note announces.
-fn commits(note: &Announcement) -> Option<u32> {
+fn commits(note: &EventNote) -> Option<u32> {
     announced_number(note, "commits", LAST_ENTRY)
 }
 
@@ -260,7 +259,7 @@ fn under_a_later_leader(trace: &Trace) -> Option<u32> {
 
 /// Returns the events at which a leader stepped down with a note that satisfies `predicate`, each
 /// with the leader.
-fn deposed(trace: &Trace, predicate: fn(&Announcement) -> bool) -> Vec<(u32, NodeId)> {
+fn deposed(trace: &Trace, predicate: fn(&EventNote) -> bool) -> Vec<(u32, NodeId)> {
     let crashes = downtimes(trace, &nodes(trace));
     let (mut leads, mut all) = (BTreeMap::new(), Vec::new());
     for (at, note) in notes(trace) {

@@ -109,7 +109,7 @@ fn claim_5_in_doubt_and_blocked() {
     assert!(promised(&trace, TERMINATION).is_err());
     assert_metrics(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
     assert_eq!(trace.end, End::Settled, "they go on asking for ever");
-    let asks = |note: &&lesson::run::trace::Announcement| note.fact == "asks-for-decision";
+    let asks = |note: &&lesson::run::trace::EventNote| note.fact == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
     let cards = trace.stage().cards(trace.last());
     let locked = cards[1].rows.iter().find(|row| row.name == words::LOCKED).expect("a row");

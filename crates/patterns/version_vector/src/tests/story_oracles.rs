@@ -104,7 +104,7 @@ fn is_exact(trace: &Trace) -> bool {
 /// Returns the version vector of every warehouse after event `at`.
 fn vectors(trace: &Trace, at: u32) -> Vec<Vec<u64>> {
     let cards = trace.stage().cards(at).into_iter().zip(&trace.cast);
-    let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");
+    let warehouses = cards.filter(|(_, info)| info.kind == "warehouse");
     let vector_rows =
         warehouses.filter_map(|(card, _)| card.rows.into_iter().find(|row| row.name == "vector"));
     let number = |cell: &lesson::Cell| cell.value.parse().expect("a number");
@@ -128,7 +128,7 @@ fn all_same(trace: &Trace) -> Option<u32> {
     let syncs = |message: &Message| ["RECORD", "MERGED"].contains(&name_of(message));
     let found = arrivals(trace).filter(|(_, message)| syncs(message)).find(|(at, _)| {
         let cards = trace.stage().cards(*at).into_iter().zip(&trace.cast);
-        let warehouses = cards.filter(|(_, actor)| actor.kind == "warehouse");
+        let warehouses = cards.filter(|(_, info)| info.kind == "warehouse");
         let all: Vec<Vec<(String, String)>> = warehouses
             .map(|(card, _)| {
                 let record = |name: &str| {

@@ -8,7 +8,7 @@ use crate::Session;
 use course::exercise::goal::verdict;
 use course::exercise::{Allowed, Goal, plural_noun};
 use lesson::link::intervention::VERBS;
-use lesson::run::trace::{Actor, Trace};
+use lesson::run::trace::{NodeInfo, Trace};
 use lesson::text::capitalize;
 use serde::{Deserialize, Serialize};
 
@@ -179,7 +179,7 @@ impl BudgetRow {
     }
 
     /// Returns the nodes that the row can be limited to.
-    pub fn targets<'s>(&self, session: &'s Session) -> Vec<&'s Actor> {
+    pub fn targets<'s>(&self, session: &'s Session) -> Vec<&'s NodeInfo> {
         if self.verb == "heal" {
             return Vec::new();
         }
@@ -192,7 +192,7 @@ impl BudgetRow {
     pub fn set_verb(&mut self, verb: String, session: &Session) {
         self.verb = verb;
         let targets = self.targets(session);
-        self.nodes.retain(|code| targets.iter().any(|actor| actor.code == *code));
+        self.nodes.retain(|code| targets.iter().any(|info| info.code == *code));
     }
 
     /// Adds a node to the allowed ones, or removes it.
@@ -213,7 +213,7 @@ impl BudgetRow {
             return Err("The limit must be a whole number from 1, or empty for no limit.".into());
         }
         let targets = self.targets(session);
-        let is_missing = |code: &&String| targets.iter().all(|actor| actor.code != **code);
+        let is_missing = |code: &&String| targets.iter().all(|info| info.code != **code);
         if let Some(code) = self.nodes.iter().find(is_missing) {
             return Err(format!("This run has no such node as “{code}”. Choose other nodes."));
         }

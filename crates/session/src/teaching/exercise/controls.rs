@@ -162,9 +162,9 @@ pub fn delay_stops() -> Vec<i64> {
 }
 
 fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) -> Option<Pick> {
-    let actor = &session.trace.cast[node.index()];
+    let info = &session.trace.cast[node.index()];
     let (verb, intervention) = match (control, status) {
-        (Control::Command(spec), Status::Up | Status::Paused) if actor.kind == spec.to => {
+        (Control::Command(spec), Status::Up | Status::Paused) if info.kind == spec.to => {
             ("", AnyIntervention::command(node, spec.verb, []))
         }
         (Control::Crash, Status::Up | Status::Paused) => ("", AnyIntervention::crash(node)),
@@ -180,7 +180,7 @@ fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) 
     let is_complete = control.can_wait() || matches!(control, Control::Crash | Control::Pause);
     session.accepts(&intervention).then(|| Pick {
         heading: "",
-        label: format!("{verb}{}", actor.name),
+        label: format!("{verb}{}", info.name),
         target: Some(Target::Node(node)),
         intervention: is_complete.then(|| (session.intervention_time(), intervention)),
     })

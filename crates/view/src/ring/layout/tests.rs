@@ -13,10 +13,10 @@ const PLAIN: Requirements<'_> = Requirements {
     tag: Point::new(0.0, 0.0),
 };
 
-fn cast(kinds: &[(&'static str, u16)]) -> Vec<Actor> {
+fn cast(kinds: &[(&'static str, u16)]) -> Vec<NodeInfo> {
     let actors = |(kind, count): &(&'static str, u16)| {
         let kind = *kind;
-        (0..*count).map(move |k| Actor {
+        (0..*count).map(move |k| NodeInfo {
             code: format!("{}{k}", &kind[..1]),
             name: format!("{kind} {k}"),
             kind,

@@ -98,7 +98,7 @@ fn every_answer_equals_the_centralized_answer() {
     for _ in 0..effort::cases(RUNS) {
         let fault_free = random_link(&mut rng);
         let cast: Vec<String> =
-            lesson.run_within(&fault_free, 1).cast.into_iter().map(|actor| actor.code).collect();
+            lesson.run_within(&fault_free, 1).cast.into_iter().map(|info| info.code).collect();
         let link = with_faults(&fault_free, &cast, &mut rng);
         let trace = lesson.run(&link);
         check(&link, &trace);

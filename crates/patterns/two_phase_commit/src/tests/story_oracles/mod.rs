@@ -4,7 +4,7 @@ mod captions;
 
 use lesson::Durability;
 use lesson::run::Trace;
-use lesson::run::trace::{Announcement, FaultIntervalKind, Message, RecordKind};
+use lesson::run::trace::{EventNote, FaultIntervalKind, Message, RecordKind};
 use sim::NodeId;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
@@ -225,7 +225,7 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
     let is_end = |(entry, _): (String, Durability)| {
         entry.starts_with("END") && !audits.contains(transaction(&entry))
     };
-    let ends = |(_, note): &(u32, &Announcement)| {
+    let ends = |(_, note): &(u32, &EventNote)| {
         note.fact == "ends" && !audits.contains(&transaction_named_in(trace, &note.text))
     };
     let announcement = || notes().find(ends).map(|(at, _)| at);

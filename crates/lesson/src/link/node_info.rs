@@ -1,11 +1,11 @@
-//! Defines `Actor`, which holds a node's kind and its two names: a short code for links, and a full
-//! name for captions.
+//! Defines `NodeInfo`, which holds a node's kind and its two names: a short code for links, and a
+//! full name for captions.
 
 use sim::machines::{Devices, machine_name};
 
 /// A node of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Actor {
+pub struct NodeInfo {
     /// Short name used in links.
     pub code: String,
     /// Full name.
@@ -14,7 +14,7 @@ pub struct Actor {
     pub kind: &'static str,
 }
 
-impl Actor {
+impl NodeInfo {
     /// Returns the name for a sentence about a fault. For a person, it names their device.
     pub(crate) fn machine(&self, devices: Devices) -> String {
         machine_name(&self.name, self.kind, devices)

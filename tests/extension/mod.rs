@@ -232,7 +232,7 @@ impl Lesson for Ring {
         Ok(Word::Begin)
     }
 
-    fn look(_: &Token) -> MessageRole {
+    fn role(_: &Token) -> MessageRole {
         MessageRole::Request
     }
 

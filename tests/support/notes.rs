@@ -180,7 +180,7 @@ impl Lesson for Notes {
         }
     }
 
-    fn look(_: &Note) -> MessageRole {
+    fn role(_: &Note) -> MessageRole {
         MessageRole::Request
     }
 

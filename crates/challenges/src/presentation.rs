@@ -96,7 +96,7 @@ impl Lesson for Scripted {
         }
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         if message.is_answer() { MessageRole::Answer } else { MessageRole::Request }
     }
 
@@ -112,7 +112,7 @@ impl Lesson for Scripted {
         Phrases { guarantees: guarantees::PHRASES, ..Phrases::default() }
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         let name = |node: NodeId| self.challenge.name_of(node);
         if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
             let names = describe_split(self.challenge, pairs)?;

@@ -106,7 +106,8 @@ pub struct MessageLine<'t> {
     lost_by: Option<u32>,
     lost_why: Option<&'static str>,
     copy_of: Option<u32>,
-    look: &'static str,
+    #[serde(rename = "look")]
+    role: &'static str,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     routine: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -179,7 +180,7 @@ pub fn kind_word(kind: RecordKind) -> &'static str {
 }
 
 /// Returns the exported name of a message's role.
-pub fn look_word(role: MessageRole) -> &'static str {
+pub fn role_word(role: MessageRole) -> &'static str {
     match role {
         MessageRole::Request => "request",
         MessageRole::Answer => "answer",
@@ -298,7 +299,7 @@ impl<'t> Document<'t> {
                 lost_by,
                 lost_why,
                 copy_of: message.copy_of,
-                look: look_word(message.look),
+                role: role_word(message.role),
                 routine: message.is_routine,
                 held_us: message.held.map(|held| held.0),
                 due_us: due.map(|due| due.0),

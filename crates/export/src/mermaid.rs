@@ -163,7 +163,7 @@ impl Writer<'_> {
     }
 
     fn arrow(&mut self, message: &Message) {
-        let (line, head) = match message.look {
+        let (line, head) = match message.role {
             MessageRole::Request => ("-", ">>"),
             MessageRole::Answer => ("--", ">>"),
             MessageRole::Question => ("-", ")"),

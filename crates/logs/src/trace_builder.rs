@@ -172,7 +172,7 @@ impl TraceBuilder<'_> {
                     _ if name.is_empty() => "a message".to_string(),
                     _ => format!("message {}", excerpt(name)),
                 },
-                look: if edge.kind == EdgeKind::Return {
+                role: if edge.kind == EdgeKind::Return {
                     MessageRole::Answer
                 } else {
                     MessageRole::Request

@@ -16,7 +16,7 @@
 /// | Key | Value | Methods |
 /// |---|---|---|
 /// | `notes` | The notes' [`describe`](crate::describe!) | `fact`, `flag`, `milestone` and others |
-/// | `messages` | The messages' `describe` | `look`, `bytes`, `is_routine` |
+/// | `messages` | The messages' `describe` | `role`, `bytes`, `is_routine` |
 /// | `tables` | [`Tables`](crate::Tables) | `phrases`, `statements`, `experiments`, `checks` |
 ///
 /// Inside `impl Protocol`, the key `guarantees` takes the [`Guarantees`](crate::Guarantees), and
@@ -54,7 +54,7 @@ macro_rules! forward_one {
         }
     };
     (messages, $value:expr) => {
-        fn look(message: &Self::Message) -> $crate::base::lesson::MessageRole {
+        fn role(message: &Self::Message) -> $crate::base::lesson::MessageRole {
             $value(message).role
         }
 

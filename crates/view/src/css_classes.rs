@@ -6,7 +6,7 @@ use lesson::Tone;
 use lesson::run::trace::{MessageRole, RecordKind};
 
 /// Returns the CSS class of a message's role.
-pub fn look_class(role: MessageRole) -> &'static str {
+pub fn role_class(role: MessageRole) -> &'static str {
     match role {
         MessageRole::Request => "look-request",
         MessageRole::Answer => "look-answer",

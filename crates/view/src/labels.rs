@@ -9,7 +9,7 @@ use sim::simulation::Loss;
 use sim::time::{NodeId, Time};
 use sim::world::Status;
 
-pub use super::css_classes::{kind_class, look_class, mark_target, tone_class};
+pub use super::css_classes::{kind_class, mark_target, role_class, tone_class};
 pub use super::text_width::{Face, SMALL, fit, text_width};
 
 /// Rounds `time` to three significant digits, for short labels.

@@ -61,10 +61,10 @@ pub struct Run<'r, L: Lesson> {
 /// | **Required** | The overview and the settings | [`about`], [`params`], [`new`] |
 /// | | A default run | [`network`], [`script`] |
 /// | | Experiments and commands | [`experiments`], [`commands`], [`command`] |
-/// | | Visible nodes and messages | [`card`], [`badge`], [`look`] |
+/// | | Visible nodes and messages | [`card`], [`badge`], [`role`] |
 /// | | Costs and metrics | [`bytes`], [`metrics`] |
 /// | Wording | Titles and plain verdicts | [`phrases`], [`statements`] |
-/// | | Specific captions | [`tell`], [`tell_note`], [`message_title`] |
+/// | | Specific captions | [`caption`], [`note_text`], [`message_title`] |
 /// | Story | Parts that adapt to any run | [`beats`] |
 /// | | A shorter way into the story | [`opens_with_story`], [`joins_later`] |
 /// | | Experiments grouped by topic | [`topics`] |
@@ -100,13 +100,13 @@ pub struct Run<'r, L: Lesson> {
 /// [`command`]: Self::command
 /// [`card`]: Self::card
 /// [`badge`]: Self::badge
-/// [`look`]: Self::look
+/// [`role`]: Self::role
 /// [`bytes`]: Self::bytes
 /// [`metrics`]: Self::metrics
 /// [`phrases`]: Self::phrases
 /// [`statements`]: Self::statements
-/// [`tell`]: Self::tell
-/// [`tell_note`]: Self::tell_note
+/// [`caption`]: Self::caption
+/// [`note_text`]: Self::note_text
 /// [`message_title`]: Self::message_title
 /// [`opens_with_story`]: Self::opens_with_story
 /// [`joins_later`]: Self::joins_later
@@ -197,7 +197,7 @@ pub trait Lesson: Protocol {
     fn badge(&self, world: &World<Self>, node: NodeId) -> (String, Tone);
 
     /// Returns the role of `message`, which determines how it is drawn.
-    fn look(message: &Self::Message) -> MessageRole;
+    fn role(message: &Self::Message) -> MessageRole;
 
     /// Returns the size of `message` in bytes, according to the pattern's nominal field sizes.
     fn bytes(message: &Self::Message) -> u64;
@@ -221,13 +221,13 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the caption of a step, or `None` for the generic caption.
-    fn tell(&self, _moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, _moment: &Moment<'_, Self>) -> Option<String> {
         None
     }
 
     /// Returns the sentence for `note`. Override this if the sentence depends on the cluster's
     /// state; the default is the note's `Display` text.
-    fn tell_note(&self, _world: &World<Self>, note: &Self::Note) -> String {
+    fn note_text(&self, _world: &World<Self>, note: &Self::Note) -> String {
         note.to_string()
     }
 

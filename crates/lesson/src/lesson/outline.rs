@@ -12,5 +12,5 @@ pub struct Outline {
     /// The members of the group.
     pub nodes: Vec<NodeId>,
     /// The drawing style. Use the role of the messages that formed the group, so that both match.
-    pub look: MessageRole,
+    pub role: MessageRole,
 }

@@ -142,7 +142,7 @@ fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Directi
             Ending::Arrived(end) | Ending::Lost(end, _) if end <= event => return None,
             _ => flight_progress(trace, message, now),
         };
-        Some(Flight { id, is_reply: message.look == MessageRole::Answer, progress })
+        Some(Flight { id, is_reply: message.role == MessageRole::Answer, progress })
     });
     envelopes.collect()
 }

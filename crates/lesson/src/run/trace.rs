@@ -133,7 +133,7 @@ pub struct Message {
     /// The label in exports. The page shows [`Trace::message_title`].
     pub label: String,
     /// The message's role (request, answer or question), which determines how it is drawn.
-    pub look: MessageRole,
+    pub role: MessageRole,
     /// Whether it is routine traffic, such as a heartbeat.
     pub is_routine: bool,
     /// The event that sent it.

@@ -203,7 +203,7 @@ impl Reader<'_> {
             name: MessageName { from, to, ordinal: number(message, "ordinal")? },
             // Documents from earlier versions of the lab have no `title`, so fall back to `label`.
             label: text(message, if message["title"].is_string() { "title" } else { "label" }),
-            look: match message["look"].as_str() {
+            role: match message["look"].as_str() {
                 Some("answer") => MessageRole::Answer,
                 Some("question") => MessageRole::Question,
                 _ => MessageRole::Request,

@@ -209,7 +209,7 @@ impl Lesson for FailureDetector {
         self.detector == Detector::Phi && node > engine::message::MONITOR && node.0 < message::FIRST
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         engine::message::role(message)
     }
 
@@ -217,11 +217,11 @@ impl Lesson for FailureDetector {
         engine::message::bytes(message)
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::note(self, world, note)
     }
 

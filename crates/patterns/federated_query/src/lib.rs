@@ -216,7 +216,7 @@ impl Lesson for Federation {
         engine::commands::parse(verb, args)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         engine::message::role(message)
     }
 
@@ -224,7 +224,7 @@ impl Lesson for Federation {
         engine::message::bytes(message)
     }
 
-    fn tell(&self, moment: &story::adaptive::Now<'_>) -> Option<String> {
+    fn caption(&self, moment: &story::adaptive::Now<'_>) -> Option<String> {
         text::caption(moment)
     }
 
@@ -236,7 +236,7 @@ impl Lesson for Federation {
         Some(text::message_title(self, message))
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::note(self, world, note)
     }
 

@@ -86,11 +86,11 @@ impl Lesson for Isolation {
         story::script::script()
     }
 
-    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
         text::captions::caption(now)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::notes::sentence(world, note)
     }
 

@@ -146,11 +146,11 @@ impl Lesson for LeaderFollower {
         activities::trade_offs::TRADE_OFFS
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::note(self, world, note)
     }
 
@@ -188,7 +188,7 @@ impl Lesson for LeaderFollower {
         note.flag().map(str::to_string)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 

@@ -205,7 +205,7 @@ impl Lesson for Lease {
         if before.as_ref() == Some(old) { now } else { same }
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 
@@ -213,7 +213,7 @@ impl Lesson for Lease {
         message.bytes()
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::captions::caption(moment)
     }
 

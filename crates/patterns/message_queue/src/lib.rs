@@ -92,11 +92,11 @@ impl Lesson for MessageQueue {
         checks::measures::metrics(self, run)
     }
 
-    fn tell(&self, now: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, now: &Moment<'_, Self>) -> Option<String> {
         text::captions::caption(now)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::notes::sentence(self, world, note)
     }
 

@@ -79,12 +79,12 @@ impl Lesson for Paxos {
         story::script::script(&self.0)
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::captions::caption(moment)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
-        text::captions::tell_note(&self.0, world, *note)
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
+        text::captions::note_text(&self.0, world, *note)
     }
 
     fn message_title(&self, _: &World<Self>, message: &Message) -> Option<String> {

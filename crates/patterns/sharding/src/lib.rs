@@ -139,7 +139,7 @@ impl Lesson for Sharding {
         text::cards::node_states(world, node)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 
@@ -151,7 +151,7 @@ impl Lesson for Sharding {
         message.bytes()
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 

@@ -188,7 +188,7 @@ impl Lesson for TwoPhaseCommit {
         activities::free_play::payments::adapt(old, &before, &now)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 
@@ -196,7 +196,7 @@ impl Lesson for TwoPhaseCommit {
         message.bytes()
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 
@@ -204,7 +204,7 @@ impl Lesson for TwoPhaseCommit {
         Some(text::Names::Words(self, world.history()).message(message))
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::note(note, text::Names::Words(self, world.history()))
     }
 

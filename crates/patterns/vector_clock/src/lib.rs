@@ -170,7 +170,7 @@ impl Lesson for VectorClocks {
         engine::commands::parse(verb, args)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 
@@ -178,11 +178,11 @@ impl Lesson for VectorClocks {
         message.bytes()
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 
-    fn tell_note(&self, world: &World<Self>, note: &Note) -> String {
+    fn note_text(&self, world: &World<Self>, note: &Note) -> String {
         text::note_sentence(self, world, note)
     }
 

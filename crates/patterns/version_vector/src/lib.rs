@@ -177,7 +177,7 @@ impl Lesson for VersionVectors {
         engine::commands::why_unavailable(self, verb)
     }
 
-    fn look(message: &Message) -> MessageRole {
+    fn role(message: &Message) -> MessageRole {
         message.role()
     }
 
@@ -185,7 +185,7 @@ impl Lesson for VersionVectors {
         message.bytes()
     }
 
-    fn tell(&self, moment: &Moment<'_, Self>) -> Option<String> {
+    fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
         text::caption(moment)
     }
 

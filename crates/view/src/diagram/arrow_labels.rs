@@ -8,7 +8,7 @@ use super::detail::{Detail, Visible};
 use super::layout::{Plot, RAIL};
 use super::routes::{clip, route};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, look_class, text_width};
+use crate::labels::{Face, role_class, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use lesson::run::trace::Message;
 use std::ops::RangeInclusive;
@@ -96,7 +96,7 @@ fn label(message: &Message, text: &str, bounds: BoundingBox) -> Shape {
     let BoundingBox { left, top, right, bottom } = bounds;
     let at = Point::new((left + right) / 2.0, (top + bottom) / 2.0 + 4.0);
     Shape::Group(Group {
-        class: look_class(message.look).into(),
+        class: role_class(message.role).into(),
         shapes: vec![Shape::text(at, Anchor::Middle, text, "arrow-label")],
         ..Group::default()
     })

@@ -69,7 +69,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     if let (Ending::Arrived(_), Some(last), true) =
         (message.ending, route.paths.last(), is_revealed)
     {
-        pen.head(last, message.look, Some(id));
+        pen.head(last, message.role, Some(id));
     }
     if let (Ending::Lost(event, _), Some(last), true) =
         (message.ending, route.paths.last(), is_revealed)
@@ -109,7 +109,7 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
 }
 
 fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
-    let mut class = format!("letter {}", labels::look_class(message.look));
+    let mut class = format!("letter {}", labels::role_class(message.role));
     if matches!(message.ending, Ending::Lost(..)) && is_end_revealed(plot, message) {
         class.push_str(" lost");
     }
@@ -162,7 +162,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     };
     let mut pen = Pen::new(plot, f64::INFINITY, ArrowDetail::Full);
     pen.line(&path, "arrow");
-    pen.head(&path, message.look, None);
+    pen.head(&path, message.role, None);
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
     let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
@@ -173,7 +173,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let at = Point::new(middle, end.y + offset_y);
     shapes.push(Shape::text(at, Anchor::Middle, text, "dragged-time"));
     Some(Group {
-        class: format!("letter dragged {}", labels::look_class(message.look)).into(),
+        class: format!("letter dragged {}", labels::role_class(message.role)).into(),
         label: Some(format!("{} would arrive at {time}", plot.trace.message_title(message))),
         shapes,
         ..Group::default()

@@ -7,7 +7,7 @@ use super::detail::{SINGLES_MAX, Visible, draw_labels, has_flag};
 use super::events;
 use super::layout::{Plot, relation_class};
 use crate::label_placement::Placer;
-use crate::labels::{self, look_class};
+use crate::labels::{self, role_class};
 use crate::shapes::{Shape, Target};
 use crate::svg::path::PathData;
 use lesson::run::trace::{Ending, Message, RecordKind, Relation};
@@ -59,7 +59,7 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
     let mut max_count = 1;
     for message in messages {
         let (event, class) = match message.ending {
-            Ending::Arrived(event) => (event, look_class(message.look)),
+            Ending::Arrived(event) => (event, role_class(message.role)),
             Ending::Lost(event, _) => (event, "lost"),
             Ending::Open(_) => continue,
         };

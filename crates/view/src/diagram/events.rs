@@ -60,11 +60,11 @@ pub fn event(
     label: Option<String>,
 ) -> Group {
     let record = plot.trace.record(at);
-    let look = message_role(plot, record);
+    let role = message_role(plot, record);
     let mut class = format!("event {}", labels::kind_class(record.kind));
-    if let Some(look) = look {
+    if let Some(role) = role {
         class.push(' ');
-        class.push_str(labels::look_class(look));
+        class.push_str(labels::role_class(role));
     }
     let mut shapes = Vec::new();
     if at == plot.cursor {
@@ -78,7 +78,7 @@ pub fn event(
         shapes.push(symbols::frame(10.5, "event-compared"));
     }
     let r = (plot.gap * 0.2).clamp(1.6, 4.0);
-    shapes.push(marker(record.kind, look, transitions.get(&at).copied(), r));
+    shapes.push(marker(record.kind, role, transitions.get(&at).copied(), r));
     let crashed =
         record.kind != RecordKind::Fault && transitions.get(&at) == Some(&FaultTransition::Crash);
     if crashed {
@@ -102,7 +102,7 @@ pub fn event(
 fn message_role(plot: &Plot<'_>, record: &Record) -> Option<MessageRole> {
     let message = record.message.or_else(|| record.sent.first().copied())?;
     let sent = plot.trace.messages.get(message as usize)?;
-    Some(sent.look)
+    Some(sent.role)
 }
 
 fn marker(

@@ -67,7 +67,7 @@ fn request_of<'t>(trace: &'t Trace, message: &'t Message) -> &'t Message {
     if let (RecordKind::Fsynced, Some(cause)) = (record.kind, record.cause) {
         record = trace.record(cause);
     }
-    let received = record.message.filter(|_| message.look == MessageRole::Answer);
+    let received = record.message.filter(|_| message.role == MessageRole::Answer);
     let received = received.map(|id| &trace.messages[id as usize]);
     received.filter(|request| request.name.from == message.name.to).unwrap_or(message)
 }

@@ -170,7 +170,7 @@ fn mark_radius(ring: &Ring) -> f64 {
 
 fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group {
     let message = marker.message;
-    let role_class = labels::look_class(message.look);
+    let role_class = labels::role_class(message.role);
     let mut class = match marker.state {
         State::InFlight => format!("letter {role_class}"),
         State::Held => format!("letter {role_class} held"),
@@ -193,7 +193,7 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
         let back = Point::new(from.x - marker.at.x, from.y - marker.at.y);
         shapes.push(Shape::line(back, Point::default(), "trail"));
     }
-    shapes.push(symbols::role_mark(message.look, r));
+    shapes.push(symbols::role_mark(message.role, r));
     if marker.state == State::Lost {
         shapes.push(symbols::cross(Point::default(), r * 1.3, "cross"));
     }

@@ -17,7 +17,7 @@
 use super::Stage;
 use super::layout::Form;
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, look_class, text_width};
+use crate::labels::{Face, role_class, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::Outline;
@@ -65,15 +65,15 @@ pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
         drawn.captions.extend(caption_between(stage, &both, placer, &text, class));
     }
     for (group, hull) in all.iter().zip(&hulls) {
-        let look = look_class(group.look);
+        let role = role_class(group.role);
         drawn.description.push_str(&format!(" {}.", group.words));
         drawn.areas.push(Shape::Group(Group {
-            class: format!("outline {look}").into(),
+            class: format!("outline {role}").into(),
             label: Some(group.words.clone()),
             shapes: vec![Shape::path(PathData::through(hull).closed(), "outline-area")],
             ..Group::default()
         }));
-        let class = format!("outline-words {look}");
+        let class = format!("outline-words {role}");
         drawn.captions.extend(caption_beside(stage, hull, placer, &group.words, class));
     }
     drawn

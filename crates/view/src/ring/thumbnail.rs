@@ -17,7 +17,7 @@ use super::messages;
 use super::pictures;
 use super::{Stage, TopologyOptions};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, fit, look_class, text_width};
+use crate::labels::{Face, fit, role_class, text_width};
 use crate::ring;
 use crate::shapes::{Anchor, Group, Point, Scene, Shape};
 use crate::svg::path::PathData;
@@ -134,7 +134,7 @@ fn links(stage: &Stage<'_>) -> Shape {
 /// Draws a box around each sequence of adjacent group members, with the caption at the first box.
 fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
     let (half_width, half_height) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
-    let look = look_class(group.look);
+    let role = role_class(group.role);
     let is_in = |node: &NodeId| group.nodes.contains(node);
     let runs = stage.line.chunk_by(|one, other| is_in(one) == is_in(other));
     let ends = runs.filter(|run| is_in(&run[0])).map(|run| {
@@ -150,7 +150,7 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
         class: "outline-area".into(),
     };
     let mut shapes = vec![Shape::Group(Group {
-        class: format!("outline {look}").into(),
+        class: format!("outline {role}").into(),
         label: Some(group.words.clone()),
         shapes: ends.iter().map(boxed).collect(),
         ..Group::default()
@@ -161,7 +161,7 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
     let caption_width = text_width(&text, CAPTION_SIZE, Face::Sans);
     let x = (first.x - half_width).clamp(4.0, (max_width - caption_width).max(4.0));
     let y = if is_above { first.y - half_height - 5.0 } else { first.y + half_height + 13.0 };
-    let class = format!("outline-words small {look}");
+    let class = format!("outline-words small {role}");
     shapes.push(Shape::text(Point::new(x, y), Anchor::Start, text, class));
     shapes
 }

@@ -42,7 +42,7 @@ impl<L: Lesson> Recorder<'_, L> {
         let cast = &self.builder.cast;
         let cuts = world.cuts().as_slice();
         let caption = lesson
-            .tell(moment)
+            .caption(moment)
             .unwrap_or_else(|| step.default_caption(cast, L::devices(), cuts, title()));
         let crash = step.crashed.map(|id| {
             let name = |id: NodeId| cast[id.index()].name.as_str();
@@ -58,7 +58,7 @@ impl<L: Lesson> Recorder<'_, L> {
         let notes = moment.notes().map(|(node, note)| EventNote {
             node,
             fact: lesson.fact(note),
-            text: text::as_intention(lesson.tell_note(world, note), verbs(note)),
+            text: text::as_intention(lesson.note_text(world, note), verbs(note)),
             flag: lesson.flag(note),
             tone: lesson.flag_tone(note),
         });
@@ -99,7 +99,7 @@ fn to_message<L: Lesson>(envelope: &Envelope<L>) -> Message {
     Message {
         name: envelope.name,
         label: envelope.message.to_string(),
-        look: L::look(&envelope.message),
+        role: L::role(&envelope.message),
         is_routine: L::is_routine(&envelope.message),
         sent_by: envelope.sent_by,
         sent: envelope.sent,

@@ -92,7 +92,7 @@ impl Session {
     /// Returns the name in this run of the message `name` of `before`, if it has changed.
     fn new_name(&self, before: &Session, name: MessageName) -> Option<MessageName> {
         let old = before.trace.messages.iter().find(|it| it.name == name)?;
-        let identity = |it: &Message| (it.name.from, it.name.to, it.sent, it.look);
+        let identity = |it: &Message| (it.name.from, it.name.to, it.sent, it.role);
         let alike = self.trace.messages.iter().filter(|it| identity(it) == identity(old));
         let names: Vec<MessageName> = alike.map(|it| it.name).collect();
         names.first().copied().filter(|_| !names.contains(&name))

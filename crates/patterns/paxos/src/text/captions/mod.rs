@@ -30,7 +30,7 @@ pub(crate) const FACTS: &[Phrase] = &[
     phrase("forgot", "A restart erases state", ""),
 ];
 
-pub(crate) fn tell_note(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
+pub(crate) fn note_text(settings: &Settings, world: &World<Paxos>, note: Note) -> String {
     let car = |vote: Vote| world.history().car(vote.ballot.car);
     let is_naive = !settings.is_paxos();
     let may_miscount = !settings.is_on(Line::CountOnce) || !settings.is_on(Line::ThisBallot);

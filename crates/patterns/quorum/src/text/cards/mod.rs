@@ -130,9 +130,9 @@ pub(crate) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
         Outline {
             words: wording::have_the_write(wrote.len()),
             nodes: wrote,
-            look: MessageRole::Request,
+            role: MessageRole::Request,
         },
-        Outline { words: wording::answered(read.len()), nodes: read, look: MessageRole::Answer },
+        Outline { words: wording::answered(read.len()), nodes: read, role: MessageRole::Answer },
     ];
     both.into_iter().filter(|outline| !outline.nodes.is_empty()).collect()
 }

@@ -51,7 +51,7 @@ fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
 fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<Evidence> {
     let trace = &session.trace;
     let (owner, text) = match planned.source {
-        Source::Link(index) if planned.void.is_none() => {
+        Source::Link(index) if planned.no_effect.is_none() => {
             ("my", session.link.interventions.get(index as usize)?)
         }
         Source::Given(index) => ("given", session.link.given.get(index as usize)?),

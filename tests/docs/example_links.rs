@@ -42,7 +42,7 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
         .iter()
         .filter(|intervention| !matches!(intervention.source, Source::Script(_)));
     problems.extend(own.filter_map(|intervention| {
-        Some(format!("{} has no effect: {}", intervention.text, intervention.void?))
+        Some(format!("{} has no effect: {}", intervention.text, intervention.no_effect?))
     }));
     problems.extend(exercise_problems(&session));
     problems

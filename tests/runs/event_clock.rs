@@ -133,8 +133,9 @@ fn every_step_has_a_clock_and_nothing_else_has() {
                 let intervention = record
                     .intervention
                     .map(|intervention| &trace.interventions[intervention as usize]);
-                let is_void = intervention.is_some_and(|intervention| intervention.void.is_some());
-                let step = record.kind.is_a_step() && !is_void;
+                let has_no_effect =
+                    intervention.is_some_and(|intervention| intervention.no_effect.is_some());
+                let step = record.kind.is_a_step() && !has_no_effect;
                 assert_eq!(record.clock.is_some(), step, "{link}: event {at}, {}", record.text);
             }
         }

@@ -56,7 +56,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
                 VerdictStatus::Broken(_, why) | VerdictStatus::Unjudged(why) => Some(why.as_str()),
                 _ => None,
             });
-            let chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
+            let chips = trace.records.iter().filter_map(|record| record.badge.as_ref());
             let texts = (trace.records.iter().map(|record| record.text.as_str()))
                 .chain(notes.map(|note| note.text.as_str()))
                 .chain(trace.parts.iter().map(|part| part.text.as_str()))

@@ -164,7 +164,7 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
         assert_eq!(one.chain, other.chain, "{label}");
         assert_eq!(one.text, other.text, "{label}");
         assert_eq!(one.cause, other.cause, "{label}");
-        assert_eq!(one.chip, other.chip, "{label}");
+        assert_eq!(one.badge, other.badge, "{label}");
     }
 }
 

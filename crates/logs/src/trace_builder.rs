@@ -212,7 +212,7 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         message: None,
         sent: Vec::new(),
         notes: Vec::new(),
-        chip: None,
+        badge: None,
         clock: None,
         intervention: None,
         lines: Lines::NONE,

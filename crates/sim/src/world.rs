@@ -95,7 +95,7 @@ pub enum Outcome {
     /// network link is cut.
     Lost(&'static str),
     /// The fault was redundant or not applicable, for the given reason.
-    Void(&'static str),
+    NoEffect(&'static str),
 }
 
 /// The result of applying an event.

@@ -142,7 +142,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let shown = shown.setter();
     let scene = || Rc::new(with_labels(trace, session.cursor, &render.options, part, only));
     let vectors = use_memo(Rc::as_ptr(trace), |_| {
-        let mut chips = trace.records.iter().filter_map(|record| record.chip.as_ref());
+        let mut chips = trace.records.iter().filter_map(|record| record.badge.as_ref());
         chips.any(|(text, _)| is_vector(text)).then_some("with-vectors")
     });
     let charted = if *shows_lanes { "charted lanes-first" } else { "charted chart-first" };

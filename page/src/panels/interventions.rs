@@ -75,7 +75,7 @@ fn item(
     let is_given = matches!(planned.source, Source::Given(_));
     let test = if planned.skipped { "unskip" } else { "remove-act" };
     let past = planned.event.is_some_and(|event| event <= panel.session.cursor);
-    let description = match planned.unread {
+    let description = match planned.parse_error {
         Some(_) => planned.text.clone(),
         None => text::capitalize(&planned.text),
     };
@@ -86,7 +86,7 @@ fn item(
         },
         None => html! { <span>{ &description }</span> },
     };
-    let why = match (&planned.unread, planned.void, planned.event) {
+    let why = match (&planned.parse_error, planned.no_effect, planned.event) {
         _ if planned.skipped => Some("Removed.".to_string()),
         (Some(why), ..) => Some(format!("Not understood: {why}.")),
         (None, Some(why), _) => Some(format!("No effect: {why}.")),

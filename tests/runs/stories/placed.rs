@@ -149,7 +149,7 @@ fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<St
     let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
     let absent = nodes.filter(|code| !code.is_empty() && trace.node(code).is_none());
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    let chips = trace.records.iter().filter_map(|record| Some(&record.chip.as_ref()?.0));
+    let chips = trace.records.iter().filter_map(|record| Some(&record.badge.as_ref()?.0));
     let labels = trace.messages.iter().map(|message| &message.label);
     let cards = trace.stage().cards(part.event.min(trace.last()));
     let state = cards.iter().flat_map(|card| &card.rows).map(|row| &row.value);

@@ -83,7 +83,7 @@ pub fn question_faults(oracle: &Oracle, trace: &Trace, part: &StoryPart) -> Opti
 
 /// Returns words for the failed requests, including those that found their node down.
 fn failures(oracle: &Oracle, trace: &Trace) -> Vec<String> {
-    let missed = trace.interventions.iter().filter(|it| it.void.is_some()).filter_map(|it| {
+    let missed = trace.interventions.iter().filter(|it| it.no_effect.is_some()).filter_map(|it| {
         let record = trace.record(it.event?);
         Some(trace.name(record.node.filter(|_| record.kind == RecordKind::Command)?).to_string())
     });

@@ -35,9 +35,10 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
         let record = trace.record(*event);
         record.kind == RecordKind::Command && record.node == Some(node)
     };
-    let void = trace.interventions.iter().filter(|intervention| intervention.void.is_some());
+    let no_effect =
+        trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     let missed: Vec<u32> =
-        void.filter_map(|intervention| intervention.event).filter(is_request).collect();
+        no_effect.filter_map(|intervention| intervention.event).filter(is_request).collect();
     let last = *missed.iter().max()?;
     let requests = pluralize(missed.len() as u64, "request");
     Some((last, format!("{} missed {requests} while down.", trace.machine(node))))

@@ -45,7 +45,7 @@ fn injected(trace: &Trace) -> Vec<Fault> {
     let events = trace
         .interventions
         .iter()
-        .filter(|intervention| intervention.void.is_none())
+        .filter(|intervention| intervention.no_effect.is_none())
         .filter_map(|intervention| intervention.event);
     let all = events.filter_map(|event| Some(Fault { kind: trace.fault_kind(event)?, event }));
     all.filter(|fault| !matches!(fault.kind, FaultKind::Crash | FaultKind::Loss)).collect()

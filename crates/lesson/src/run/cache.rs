@@ -64,7 +64,7 @@ impl Trace {
             let first = self.stage.glances(0).into_iter().map(|card| card.badge);
             let mut longest: Vec<String> = first.collect();
             for record in &self.records {
-                let (Some(node), Some((badge, _))) = (record.node, &record.chip) else { continue };
+                let (Some(node), Some((badge, _))) = (record.node, &record.badge) else { continue };
                 let known = &mut longest[node.index()];
                 if badge.chars().count() > known.chars().count() {
                     known.clone_from(badge);

@@ -98,7 +98,7 @@ pub struct Record {
     pub notes: Vec<EventNote>,
     /// The text and tone of the node's badge, if the event changed the text. A badge sums up a
     /// node's state.
-    pub chip: Option<(String, Tone)>,
+    pub badge: Option<(String, Tone)>,
     /// The node's vector clock after this step. `None` if the pattern has no clocks or no node took
     /// a step.
     pub clock: Option<VectorClock>,
@@ -238,11 +238,11 @@ pub struct PlannedIntervention {
     /// The resulting event.
     pub event: Option<u32>,
     /// If the intervention had no effect, the reason.
-    pub void: Option<&'static str>,
+    pub no_effect: Option<&'static str>,
     /// Whether the link skips this script line.
     pub skipped: bool,
     /// The parse error, if any. In that case `text` is the original input.
-    pub unread: Option<String>,
+    pub parse_error: Option<String>,
 }
 
 /// The happened-before relation between two events.

@@ -176,7 +176,7 @@ impl Reader<'_> {
             message: number(event, "message").filter(is_message_id),
             sent,
             notes: list(event, "notes").unwrap_or_default().iter().map(note).collect(),
-            chip: None,
+            badge: None,
             clock,
             intervention: None,
             lines: Lines::NONE,

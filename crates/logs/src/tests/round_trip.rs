@@ -25,7 +25,7 @@ fn without_pattern_details(mut trace: Trace) -> Trace {
     trace.state_intervals.clear();
     trace.dials = ClockHistory::default();
     for record in &mut trace.records {
-        (record.chip, record.breaks) = (None, Vec::new());
+        (record.badge, record.breaks) = (None, Vec::new());
         record.notes.iter_mut().for_each(|note| note.flag = None);
     }
     trace

@@ -112,7 +112,7 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
     // sent. So check separately whether the message was ever sent.
     let unsent =
         typed.is_some_and(|text| intervention::message(text).is_some() && !is_sent(trace, text));
-    let why = match (&planned.unread, planned.void, planned.event) {
+    let why = match (&planned.parse_error, planned.no_effect, planned.event) {
         (Some(why), ..) => why.as_str(),
         (None, Some(why), _) => why,
         (None, None, None) => "its trigger never occurs",

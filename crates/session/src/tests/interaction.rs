@@ -99,7 +99,7 @@ fn an_invalid_intervention_is_listed_and_can_be_fixed() {
         .trace
         .interventions
         .iter()
-        .find(|intervention| intervention.unread.is_some())
+        .find(|intervention| intervention.parse_error.is_some())
         .expect("listed");
     assert_eq!(unread.text, "12ms.crash.Z");
     let fixed = session.update(&catalog, Action::EditIntervention(0, "12ms.crash.E".to_string()));

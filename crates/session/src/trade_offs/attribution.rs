@@ -59,7 +59,7 @@ impl Session {
         let fault = Addition::new(&self.trace, index, intervention, planned);
         match fault.intervention {
             AnyIntervention::Command(..) => None,
-            _ if planned.void.is_some() != counterpart.void.is_some() => Some(false),
+            _ if planned.no_effect.is_some() != counterpart.no_effect.is_some() => Some(false),
             AnyIntervention::Message(..) => {
                 Some(label_of(&fault, &self.trace) == label_of(&fault, compared))
             }
@@ -96,7 +96,7 @@ fn victims(trace: &Trace, until: Time) -> Vec<(FaultKind, Option<&str>)> {
     let victim = |intervention: &PlannedIntervention| {
         let event = intervention
             .event
-            .filter(|_| is_due(intervention, until) && intervention.void.is_none())?;
+            .filter(|_| is_due(intervention, until) && intervention.no_effect.is_none())?;
         let kind = trace.fault_kind(event)?;
         matches!(kind, Clock | Crash | Cut | Disk | Pause | Split)
             .then(|| (kind, code_at(trace, event)))

@@ -60,7 +60,10 @@ pub(crate) fn compute_successors<S: Local>(
             Move::Event(event) => next.world.apply(space.protocol(), event, now, random),
             _ => Applied::without_effects(Outcome::Done),
         };
-        debug_assert!(!matches!(applied.outcome, Outcome::Void(_)), "only enabled moves are made");
+        debug_assert!(
+            !matches!(applied.outcome, Outcome::NoEffect(_)),
+            "only enabled moves are made"
+        );
         space.post(&mut next, mv, &applied);
         next
     })

@@ -167,7 +167,7 @@ impl<P: Protocol> Simulation<'_, P> {
         let ids: Vec<u32> =
             (0..).zip(&self.envelopes).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
         if ids.is_empty() {
-            return (Outcome::Void("it is no longer on its way"), Vec::new());
+            return (Outcome::NoEffect("it is no longer on its way"), Vec::new());
         }
         // A fault normally applies to every copy of the message, but `Duplicate` applies to only
         // one. Otherwise each such fault would double the copies, and twenty of them would create a

@@ -20,15 +20,15 @@ impl<P: Protocol> World<P> {
         let mut applied = Applied::without_effects(Outcome::Done);
         match fault {
             Fault::Crash(id) if status(id) == Status::Down => {
-                applied.outcome = Outcome::Void("it is down already");
+                applied.outcome = Outcome::NoEffect("it is down already");
             }
             Fault::Crash(id) => applied.rolls = self.crash(protocol, *id, now, random),
             Fault::CrashAfter(id, _) if status(id) == Status::Down => {
-                applied.outcome = Outcome::Void("it is down already");
+                applied.outcome = Outcome::NoEffect("it is down already");
             }
             Fault::CrashAfter(id, sends) => self.slot_mut(*id).fuse = Some(*sends),
             Fault::Restart(id) if status(id) != Status::Down => {
-                applied.outcome = Outcome::Void("it is not down");
+                applied.outcome = Outcome::NoEffect("it is not down");
             }
             Fault::Restart(id) => {
                 let slot = self.slot_mut(*id);
@@ -37,23 +37,23 @@ impl<P: Protocol> World<P> {
                 applied = self.step(protocol, *id, Input::Boot, now, random);
             }
             Fault::Pause(id) if status(id) != Status::Up => {
-                applied.outcome = Outcome::Void("it is not running");
+                applied.outcome = Outcome::NoEffect("it is not running");
             }
             Fault::Pause(id) => self.slot_mut(*id).status = Status::Paused,
             Fault::Resume(id) if status(id) != Status::Paused => {
-                applied.outcome = Outcome::Void("it is not paused");
+                applied.outcome = Outcome::NoEffect("it is not paused");
             }
             Fault::Resume(id) => self.slot_mut(*id).status = Status::Up,
             Fault::Cut(pairs) => self.cuts.extend(pairs),
             Fault::Heal if self.cuts.is_empty() => {
-                applied.outcome = Outcome::Void("no connection is cut");
+                applied.outcome = Outcome::NoEffect("no connection is cut");
             }
             Fault::Heal => self.cuts.clear(),
             Fault::Clock(id, offset_us, rate_ppm) => {
                 self.slot_mut(*id).clock.set(now, *offset_us, *rate_ppm);
             }
             Fault::Disk(id, None) if self.slots[id.index()].disk.is_none() => {
-                applied.outcome = Outcome::Void("it is so already");
+                applied.outcome = Outcome::NoEffect("it is so already");
             }
             Fault::Disk(id, span) => self.slot_mut(*id).disk = *span,
         }

@@ -2,7 +2,7 @@
 
 use super::Subject;
 use super::checks::shown_parts;
-use super::what_if::has_void_addition;
+use super::what_if::has_ineffective_addition;
 use rand_pcg::Pcg32;
 use session::{Action, Session};
 use sim::random::below;
@@ -54,7 +54,8 @@ impl Subject {
             before.link_with_fault(&self.catalog(), &Action::AddIntervention(fault.clone()))?;
         case.session = self.open(link);
         case.faults.push(fault);
-        let has_effect = case.session.has_what_if() && !has_void_addition(&before, &case.session);
+        let has_effect =
+            case.session.has_what_if() && !has_ineffective_addition(&before, &case.session);
         has_effect.then_some(case)
     }
 

@@ -29,7 +29,7 @@ impl Subject {
                 let before = start.update(&catalog, Action::Go(event));
                 let link = before.link_with_fault(&catalog, &Action::AddIntervention(fault));
                 let changed = self.open(link.expect("a link in the chapter"));
-                if has_void_addition(&before, &changed) {
+                if has_ineffective_addition(&before, &changed) {
                     continue;
                 }
                 checked += 1;
@@ -192,11 +192,11 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
 }
 
 /// Whether the added fault has no effect, as when its node is down already.
-pub(super) fn has_void_addition(before: &Session, changed: &Session) -> bool {
+pub(super) fn has_ineffective_addition(before: &Session, changed: &Session) -> bool {
     let added = Source::Link(before.link.interventions.len() as u32);
     changed.trace.interventions.iter().any(|intervention| {
         intervention.source == added
-            && (intervention.void.is_some() || intervention.unread.is_some())
+            && (intervention.no_effect.is_some() || intervention.parse_error.is_some())
     })
 }
 

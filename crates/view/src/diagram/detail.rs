@@ -74,7 +74,7 @@ impl Visible {
         let messages: Vec<u32> = messages.map(|(id, _)| id).collect();
         let tagged = |event: &&u32| {
             let record = trace.record(**event);
-            record.chip.is_some() || record.notes.iter().any(|note| note.flag.is_some())
+            record.badge.is_some() || record.notes.iter().any(|note| note.flag.is_some())
         };
         let tags = events.iter().filter(tagged).count();
         let bars: usize =

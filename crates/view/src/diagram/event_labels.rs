@@ -34,7 +34,7 @@ pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>)
         return;
     }
     // The chip picks its position first. It is drawn last, to cover any flag pole behind it.
-    let chip = record.chip.as_ref().zip(record.node).and_then(|((text, tone), node)| {
+    let chip = record.badge.as_ref().zip(record.node).and_then(|((text, tone), node)| {
         chip(plot, at, Point::new(x, plot.lane_y(node)), (text, *tone), placer)
     });
     let ids = (0..).map(NodeId).take(plot.trace.cast.len());

@@ -1,6 +1,6 @@
 //! The conditions of a narration table's rows, such as `gets=ACK` and `!fact=confirmed`.
 
-use super::kinds::{is_void, message_type};
+use super::kinds::{has_no_effect, message_type};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{FaultIntervalKind, RecordKind};
@@ -57,7 +57,7 @@ enum Test {
     /// The node crashes in the middle of the step.
     Crashes,
     /// The event is a request or a fault without effect.
-    Void,
+    NoEffect,
 }
 
 impl Condition {
@@ -80,7 +80,7 @@ impl Condition {
             "at" => Test::At(id),
             "has" => Test::Has(id),
             "crashes" => Test::Crashes,
-            "void" => Test::Void,
+            "void" => Test::NoEffect,
             _ => return None,
         };
         Some(Condition { source, test, is_negated: source != text })
@@ -91,8 +91,8 @@ impl Condition {
     pub(super) fn required(trace: &Trace, event: u32) -> Option<Condition> {
         let (source, test) = if crashes_mid_step(trace, event) {
             ("crashes", Test::Crashes)
-        } else if is_void(trace, event) {
-            ("void", Test::Void)
+        } else if has_no_effect(trace, event) {
+            ("void", Test::NoEffect)
         } else {
             return None;
         };
@@ -126,7 +126,7 @@ impl Test {
                 .is_some_and(|node| trace.cast[node.index()].kind.split(' ').eq(kind.split('-'))),
             Test::Has(name) => trace.stage().has_condition(trace, event, name),
             Test::Crashes => crashes_mid_step(trace, event),
-            Test::Void => is_void(trace, event),
+            Test::NoEffect => has_no_effect(trace, event),
         }
     }
 }

@@ -40,11 +40,11 @@ pub fn is_intervention(record: &Record) -> bool {
 }
 
 /// Whether `event` is a request or a fault without effect.
-pub(crate) fn is_void(trace: &Trace, event: u32) -> bool {
+pub(crate) fn has_no_effect(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
     let intervention =
         record.intervention.and_then(|intervention| trace.interventions.get(intervention as usize));
     intervention.is_some_and(|intervention| {
-        intervention.event == Some(event) && intervention.void.is_some()
+        intervention.event == Some(event) && intervention.no_effect.is_some()
     })
 }

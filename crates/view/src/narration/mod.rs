@@ -13,7 +13,7 @@ mod subtitle;
 mod table;
 
 pub use condition::Condition;
-pub(crate) use kinds::is_void;
+pub(crate) use kinds::has_no_effect;
 pub use kinds::{are_alike, is_intervention, is_periodic, message_type};
 pub use sentences::{
     described, described_together, first_sentence, have_same_values, reading_ms, sentence,

@@ -4,7 +4,7 @@
 //! Two consecutive scenes differ even if only time has passed. So the state before the event is
 //! drawn again at the event's time, and then compared with the state after it.
 
-use crate::narration::is_void;
+use crate::narration::has_no_effect;
 use lesson::Direction;
 use lesson::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
 use lesson::run::Trace;
@@ -187,7 +187,7 @@ impl Camera<'_> {
             let name = trace.messages[id as usize].name;
             return Vec::from_iter(key(name.from).or_else(|| key(name.to)));
         }
-        if trace.fault_kind(event) != Some(FaultKind::Cut) && !is_void(trace, event) {
+        if trace.fault_kind(event) != Some(FaultKind::Cut) && !has_no_effect(trace, event) {
             return Vec::new();
         }
         let all = (0..).map(NodeId).take(trace.cast.len());
@@ -237,7 +237,7 @@ fn changed_values(old: Option<&Item>, new: &Item) -> Vec<Rect> {
 
 /// Whether `record` is a timer that has nothing to do. It may still reset an age in the picture.
 fn is_idle(record: &Record) -> bool {
-    let is_silent = record.notes.is_empty() && record.sent.is_empty() && record.chip.is_none();
+    let is_silent = record.notes.is_empty() && record.sent.is_empty() && record.badge.is_none();
     record.kind == RecordKind::Timer && is_silent
 }
 

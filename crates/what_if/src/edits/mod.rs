@@ -151,7 +151,7 @@ impl Edits {
                 missing.remove(position);
                 continue;
             }
-            if planned.unread.is_some() || kept.iter().any(|kept| kept.index == index) {
+            if planned.parse_error.is_some() || kept.iter().any(|kept| kept.index == index) {
                 continue;
             }
             let Ok((_, intervention)) = AnyIntervention::parse(&commands, &trace.cast, text) else {
@@ -161,7 +161,9 @@ impl Edits {
             if is_request(lesson, &addition.intervention) {
                 self.depart_at(planned.event.unwrap_or(addition.event + 1));
                 self.requests.push(addition);
-            } else if planned.event.is_some() && planned.void.is_none() && !self.repeats(&addition)
+            } else if planned.event.is_some()
+                && planned.no_effect.is_none()
+                && !self.repeats(&addition)
             {
                 self.faults.push(addition);
             } else {

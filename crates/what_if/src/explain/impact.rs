@@ -62,7 +62,7 @@ impl Hit<'_> {
                 is_same && matches!(usual.ending, Ending::Lost(..))
             }),
             Hit::Refused(_, intervention) => {
-                usual_intervention(baseline, intervention).is_some_and(|it| it.void.is_some())
+                usual_intervention(baseline, intervention).is_some_and(|it| it.no_effect.is_some())
             }
             _ => false,
         }

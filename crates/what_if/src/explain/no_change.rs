@@ -265,7 +265,7 @@ impl NoChange<'_> {
             }
             Hit::Repeated(message) => texts.repetition(event, message),
             Hit::Postponed(node, intervention)
-                if intervention.event.is_some() && intervention.void.is_none() =>
+                if intervention.event.is_some() && intervention.no_effect.is_none() =>
             {
                 format!(
                     "The step {} only waits until your pause ends.",

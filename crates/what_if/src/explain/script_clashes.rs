@@ -91,13 +91,13 @@ impl<'t> Clashes<'t> {
     }
 
     fn preemption(&self, intervention: &PlannedIntervention) -> Option<u32> {
-        let event = self.newly_void(intervention)?;
+        let event = self.newly_ineffective(intervention)?;
         let is_stop = matches!(self.trace.fault_kind(event)?, FaultKind::Crash | FaultKind::Pause);
         (is_stop && self.has_stopped(self.trace.record(event).node?, event)).then_some(event)
     }
 
     fn early_repair(&self, intervention: &PlannedIntervention) -> Option<Clash> {
-        let event = self.newly_void(intervention)?;
+        let event = self.newly_ineffective(intervention)?;
         let usual_event = usual_intervention(self.baseline, intervention)?.event;
         let usual = self.baseline.fault_intervals.iter().find(|it| it.to == usual_event)?;
         let mut same = self.scripted().filter(|it| it.kind == usual.kind);
@@ -144,11 +144,11 @@ impl<'t> Clashes<'t> {
     }
 
     /// Returns the event of a step of the script that has an effect only in the baseline.
-    fn newly_void(&self, intervention: &PlannedIntervention) -> Option<u32> {
+    fn newly_ineffective(&self, intervention: &PlannedIntervention) -> Option<u32> {
         let event = intervention
             .event
-            .filter(|event| intervention.void.is_some() && !self.is_by_reader(*event))?;
-        usual_intervention(self.baseline, intervention)?.void.is_none().then_some(event)
+            .filter(|event| intervention.no_effect.is_some() && !self.is_by_reader(*event))?;
+        usual_intervention(self.baseline, intervention)?.no_effect.is_none().then_some(event)
     }
 
     /// Whether a crash or a pause of the reader has stopped `node` at `event`.

@@ -12,7 +12,7 @@ use lesson::run::fault_kinds::FaultKind;
 use lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
 
 // These ids begin with `ADDED_FAULTS`, so their parts may follow a question.
-const VOID: &str = "fault-added-void";
+const NO_EFFECT: &str = "fault-added-void";
 const LIMIT: &str = "fault-added-limit";
 const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
 
@@ -24,7 +24,7 @@ impl Teller<'_> {
         }
         self.tell_faults(telling);
         self.tell_results(telling);
-        self.tell_void_faults(telling);
+        self.tell_ineffective_faults(telling);
         self.tell_rules(telling);
         telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
         self.tell_limit(telling);
@@ -81,14 +81,15 @@ impl Teller<'_> {
         ))
     }
 
-    fn tell_void_faults(&self, telling: &mut Telling) {
+    fn tell_ineffective_faults(&self, telling: &mut Telling) {
         for (number, fault) in self.edits.idle.iter().enumerate() {
-            let Some(why) = fault.planned(self.trace).and_then(|intervention| intervention.void)
+            let Some(why) =
+                fault.planned(self.trace).and_then(|intervention| intervention.no_effect)
             else {
                 continue;
             };
             let title = label(format!("Your {} has no effect", fault.noun()));
-            let part = ToldPart::new(numbered(VOID, number), fault.injected, title);
+            let part = ToldPart::new(numbered(NO_EFFECT, number), fault.injected, title);
             let text = format!("“{}” changes nothing here, because {why}.", fault.description);
             self.insert_cause(telling, part).say(text);
         }

@@ -111,11 +111,11 @@ fn is_drawn(session: &Session, event: u32, room: Room) -> bool {
 /// Whether `event` is told although the scene may not show it.
 fn is_always_told(trace: &Trace, event: u32) -> bool {
     let record = trace.record(event);
-    let is_void = record
+    let has_no_effect = record
         .intervention
-        .is_some_and(|intervention| trace.interventions[intervention as usize].void.is_some());
+        .is_some_and(|intervention| trace.interventions[intervention as usize].no_effect.is_some());
     record.kind == RecordKind::Fault
-        || is_void
+        || has_no_effect
         || trace.fault_intervals.iter().any(|it| it.from == event)
 }
 
@@ -263,6 +263,6 @@ fn a_crash_in_mid_step_and_a_fault_without_effect_are_told_in_any_pattern() {
     };
     let cut_short = embedded("quorum?skip=all&do=1ms.crash.B.0~5ms.write.A.latex");
     assert!(cut_short.contains("Clinic B crashes in the middle"), "{cut_short}");
-    let void = embedded("quorum?skip=all&do=1ms.restart.B~5ms.write.A.latex");
-    assert!(void.contains("Clinic B restarts. It has no effect"), "{void}");
+    let no_effect = embedded("quorum?skip=all&do=1ms.restart.B~5ms.write.A.latex");
+    assert!(no_effect.contains("Clinic B restarts. It has no effect"), "{no_effect}");
 }

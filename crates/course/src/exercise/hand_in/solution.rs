@@ -117,7 +117,8 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
         let mut names = trace.messages.iter().map(|sent| sent.name);
         names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
     };
-    let applied = trace.interventions.iter().filter(|it| it.event.is_some() && it.void.is_none());
+    let applied =
+        trace.interventions.iter().filter(|it| it.event.is_some() && it.no_effect.is_none());
     let all = applied.filter_map(|planned| {
         let Source::Link(index) = planned.source else { return None };
         let text = link.interventions.get(index as usize)?;

@@ -149,9 +149,9 @@ impl TraceBuilder {
             text,
             time,
             event: None,
-            void: None,
+            no_effect: None,
             skipped: false,
-            unread: None,
+            parse_error: None,
         };
         self.interventions.push(planned);
         self.interventions.len() as u32 - 1
@@ -161,7 +161,7 @@ impl TraceBuilder {
     pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
         self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
         let number = self.add_intervention(source, text.to_string(), None);
-        self.interventions[number as usize].unread = Some(why);
+        self.interventions[number as usize].parse_error = Some(why);
     }
 
     /// Adds a complaint if there are more than `INTERVENTIONS_MAX` interventions.
@@ -214,11 +214,12 @@ impl TraceBuilder {
         if let Some(intervention) = step.intervention {
             let intervention = &mut self.interventions[intervention as usize];
             intervention.event = Some(step.index);
-            if let Outcome::Void(why) | Outcome::Lost(why) = step.outcome {
-                intervention.void = Some(why);
+            if let Outcome::NoEffect(why) | Outcome::Lost(why) = step.outcome {
+                intervention.no_effect = Some(why);
             }
         }
-        let chip = node.zip(details.badge).and_then(|(id, badge)| self.update_badge(id, badge));
+        let changed_badge =
+            node.zip(details.badge).and_then(|(id, badge)| self.update_badge(id, badge));
         let chained = self.records.last().map_or(0, |record| record.chain);
         self.records.push(Record {
             time: step.time,
@@ -233,7 +234,7 @@ impl TraceBuilder {
             message: step.message,
             sent: step.sent.to_vec(),
             notes: details.notes,
-            chip,
+            badge: changed_badge,
             clock: details.clock,
             intervention: step.intervention,
             lines: step.lines,

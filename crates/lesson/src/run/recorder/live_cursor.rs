@@ -155,7 +155,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         if let Some(entry) = entry.filter(|entry| !self.journal.has_outcome(*entry)) {
             let notes = &self.recorder.builder.records[event as usize].notes;
             match (outcome, notes.first()) {
-                (Outcome::Void(why) | Outcome::Lost(why), _) => {
+                (Outcome::NoEffect(why) | Outcome::Lost(why), _) => {
                     self.journal.tell(entry, &format!("It had no effect: {why}."));
                 }
                 (Outcome::Done, Some(note)) => self.journal.tell(entry, &note.text),

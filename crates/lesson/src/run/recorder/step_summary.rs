@@ -128,7 +128,7 @@ impl<'m> StepSummary<'m> {
         let name = |id: NodeId| cast[id.index()].name.as_str();
         let why = match self.outcome {
             Outcome::Done => None,
-            Outcome::Lost(why) | Outcome::Void(why) => Some(why),
+            Outcome::Lost(why) | Outcome::NoEffect(why) => Some(why),
         };
         match self.kind {
             StepKind::Start => text::START.to_string(),

@@ -76,7 +76,7 @@ fn is_turned_away(view: &View<'_>, server: NodeId) -> bool {
         intervention
             .text
             .contains(&read)
-            .then_some(intervention.void.is_some() && record.node == Some(server))
+            .then_some(intervention.no_effect.is_some() && record.node == Some(server))
     });
     latest == Some(true)
 }

@@ -17,7 +17,7 @@ pub(crate) fn caption(now: &Now) -> Option<String> {
     let text = match (&now.step.event, now.step.applied.outcome) {
         (Some(Event::Command { node, command }), _) => request(now, *node, command),
         (None, Outcome::Done) | (Some(Event::Deliver { .. }), Outcome::Lost(_)) => mishap(now)?,
-        (_, Outcome::Lost(_) | Outcome::Void(_)) => return None,
+        (_, Outcome::Lost(_) | Outcome::NoEffect(_)) => return None,
         (Some(event), _) if now.protocol.detector == Detector::Swim => swim::caption(now, event)?,
         (Some(Event::Deliver { from, to, message }), _) => delivery(now, *from, *to, message),
         (Some(Event::Timer { node, timer }), _) => timeout(now, *node, *timer)?,

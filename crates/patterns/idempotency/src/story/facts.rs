@@ -233,13 +233,14 @@ impl LostReply {
 
 /// Whether the service ends down, after a restart that found it still running.
 pub(super) fn has_missed_restart(run: &Run) -> bool {
-    let void = run.trace.interventions.iter().filter(|intervention| intervention.void.is_some());
+    let no_effect =
+        run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     let is_early = |event| {
         run.trace.record(event).node == Some(SERVICE)
             && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
     };
     run.end.status(SERVICE) == Status::Down
-        && void.filter_map(|intervention| intervention.event).any(is_early)
+        && no_effect.filter_map(|intervention| intervention.event).any(is_early)
 }
 
 /// Counts the charges for the wanted purchases that never get a parcel.

@@ -124,9 +124,12 @@ impl Ring<'_> {
                 .offset(along.x * ahead - along.y * aside, along.y * ahead + along.x * aside)
         };
         let tip = Shape::polygon(&[corner(3.0, 0.0), corner(-8.0, 5.5), corner(-8.0, -5.5)]);
-        let is_void = self.order.undone.contains(&from) || self.order.undone.contains(&to);
-        let dash =
-            if is_void && arrow.reason != Reason::Locked { Dash::Dashed } else { Dash::Solid };
+        let has_no_effect = self.order.undone.contains(&from) || self.order.undone.contains(&to);
+        let dash = if has_no_effect && arrow.reason != Reason::Locked {
+            Dash::Dashed
+        } else {
+            Dash::Solid
+        };
         let color = self.order.color;
         let key = format!("arrow-{}-{}: {arrow}", self.index(from), self.index(to));
         let line = curve.trail(0.95, color).dash(dash);

@@ -26,7 +26,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         }
         (Event::Timer { node, timer }, Outcome::Done) => (node, timeout(now, *timer)),
         (Event::Command { node, command }, Outcome::Done) => (node, action(command)),
-        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::Void(why)) => {
+        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
             (node, format!("tries to {command}. It has no effect: {why}"))
         }
         _ => return None,

@@ -177,6 +177,6 @@ fn why_missed(command: &Request) -> String {
 fn missed_commands<'r>(run: &Run<'r>, is_wanted: &dyn Fn(&Command) -> bool) -> Vec<Request<'r>> {
     let mut all = run.orders();
     all.retain(|it| it.time.is_some() && is_wanted(it.command));
-    all.retain(|it| it.intervention.void.is_some() || it.event.is_none());
+    all.retain(|it| it.intervention.no_effect.is_some() || it.event.is_none());
     all
 }

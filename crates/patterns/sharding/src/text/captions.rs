@@ -34,7 +34,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         (Event::Command { node, command: Command::Change(change) }, Outcome::Done) => {
             (node, format!("is asked to {change}"))
         }
-        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::Void(why)) => {
+        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
             (node, format!("is asked to {command}. It has no effect: {why}"))
         }
         _ => return None,

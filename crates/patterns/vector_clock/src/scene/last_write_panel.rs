@@ -53,7 +53,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
     };
     let misses_click = Order::<VectorClocks>::listed(ctx.shot.trace).iter().any(|order| {
         let is_click = !matches!(order.command, Command::Sync | Command::Comment { .. });
-        is_click && order.intervention.void.is_some()
+        is_click && order.intervention.no_effect.is_some()
     });
     let label = if misses_click { "Accepted" } else { "Likes given" };
     let given = (label.to_string(), fit_number(ctx.expected_count(), 40.0));

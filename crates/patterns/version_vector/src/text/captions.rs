@@ -35,7 +35,7 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         (Event::Command { node, command }, Outcome::Done) => {
             Some(format!("{} is asked to {command}.", name(*node)))
         }
-        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::Void(why)) => {
+        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
             Some(format!("{} is asked to {command}. It has no effect: {why}.", name(*node)))
         }
         _ => None,

@@ -118,7 +118,7 @@ impl Session {
     fn futility(&self, before: &Session, intervention: &AnyIntervention) -> Option<&'static str> {
         let source = Source::Link(before.link.interventions.len() as u32);
         let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
-        planned.void.or_else(|| match intervention {
+        planned.no_effect.or_else(|| match intervention {
             AnyIntervention::Message(name, fault) => {
                 let message = before.trace.messages.iter().find(|it| it.name == *name)?;
                 (!can_affect(message, *fault)).then_some("the message is already held or lost")

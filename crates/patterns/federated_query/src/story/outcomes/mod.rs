@@ -106,7 +106,7 @@ fn commands<'r>(run: &Run<'r>, is_wanted: fn(&Command) -> bool) -> Vec<(Time, Or
 
 /// Returns the event and the note with which the manager takes `order`, or else when and why not.
 fn taken<'r>(run: &Run<'r>, order: &Order) -> Result<(u32, &'r Note), (u32, String)> {
-    let start = order.event.filter(|_| order.intervention.void.is_none());
+    let start = order.event.filter(|_| order.intervention.no_effect.is_none());
     start.and_then(|event| first_note(run, event, &|_| true)).ok_or_else(|| {
         let event = order.event.unwrap_or(run.trace.last());
         let why = because(run, run.stoppage(MANAGER, order.due), event);

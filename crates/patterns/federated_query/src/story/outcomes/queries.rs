@@ -219,7 +219,8 @@ fn why_partial(run: &Run, query: &Query) -> String {
 /// Says that a fault has kept the script's prices from falling by `event`, if it has.
 pub(super) fn no_fall(run: &Run, event: u32) -> Option<String> {
     let (_, fall) = commands(run, |it| *it == Command::Tick(FALL)).into_iter().next()?;
-    let has_fallen = fall.intervention.void.is_none() && fall.event.is_some_and(|at| at < event);
+    let has_fallen =
+        fall.intervention.no_effect.is_none() && fall.event.is_some_and(|at| at < event);
     let stoppage = run.stoppage(fall.node, fall.due).filter(|_| !has_fallen && fall.due < event)?;
     Some(format!("{}, so the fall in prices is not published.", clause(run, stoppage, event)))
 }

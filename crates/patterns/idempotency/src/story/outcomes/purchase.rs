@@ -139,8 +139,9 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
 
 /// Whether a crash of the service has no effect, because it is already down.
 fn has_missed_crash(run: &Run) -> bool {
-    let void = run.trace.interventions.iter().filter(|intervention| intervention.void.is_some());
-    void.filter_map(|intervention| intervention.event).any(|event| {
+    let no_effect =
+        run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
+    no_effect.filter_map(|intervention| intervention.event).any(|event| {
         run.trace.record(event).node == Some(SERVICE)
             && run.stoppage(SERVICE, event) == Some(Obstacle::Down(SERVICE))
     })

@@ -79,7 +79,7 @@ impl Feed {
                 self.latest_fault = journal.action();
                 journal.tell(journal.action(), &fault_outcome(now.protocol, now.world, fault));
             }
-            (_, Outcome::Void(_)) => {}
+            (_, Outcome::NoEffect(_)) => {}
             _ => {
                 if let Some((message, fate)) = now.step.message_fault {
                     let receiver = actor(now.protocol, message.to);

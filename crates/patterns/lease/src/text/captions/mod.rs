@@ -46,7 +46,7 @@ fn request(now: &Now<'_>, command: &Command) -> String {
     match (now.step.applied.outcome, command) {
         (Outcome::Done, Command::Read(_)) => format!(" wants to buy {SHARES} shares"),
         (Outcome::Done, _) => format!(" is asked to {command}"),
-        (Outcome::Lost(why) | Outcome::Void(why), _) => {
+        (Outcome::Lost(why) | Outcome::NoEffect(why), _) => {
             format!(" is asked to {command}. It has no effect: {why}")
         }
     }

@@ -22,10 +22,10 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
 /// Returns the node that acts, and the words after its name.
 fn action(now: &Now<'_>) -> Option<(NodeId, String)> {
     let action = match (now.step.event.as_ref()?, now.step.applied.outcome) {
-        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::Void(why)) => {
+        (Event::Command { node, command }, Outcome::Lost(why) | Outcome::NoEffect(why)) => {
             (node, format!("is asked to {command}. It has no effect: {why}"))
         }
-        (_, Outcome::Lost(_) | Outcome::Void(_)) => return None,
+        (_, Outcome::Lost(_) | Outcome::NoEffect(_)) => return None,
         (Event::Command { node, command }, _) => {
             (node, "is asked to propose a color".to_string() + &for_car(command.car))
         }

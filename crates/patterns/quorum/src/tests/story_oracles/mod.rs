@@ -36,7 +36,7 @@ fn request_event(trace: &Trace, at: u32) -> u32 {
 fn converged(trace: &Trace) -> Option<u32> {
     let mut badges = vec!["v1"; of_kind(trace, "clinic").len()];
     let found = (0..).zip(&trace.records).position(|(at, record)| {
-        if let (Some(node), Some((badge, _))) = (record.node, &record.chip)
+        if let (Some(node), Some((badge, _))) = (record.node, &record.badge)
             && let Some(slot) = badges.get_mut(node.index())
         {
             *slot = badge;

@@ -23,7 +23,7 @@ impl<'r> Order<'r> {
             let Some(due) = intervention.time.filter(|_| own == node) else { continue };
             let event =
                 intervention.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));
-            let is_taken = intervention.event.is_some() && intervention.void.is_none();
+            let is_taken = intervention.event.is_some() && intervention.no_effect.is_none();
             all.push(Order { key, command, due, event, is_taken });
         }
         all

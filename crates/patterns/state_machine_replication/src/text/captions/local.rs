@@ -11,7 +11,7 @@ use sim::{NodeId, Outcome};
 pub(super) fn command(now: &Now<'_>, id: NodeId, command: &Command) -> Option<String> {
     let who = name(now.protocol, id);
     let action = command.action();
-    if let Outcome::Lost(why) | Outcome::Void(why) = now.step.applied.outcome {
+    if let Outcome::Lost(why) | Outcome::NoEffect(why) = now.step.applied.outcome {
         let request = request(action?);
         return Some(format!("{who} is asked to send {request}. It has no effect: {why}"));
     }

@@ -283,12 +283,12 @@ pub(super) fn cut(run: &Run, id: NodeId) -> Option<Obstacle> {
 /// Explains a coordinator that is down at `event`, because its restart came before its crash.
 pub(super) fn missed_restart(run: &Run, event: u32) -> Option<String> {
     let crash = Outage::find(run, 0).filter(|it| (it.crash..it.end()).contains(&event))?.crash;
-    let mut void = run
+    let mut no_effect = run
         .trace
         .interventions
         .iter()
-        .filter_map(|intervention| intervention.void.and(intervention.event));
-    void.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
+        .filter_map(|intervention| intervention.no_effect.and(intervention.event));
+    no_effect.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
     let obstacle = holdups(run, Time(0), crash - 1).first().map(|it| it.obstacle);
     let why = because(run, obstacle, event);
     Some(format!("Its planned restart came too early: the crash was postponed{why}."))

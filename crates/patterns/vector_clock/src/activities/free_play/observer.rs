@@ -127,8 +127,8 @@ impl Observer {
     /// Reports a fault of a message, and the arrival or loss of a copy that the learner sent.
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let Some(flight) = now.step.envelope else { return };
-        let is_void = matches!(now.step.applied.outcome, Outcome::Void(_));
-        let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !is_void);
+        let has_no_effect = matches!(now.step.applied.outcome, Outcome::NoEffect(_));
+        let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.envelopes[flight as usize].name.to;
         if let Some(fate) = fate {
             journal.tell(journal.action(), &say::message_fault(now.protocol, to, fate));

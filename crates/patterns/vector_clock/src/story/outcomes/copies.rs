@@ -143,7 +143,7 @@ fn silence(run: &Run, holder: NodeId, since: u32) -> Option<Obstacle> {
         return run.stoppage(holder, run.trace.last());
     }
     let sync = run.orders().into_iter().find(|order| {
-        let is_missed = order.intervention.void.is_some() || order.event.is_none();
+        let is_missed = order.intervention.no_effect.is_some() || order.event.is_none();
         is_missed && order.node == holder && order.due >= since && *order.command == Command::Sync
     })?;
     outage(run.trace, holder, sync.due, sync.due)

@@ -46,13 +46,15 @@ fn read(
         is_theirs && *node == id && run.trace.record(*event).time >= time
     });
     let last = run.trace.last();
-    let (event, fate) = match (counted.filter(|_| intervention.void.is_none()), intervention.event)
-    {
-        (Some((event, ..)), _) => (*event, Fate::Counted),
-        (None, Some(event)) => (event, Fate::Lost),
-        _ if run.stoppage(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
-        _ => outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?,
-    };
+    let (event, fate) =
+        match (counted.filter(|_| intervention.no_effect.is_none()), intervention.event) {
+            (Some((event, ..)), _) => (*event, Fate::Counted),
+            (None, Some(event)) => (event, Fate::Lost),
+            _ if run.stoppage(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
+            _ => {
+                outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?
+            }
+        };
     Some(Tap { user, server: id, time, event, fate })
 }
 

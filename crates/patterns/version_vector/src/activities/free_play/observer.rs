@@ -126,8 +126,8 @@ impl Observer {
     /// and caused a note, returns its entry.
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) -> Option<EntryId> {
         let flight = now.step.envelope?;
-        let is_void = matches!(now.step.applied.outcome, Outcome::Void(_));
-        let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !is_void);
+        let has_no_effect = matches!(now.step.applied.outcome, Outcome::NoEffect(_));
+        let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.protocol.writer(now.envelopes[flight as usize].name.to);
         if let Some(fate) = fate {
             journal.tell(journal.action(), &say::message_fault(to, fate));

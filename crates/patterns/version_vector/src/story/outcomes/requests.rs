@@ -44,7 +44,7 @@ impl<'r> Request<'r> {
     }
 
     pub(crate) fn is_missed(&self) -> bool {
-        self.order.intervention.void.is_some() || self.order.event.is_none()
+        self.order.intervention.no_effect.is_some() || self.order.event.is_none()
     }
 
     /// Returns the crash or pause of its node at the time when it is due.

@@ -91,7 +91,7 @@ fn last_obstacle(run: &Run, write: Dot, id: NodeId) -> Option<Obstacle> {
     let sender = failure.map_or(write.who, |(sync, _)| sync.name.from);
     let since = failure.map_or(0, |(sync, _)| sync.sent_by);
     let missed = run.orders().into_iter().rfind(|order| {
-        let is_missed = order.intervention.void.is_some() || order.event.is_none();
+        let is_missed = order.intervention.no_effect.is_some() || order.event.is_none();
         is_missed && order.node == sender && order.due >= since && *order.command == Command::Sync
     });
     let due = run.settings.sync_period().map(|_| last).or(missed.map(|order| order.due));

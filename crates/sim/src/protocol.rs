@@ -58,23 +58,23 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     fn step(&self, node: &mut Self::Node, input: Input<Self>, io: &mut Context<'_, Self>);
 
     /// Prepares the history for a step's notes. It is called once for each step that has notes,
-    /// before `remember` records them.
+    /// before `on_note` records them.
     ///
     /// Some guarantees check only the most recent step's notes. For those, collect the notes in
-    /// `remember`, and clear them here.
-    fn announces(_history: &mut Self::History) {}
+    /// `on_note`, and clear them here.
+    fn before_notes(_history: &mut Self::History) {}
 
     /// Records in the history that `who` announced `note` at true time `now`.
-    fn remember(_history: &mut Self::History, _now: Time, _who: NodeId, _note: &Self::Note) {}
+    fn on_note(_history: &mut Self::History, _now: Time, _who: NodeId, _note: &Self::Note) {}
 
     /// Records in the history a fault that took effect at true time `now`. If a node crashes
     /// partway through a step, this is called with [`Fault::Crash`] too, because the node cannot
     /// announce its own crash.
-    fn befalls(_history: &mut Self::History, _now: Time, _fault: &Fault) {}
+    fn on_fault(_history: &mut Self::History, _now: Time, _fault: &Fault) {}
 
     /// Records in the history a message fault that took effect at true time `now`. Only the
     /// simulator calls this, and not for random losses and duplicates.
-    fn disturbs(_history: &mut Self::History, _now: Time, _disturbance: &Disturbance) {}
+    fn on_message_fault(_history: &mut Self::History, _now: Time, _disturbance: &Disturbance) {}
 
     /// Returns the pseudocode lines that the learner has switched off.
     fn switched_off(&self) -> Lines {

@@ -134,16 +134,16 @@ impl<P: Protocol> Applied<P> {
         });
         if let Some(first) = notes.next() {
             let history = Rc::make_mut(history);
-            P::announces(history);
+            P::before_notes(history);
             for (node_id, note) in std::iter::once(first).chain(notes) {
-                P::remember(history, now, node_id, note);
+                P::on_note(history, now, node_id, note);
             }
         }
         if let Some(node) = self.crashed {
-            P::befalls(Rc::make_mut(history), now, &Fault::Crash(node));
+            P::on_fault(Rc::make_mut(history), now, &Fault::Crash(node));
         }
         if let (Event::Fault(fault), Outcome::Done) = (event, self.outcome) {
-            P::befalls(Rc::make_mut(history), now, fault);
+            P::on_fault(Rc::make_mut(history), now, fault);
         }
     }
 }
@@ -211,7 +211,7 @@ impl<P: Protocol> World<P> {
 
     /// Records a message fault in the history.
     pub fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
-        P::disturbs(Rc::make_mut(&mut self.history), now, disturbance);
+        P::on_message_fault(Rc::make_mut(&mut self.history), now, disturbance);
     }
 
     /// Returns the directed network links that are cut, each as (from, to).

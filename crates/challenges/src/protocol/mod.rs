@@ -129,15 +129,15 @@ impl Protocol for Scripted {
         }
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.remember(now, who, note);
     }
 
-    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, now: Time, fault: &Fault) {
         history.record_fault(now, fault);
     }
 
-    fn disturbs(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
         history.record_disturbance(now, disturbance);
     }
 

@@ -93,15 +93,15 @@ impl Protocol for Caching {
         }
     }
 
-    fn remember(history: &mut History, now: Time, _: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, _: NodeId, note: &Note) {
         history.record(now, *note);
     }
 
-    fn disturbs(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
         history.delays.0.record(now, disturbance);
     }
 
-    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, now: Time, fault: &Fault) {
         history.record_fault(now, fault);
     }
 

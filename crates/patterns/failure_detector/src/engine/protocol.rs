@@ -120,11 +120,11 @@ impl Protocol for FailureDetector {
         }
     }
 
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }
 
-    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, now: Time, fault: &Fault) {
         history.record_fault(now, fault);
     }
 

@@ -76,15 +76,15 @@ impl Protocol for Federation {
         }
     }
 
-    fn announces(history: &mut History) {
+    fn before_notes(history: &mut History) {
         history.events.clear();
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
     }
 
-    fn befalls(history: &mut History, _: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, _: Time, fault: &Fault) {
         history.skewed |= matches!(fault, Fault::Clock(..));
     }
 

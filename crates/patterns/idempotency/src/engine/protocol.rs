@@ -110,7 +110,7 @@ impl Protocol for Idempotency {
         }
     }
 
-    fn remember(history: &mut History, _: Time, _: NodeId, note: &Note) {
+    fn on_note(history: &mut History, _: Time, _: NodeId, note: &Note) {
         history.record(note);
     }
 

@@ -83,7 +83,7 @@ impl Protocol for Isolation {
         }
     }
 
-    fn remember(history: &mut History, now: Time, _: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, _: NodeId, note: &Note) {
         history.record(now, note);
     }
 

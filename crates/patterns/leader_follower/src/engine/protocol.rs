@@ -95,7 +95,7 @@ impl Protocol for LeaderFollower {
         fingerprint(node)
     }
 
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }
 

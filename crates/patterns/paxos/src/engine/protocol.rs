@@ -78,11 +78,11 @@ impl Protocol for Paxos {
         usize::from(matches!(message, Message::Promise(..) | Message::Accepted(_)))
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, *note);
     }
 
-    fn disturbs(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
         history.record_message_fault(now, disturbance);
     }
 

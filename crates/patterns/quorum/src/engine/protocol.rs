@@ -63,7 +63,7 @@ impl Protocol for Quorum {
         }
     }
 
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }
 

@@ -138,11 +138,11 @@ impl Protocol for Sharding {
         }
     }
 
-    fn announces(history: &mut History) {
+    fn before_notes(history: &mut History) {
         history.last_view = None;
     }
 
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }
 

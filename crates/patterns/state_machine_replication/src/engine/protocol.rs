@@ -65,15 +65,15 @@ impl Protocol for Raft {
         switched_off(self)
     }
 
-    fn announces(history: &mut History) {
+    fn before_notes(history: &mut History) {
         history.begin_step();
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
     }
 
-    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, now: Time, fault: &Fault) {
         history.record_fault(now, fault);
     }
 

@@ -78,11 +78,11 @@ impl Protocol for TwoPhaseCommit {
         }
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
     }
 
-    fn befalls(history: &mut History, now: Time, fault: &Fault) {
+    fn on_fault(history: &mut History, now: Time, fault: &Fault) {
         if let Fault::Crash(who) = fault {
             history.record_crash(now, *who);
         }

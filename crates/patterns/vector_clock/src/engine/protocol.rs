@@ -105,11 +105,11 @@ impl Protocol for VectorClocks {
         self.update_gossip_timer(server, io);
     }
 
-    fn announces(history: &mut History) {
+    fn before_notes(history: &mut History) {
         history.event_order.begin_event();
     }
 
-    fn remember(history: &mut History, now: Time, node: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, node: NodeId, note: &Note) {
         history.record(now, node, note);
     }
 

@@ -83,7 +83,7 @@ impl Protocol for VersionVectors {
         }
     }
 
-    fn remember(history: &mut History, now: Time, who: NodeId, note: &Note) {
+    fn on_note(history: &mut History, now: Time, who: NodeId, note: &Note) {
         history.record(now, who, note);
     }
 

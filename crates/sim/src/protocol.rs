@@ -90,7 +90,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     }
 
     /// Returns the initial clock of `node`.
-    fn dial(&self, _node: NodeId) -> Clock {
+    fn initial_clock(&self, _node: NodeId) -> Clock {
         Clock::default()
     }
 

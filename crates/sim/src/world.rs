@@ -155,7 +155,7 @@ impl<P: Protocol> World<P> {
         let slot = |id| NodeSlot {
             node: protocol.boot(NodeId(id), None),
             status: Status::Up,
-            clock: protocol.dial(NodeId(id)),
+            clock: protocol.initial_clock(NodeId(id)),
             disk: None,
             timers: SortedSet::new(),
             forcing: VecDeque::new(),

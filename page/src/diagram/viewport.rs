@@ -171,7 +171,8 @@ impl Viewport {
         let shown = shown.or_else(|| fit::events_in(trace, next.axis, next.window(), last));
         let Some(shown) = shown.filter(|_| is_piled(&next)) else { return next };
         // Only the time axis can show what the nodes' own clocks read.
-        let has_clocks = (0..).map(NodeId).take(trace.cast.len()).any(|it| trace.dials.matters(it));
+        let has_clocks =
+            (0..).map(NodeId).take(trace.cast.len()).any(|it| trace.clocks.matters(it));
         match on(Axis::Time, shown) {
             tight if !is_piled(&tight) => tight,
             _ if has_clocks || self.is_axis_chosen => next,

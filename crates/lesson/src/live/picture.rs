@@ -62,7 +62,7 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             let repairs = repair_all::<L, P>(lesson, shot.world);
             let mut buttons = P::buttons(lesson, shot);
             let lasting = lasting_faults::<L, P>(lesson, &trace.cast, shot.world);
-            let resets = hardware_resets(shot.world, &trace.dials).len();
+            let resets = hardware_resets(shot.world, &trace.clocks).len();
             buttons.push(repair_button(trace, &repairs, resets, &lasting));
             buttons
         })

@@ -88,7 +88,7 @@ impl ImportedRun {
             messages: self.messages,
             titles: Titles::none(),
             fault_intervals: self.fault_intervals,
-            dials: ClockHistory::default(),
+            clocks: ClockHistory::default(),
             state_intervals: Vec::new(),
             parts: Vec::new(),
             verdicts: Vec::new(),

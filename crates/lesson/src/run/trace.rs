@@ -275,7 +275,7 @@ pub struct Trace {
     /// The fault intervals, such as crashes, pauses and partitions.
     pub fault_intervals: Vec<FaultInterval>,
     /// The history of the nodes' clock settings.
-    pub dials: ClockHistory,
+    pub clocks: ClockHistory,
     /// The intervals during which a node is in some state, such as holding a lease, in order of
     /// their start.
     pub state_intervals: Vec<StateInterval>,

@@ -23,7 +23,7 @@ fn runs() -> Vec<(Link, Trace)> {
 /// badges, flags, bars, violated guarantees and the settings of the nodes' own clocks.
 fn without_pattern_details(mut trace: Trace) -> Trace {
     trace.state_intervals.clear();
-    trace.dials = ClockHistory::default();
+    trace.clocks = ClockHistory::default();
     for record in &mut trace.records {
         (record.badge, record.breaks) = (None, Vec::new());
         record.notes.iter_mut().for_each(|note| note.flag = None);

@@ -86,7 +86,7 @@ fn repairing_everything_resets_clocks_and_disks() {
     let link = "two-phase-commit?live=on&skip=all&at=3ms&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s";
     let is_changed = |Session { trace, cursor, .. }: &Session| {
         let has_button = trace.live_buttons(*cursor).last().is_some_and(|it| it.action.is_some());
-        let has_offset = trace.dials.after(NodeId(1), *cursor).offset_us() != 0;
+        let has_offset = trace.clocks.after(NodeId(1), *cursor).offset_us() != 0;
         [has_button, has_offset, trace.stage().disks(*cursor)[2].is_some()]
     };
     assert_eq!(is_changed(&open(link)), [true; 3]);

@@ -60,7 +60,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
             [format!("{}.clock.B.{intervention}", time.exact())]
         );
         assert_eq!(session.complaints().count(), 0, "{}", session.link);
-        let clock = session.trace.dials.after(node, session.cursor);
+        let clock = session.trace.clocks.after(node, session.cursor);
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
         assert_eq!(session.trace.record(session.cursor).time, time);
     }

@@ -51,14 +51,14 @@ pub fn shape_count(plot: &Plot<'_>) -> usize {
 /// Returns the nodes whose ticks are drawn.
 fn nodes_with_ticks(plot: &Plot<'_>) -> Vec<NodeId> {
     match plot.options.axis {
-        Axis::Time => plot.lanes.all().filter(|node| plot.trace.dials.matters(*node)).collect(),
+        Axis::Time => plot.lanes.all().filter(|node| plot.trace.clocks.matters(*node)).collect(),
         Axis::Steps => Vec::new(),
     }
 }
 
 /// Whether a node's clock ever deviates from true time.
 fn is_skewed(plot: &Plot<'_>, node: NodeId) -> bool {
-    plot.trace.dials.of(node).iter().any(|interval| !interval.is_true())
+    plot.trace.clocks.of(node).iter().any(|interval| !interval.is_true())
 }
 
 /// Draws the ticks of each lane that has any, split into past and future.
@@ -90,7 +90,7 @@ pub fn time_labels(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
         return shapes;
     }
     for node in nodes_with_ticks(plot).into_iter().filter(|node| is_skewed(plot, *node)) {
-        let intervals = plot.trace.dials.of(node);
+        let intervals = plot.trace.clocks.of(node);
         let jumps =
             intervals.windows(2).map(|pair| (plot.scale.x(pair[1].since.0 as f64), &pair[1]));
         let jumps = jumps.zip(&intervals).filter_map(|((x, new), old)| Some((x, jump(old, new)?)));
@@ -144,7 +144,7 @@ fn node_ticks(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
     let (first, last) = (scale.value(scale.left).max(0.0), scale.value(scale.right).max(0.0));
     let stopped_ranges = stopped_ranges(plot, node);
     let mut ticks = Vec::new();
-    for interval in plot.trace.dials.of(node) {
+    for interval in plot.trace.clocks.of(node) {
         let since = Time((first as u64).max(interval.since.0));
         let until = Time((last as u64 + 1).min(interval.until.map_or(u64::MAX, |until| until.0)));
         if since >= until {

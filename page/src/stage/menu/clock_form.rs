@@ -28,7 +28,7 @@ const TRUE_CLOCK: Setting = (0, 1_000_000);
 pub fn Clock(props: &Props) -> Html {
     let (session, node) = (&props.session, props.node);
     let trace = &session.trace;
-    let clock = trace.dials.after(node, session.cursor);
+    let clock = trace.clocks.after(node, session.cursor);
     let now = trace.record(session.cursor).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
     // The setting that is previewed while the user turns the dial. It is discarded when the cursor,

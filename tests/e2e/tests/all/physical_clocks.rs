@@ -77,7 +77,7 @@ fn a_dial_is_turned_by_the_pointer() {
 }
 
 #[test]
-fn every_pattern_has_dials_and_a_set_clock_has_ticks() {
+fn every_pattern_has_clocks_and_a_set_clock_has_ticks() {
     for (pattern, node) in [("quorum", "B"), ("vector-clock", "S1"), ("two-phase-commit", "N1")] {
         let page = open(&format!("#/{pattern}?at=3&select={node}"));
         assert_eq!(page.count("[data-test=diagram] .local-ticks"), 0, "{pattern}");

@@ -296,7 +296,7 @@ impl TraceBuilder {
             messages,
             titles: details.titles,
             fault_intervals: self.fault_intervals,
-            dials: self.clock_history,
+            clocks: self.clock_history,
             state_intervals: self.state_intervals.all,
             parts,
             verdicts: details.verdicts,

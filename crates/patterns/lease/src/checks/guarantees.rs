@@ -175,7 +175,7 @@ fn excess_drift(lease: &Lease, world: &World<Lease>) -> Option<String> {
 /// Returns the fastest rate of any coordinator's clock during the run, and the slowest rate of any
 /// node's.
 pub(super) fn worst_rates(lease: &Lease, world: &World<Lease>) -> (u32, u32) {
-    let rates = |id: NodeId| world.history().rates(id, lease.dial(id).rate_ppm());
+    let rates = |id: NodeId| world.history().rates(id, lease.initial_clock(id).rate_ppm());
     let fastest = lease.coordinator_ids().map(|id| rates(id).1).max().unwrap_or(TRUE_RATE_PPM);
     let slowest = lease.clients().map(|id| rates(id).0).min().unwrap_or(TRUE_RATE_PPM);
     (fastest, slowest)

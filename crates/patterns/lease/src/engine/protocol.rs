@@ -116,7 +116,7 @@ impl Protocol for Lease {
         history.record_fault(now, fault);
     }
 
-    fn dial(&self, node: NodeId) -> Clock {
+    fn initial_clock(&self, node: NodeId) -> Clock {
         match (node, self.coordination) {
             (A, Coordination::Lease) => Clock::new(self.offset_us, self.skewed_rate_ppm()),
             _ => Clock::default(),

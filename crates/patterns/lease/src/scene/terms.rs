@@ -137,11 +137,11 @@ fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
 /// Returns the moment, in true time, at which `span` has elapsed on a node's clock since `event`.
 /// Accounts for the changes of the clock's rate so far.
 fn end_time(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
-    let dials = &shot.trace.dials;
-    let mut clock = dials.after(node, event);
+    let clocks = &shot.trace.clocks;
+    let mut clock = clocks.after(node, event);
     let start = clock.monotonic(shot.trace.record(event).time);
     let end = LocalTime(start.0.saturating_add_unsigned(span.0));
-    for piece in dials.of(node) {
+    for piece in clocks.of(node) {
         if (event..=shot.event).contains(&piece.from) && piece.clock.monotonic(piece.since) < end {
             clock = piece.clock;
         }

@@ -66,7 +66,7 @@ impl<'s> SceneContext<'s> {
     /// Returns the time of `click` by its server's own clock.
     pub(super) fn timestamp(&self, click: &Click<'_>) -> LocalTime {
         let trace = self.shot.trace;
-        trace.dials.after(click.server, click.event).local(trace.record(click.event).time)
+        trace.clocks.after(click.server, click.event).local(trace.record(click.event).time)
     }
 
     /// Returns the server of the next like by `user`, who is number `index` of those who can like

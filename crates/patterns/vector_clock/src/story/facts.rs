@@ -138,7 +138,7 @@ impl<'r> Facts<'r> {
         let (index, user) = USERS.iter().enumerate().find(|(_, name)| **name == click.user)?;
         let liker = Users(1 << index);
         let trace = self.run.trace;
-        let written = trace.dials.after(server, event).local(trace.record(event).time);
+        let written = trace.clocks.after(server, event).local(trace.record(event).time);
         // The chapters call the write with the greater timestamp the later one.
         let is_later = |last: &Like| (last.written, last.server) <= (written, server);
         let is_in_order =

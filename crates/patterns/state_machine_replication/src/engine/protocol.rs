@@ -39,9 +39,10 @@ impl Protocol for Raft {
         match before {
             Some(Node::Server(server)) => Node::Server(Box::new(self.reboot(server))),
             Some(Node::Sensor(client)) => Node::Sensor(client.reboot()),
-            Some(Node::Desk(operators)) => {
-                Node::Desk(Operators { client: operators.client.reboot(), ..operators.clone() })
-            }
+            Some(Node::Operators(operators)) => Node::Operators(Operators {
+                client: operators.client.reboot(),
+                ..operators.clone()
+            }),
             Some(node @ (Node::Stream(_) | Node::Database(_))) => node.clone(),
             None => self.first_boot(me),
         }
@@ -57,7 +58,7 @@ impl Protocol for Raft {
             Node::Sensor(client) => self.step_client(client, input, io),
             Node::Stream(stream) => self.step_stream(stream, input, io),
             Node::Database(subscriber) => self.step_subscriber(subscriber, input, io),
-            Node::Desk(operators) => self.step_operators(operators, input, io),
+            Node::Operators(operators) => self.step_operators(operators, input, io),
         }
     }
 
@@ -136,7 +137,7 @@ impl Raft {
                 ..Stream::default()
             }),
             _ if me == self.database() => Node::Database(subscriber),
-            _ => Node::Desk(Operators { client, subscriber, awaits_noted: false }),
+            _ => Node::Operators(Operators { client, subscriber, awaits_noted: false }),
         }
     }
 }

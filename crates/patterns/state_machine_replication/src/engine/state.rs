@@ -284,7 +284,7 @@ pub enum Node {
     /// The database, which stores the machine's latest status.
     Database(Subscriber),
     /// The operators.
-    Desk(Operators),
+    Operators(Operators),
 }
 
 impl Node {
@@ -300,7 +300,7 @@ impl Node {
     pub(crate) fn client(&self) -> Option<&Client> {
         match self {
             Node::Sensor(client) => Some(client),
-            Node::Desk(operators) => Some(&operators.client),
+            Node::Operators(operators) => Some(&operators.client),
             _ => None,
         }
     }
@@ -309,7 +309,7 @@ impl Node {
     pub(crate) fn subscriber(&self) -> Option<&Subscriber> {
         match self {
             Node::Database(subscriber) => Some(subscriber),
-            Node::Desk(operators) => Some(&operators.subscriber),
+            Node::Operators(operators) => Some(&operators.subscriber),
             _ => None,
         }
     }

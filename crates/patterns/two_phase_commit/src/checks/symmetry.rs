@@ -42,7 +42,7 @@ pub(crate) fn largest_symmetry(
 
 fn rename_node(node: &mut Node, names: &Renaming) {
     match node {
-        Node::Desk(coordinator) => {
+        Node::Coordinator(coordinator) => {
             for Transaction { yes, no, answered, why, .. } in coordinator.deals.values_mut() {
                 names.keys(yes);
                 names.set(no);

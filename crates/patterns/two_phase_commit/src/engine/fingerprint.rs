@@ -15,7 +15,7 @@ use super::termination::Tally;
 use sim::fingerprint::fingerprints;
 
 fingerprints! {
-    enum Node { Desk(desk), Bank(bank), Backup(backup) }
+    enum Node { Coordinator(coordinator), Bank(bank), Backup(backup) }
     struct Coordinator { boot, log, numbered, before, deals }
     struct Bank { boot, log, balance, lock, held, done, queue, asked }
     struct Backup { boot, log, leads }

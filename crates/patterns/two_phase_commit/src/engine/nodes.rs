@@ -28,7 +28,7 @@ pub(crate) enum Boot {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Node {
     /// The coordinator.
-    Desk(Coordinator),
+    Coordinator(Coordinator),
     /// A participant, which keeps an account.
     Bank(Bank),
     /// A backup coordinator, which replicates the coordinator's decisions.
@@ -39,7 +39,7 @@ impl Node {
     /// Returns the node's write-ahead log.
     pub(crate) fn wal(&self) -> &Log {
         match self {
-            Node::Desk(coordinator) => &coordinator.log,
+            Node::Coordinator(coordinator) => &coordinator.log,
             Node::Bank(bank) => &bank.log,
             Node::Backup(backup) => &backup.log,
         }
@@ -49,14 +49,14 @@ impl Node {
     pub(crate) fn bank(&self) -> Option<&Bank> {
         match self {
             Node::Bank(bank) => Some(bank),
-            Node::Desk(_) | Node::Backup(_) => None,
+            Node::Coordinator(_) | Node::Backup(_) => None,
         }
     }
 
     /// Returns the coordinator's state, if this node is the coordinator.
     pub(crate) fn coordinator(&self) -> Option<&Coordinator> {
         match self {
-            Node::Desk(coordinator) => Some(coordinator),
+            Node::Coordinator(coordinator) => Some(coordinator),
             Node::Bank(_) | Node::Backup(_) => None,
         }
     }

@@ -39,10 +39,10 @@ impl Protocol for TwoPhaseCommit {
 
     fn boot(&self, me: NodeId, before: Option<&Node>) -> Node {
         match (me, before) {
-            (COORDINATOR, None) => Node::Desk(Coordinator::default()),
+            (COORDINATOR, None) => Node::Coordinator(Coordinator::default()),
             (NodeId(at), None) if at > self.participants => Node::Backup(Backup::default()),
             (_, None) => Node::Bank(self.replay_log(Log::default())),
-            (_, Some(Node::Desk(coordinator))) => Node::Desk(Coordinator {
+            (_, Some(Node::Coordinator(coordinator))) => Node::Coordinator(Coordinator {
                 boot: Boot::Again,
                 log: if self.reads_log() {
                     coordinator.log.after_crash()
@@ -72,7 +72,7 @@ impl Protocol for TwoPhaseCommit {
 
     fn step(&self, node: &mut Node, input: Input<Self>, io: &mut Context<'_, Self>) {
         match node {
-            Node::Desk(coordinator) => self.step_coordinator(coordinator, input, io),
+            Node::Coordinator(coordinator) => self.step_coordinator(coordinator, input, io),
             Node::Bank(bank) => self.step_participant(bank, input, io),
             Node::Backup(backup) => self.step_backup(backup, input, io),
         }

@@ -243,7 +243,7 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let latest = log.durable().last().map(|record| record.tx());
     let is_leading = match ctx.shot.world.node(id) {
         Node::Backup(backup) => backup.leads.values().any(|proposer| proposer.ballot > 0),
-        Node::Desk(_) | Node::Bank(_) => false,
+        Node::Coordinator(_) | Node::Bank(_) => false,
     };
     let (state, color) = match (things::outage(status), latest.and_then(|tx| log.decided(tx))) {
         (Some((word, color, _)), _) => (word, color),

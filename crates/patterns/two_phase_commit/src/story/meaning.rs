@@ -14,7 +14,7 @@ use sim::{MessageFault, NodeId};
 /// Returns the effect of a crash or a pause of the node `id`. Free play tells it too.
 pub(crate) fn outage(id: NodeId, node: &Node) -> String {
     match node {
-        Node::Desk(_) => "No new transfer can start until it is back.".to_string(),
+        Node::Coordinator(_) => "No new transfer can start until it is back.".to_string(),
         Node::Bank(_) => format!("Account {} cannot change until its node is back.", account(id)),
         Node::Backup(_) => "Decisions still need a majority of the coordinators.".to_string(),
     }

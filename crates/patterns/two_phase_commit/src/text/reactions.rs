@@ -54,8 +54,8 @@ pub(super) fn reaction(now: &Now, who: NodeId, message: &Message) -> String {
 
 fn reason_to_send(state: &Node, tx: Tx, message: &Message) -> Option<&'static str> {
     Some(match (state, message) {
-        (Node::Desk(desk), Message::Ask { .. } | Message::Yes { .. })
-            if !desk.deals.contains_key(&tx) && desk.log.decided(tx).is_none() =>
+        (Node::Coordinator(coordinator), Message::Ask { .. } | Message::Yes { .. })
+            if !coordinator.deals.contains_key(&tx) && coordinator.log.decided(tx).is_none() =>
         {
             "It finds no decision"
         }
@@ -102,7 +102,8 @@ fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<String> 
 }
 
 fn inaction(state: &Node, tx: Tx, message: &Message) -> &'static str {
-    let is_closed = state.coordinator().is_some_and(|desk| !desk.deals.contains_key(&tx));
+    let is_closed =
+        state.coordinator().is_some_and(|coordinator| !coordinator.deals.contains_key(&tx));
     match (message, state.wal().decided(tx)) {
         (Message::Ask { .. }, _) => ", but has no answer to give yet",
         (Message::Compensated { .. }, _) if !is_closed => ". It still waits for another node",

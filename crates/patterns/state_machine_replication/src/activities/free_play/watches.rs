@@ -292,7 +292,7 @@ impl Watch {
                     .then(|| format!("The newest log lists {} as voters.", names::nodes(voters)))
             }
             Goal::Subscription => match world.node(raft.operators()) {
-                Node::Desk(operator) if operator.awaits_noted => None,
+                Node::Operators(operator) if operator.awaits_noted => None,
                 _ => Some(format!("The event stream confirmed it after {}.", elapsed())),
             },
         }

@@ -32,7 +32,7 @@ pub(crate) fn badge(raft: &Raft, world: &World<Raft>, id: NodeId) -> (String, To
             }
         }
         Node::Sensor(client) => (wording::number(client.sequence), Tone::Plain),
-        Node::Desk(operators) => (wording::event(operators.subscriber.next - 1), Tone::Plain),
+        Node::Operators(operators) => (wording::event(operators.subscriber.next - 1), Tone::Plain),
         Node::Database(subscriber) => (wording::event(subscriber.next - 1), Tone::Plain),
         Node::Stream(stream) => (wording::event(stream.items.len() as u32), Tone::Plain),
     }
@@ -62,7 +62,7 @@ pub(crate) fn summary_card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card
         Node::Database(subscriber) => {
             Card { line: wording::last_event(subscriber), ..Card::default() }
         }
-        Node::Desk(operators) => {
+        Node::Operators(operators) => {
             let has_only_reply =
                 operators.client.told.is_some() && operators.subscriber.last.is_none();
             let line = if operators.client.open.is_some() || has_only_reply {
@@ -89,7 +89,7 @@ pub(crate) fn card(raft: &Raft, world: &World<Raft>, id: NodeId) -> Card {
         Node::Server(server) if !world.is_up(id) => rows = disk_rows(raft, &server.disk),
         Node::Server(server) => rows = server_rows(raft, server, &world.slot(id).clock),
         Node::Stream(stream) => rows = stream_rows(stream),
-        Node::Sensor(_) | Node::Database(_) | Node::Desk(_) => {}
+        Node::Sensor(_) | Node::Database(_) | Node::Operators(_) => {}
     }
     if let Some(client) = world.node(id).client() {
         rows.push(Row::durable(wording::LAST_REQUEST, wording::number(client.sequence)));

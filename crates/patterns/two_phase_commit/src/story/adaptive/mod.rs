@@ -110,7 +110,7 @@ pub(crate) fn narration(lesson: &TwoPhaseCommit) -> Narration<TwoPhaseCommit> {
 
 fn role(now: &Now, who: NodeId) -> &'static str {
     match now.world.node(who) {
-        Node::Desk(_) => "coordinator",
+        Node::Coordinator(_) => "coordinator",
         Node::Bank(_) => "participant",
         Node::Backup(_) => "backup",
     }

@@ -32,8 +32,10 @@ pub(crate) fn badge(
     let names = Names::Words(lesson, world.history());
     match world.node(id) {
         // A crash erases the coordinator's in-memory transactions, so there is nothing to show.
-        Node::Desk(_) if world.slot(id).status == Status::Down => (String::new(), Tone::Plain),
-        Node::Desk(coordinator) => coordinator_badge(coordinator, names),
+        Node::Coordinator(_) if world.slot(id).status == Status::Down => {
+            (String::new(), Tone::Plain)
+        }
+        Node::Coordinator(coordinator) => coordinator_badge(coordinator, names),
         Node::Backup(backup) => {
             let last = backup.log.records().filter(|record| record.decision().is_some()).last();
             match last {
@@ -102,7 +104,7 @@ pub(crate) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
     let slot = world.slot(id);
     let is_down = slot.status == Status::Down;
     let card = match &slot.node {
-        Node::Desk(coordinator) if is_down => {
+        Node::Coordinator(coordinator) if is_down => {
             let log = coordinator.log.after_crash();
             let open = lesson.open_transactions(&log).len();
             coordinator_card(
@@ -111,7 +113,9 @@ pub(crate) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
                 open,
             )
         }
-        Node::Desk(coordinator) => coordinator_card(lesson, coordinator, coordinator.deals.len()),
+        Node::Coordinator(coordinator) => {
+            coordinator_card(lesson, coordinator, coordinator.deals.len())
+        }
         Node::Backup(backup) if is_down => {
             backup_card(&Backup { log: backup.log.after_crash(), ..Backup::default() })
         }

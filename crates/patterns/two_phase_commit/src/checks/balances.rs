@@ -62,7 +62,7 @@ pub(crate) fn total_money(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>
         let prepared = bank.held.iter().map(|(tx, prepared_tx)| (tx, prepared_tx.change));
         // With the all-votes rule disabled, the participant may still be waiting for the lock.
         let queued = bank.queue.iter().map(|(tx, waiting)| (tx, waiting.change));
-        let open = coordinator.into_iter().flat_map(|coordinator| &coordinator.deals);
+        let open = coordinator.into_iter().flat_map(|coordinator| &coordinator.transactions);
         let remembered = open.filter_map(|(tx, it)| Some((tx, *it.changes.get(id)?)));
         for (tx, change) in prepared.chain(queued).chain(remembered) {
             if !bank.done.contains_key(tx) && is_committed(tx) {

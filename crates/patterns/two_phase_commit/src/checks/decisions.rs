@@ -113,7 +113,7 @@ fn is_done_unconfirmed(world: &Cluster, tx: Tx, tx_history: &TxHistory) -> bool 
     let is_in_contact =
         |id| world.is_up(id) && world.reaches(id, COORDINATOR) && world.reaches(COORDINATOR, id);
     let coordinator = world.node(COORDINATOR).coordinator().filter(|_| world.is_up(COORDINATOR));
-    let will_close =
-        coordinator.is_some_and(|it| it.deals.contains_key(&tx)) && banks().all(is_in_contact);
+    let will_close = coordinator.is_some_and(|it| it.transactions.contains_key(&tx))
+        && banks().all(is_in_contact);
     !will_close && banks().all(|id| has_stored(world, id, tx, Decision::Commit))
 }

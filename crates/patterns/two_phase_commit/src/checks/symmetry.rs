@@ -43,7 +43,8 @@ pub(crate) fn largest_symmetry(
 fn rename_node(node: &mut Node, names: &Renaming) {
     match node {
         Node::Coordinator(coordinator) => {
-            for Transaction { yes, no, answered, why, .. } in coordinator.deals.values_mut() {
+            for Transaction { yes, no, answered, why, .. } in coordinator.transactions.values_mut()
+            {
                 names.keys(yes);
                 names.set(no);
                 names.set(answered);

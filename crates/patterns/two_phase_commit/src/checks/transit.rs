@@ -55,7 +55,7 @@ fn is_tracked(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, tx: Tx) ->
             let knows = slot
                 .node
                 .coordinator()
-                .is_some_and(|coordinator| coordinator.deals.contains_key(&tx));
+                .is_some_and(|coordinator| coordinator.transactions.contains_key(&tx));
             knows && slot.status != Status::Down
         }
         _ => false,

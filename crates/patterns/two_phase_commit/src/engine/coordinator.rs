@@ -30,7 +30,7 @@ pub struct Coordinator {
     /// one began before the last crash.
     pub(crate) before: u32,
     /// The open transactions. They are kept in memory, so a crash loses them.
-    pub(crate) deals: SortedMap<Tx, Transaction>,
+    pub(crate) transactions: SortedMap<Tx, Transaction>,
 }
 
 /// The coordinator's state for one transaction.
@@ -180,7 +180,7 @@ impl TwoPhaseCommit {
         let (task, changes) = self.changes(command);
         io.note(Note::Begun { tx, task, changes: changes.clone() });
         coordinator
-            .deals
+            .transactions
             .insert(tx, Transaction::new(task, changes.clone(), Phase::Voting, Why::AllYes));
         match (self.variant, task) {
             (Variant::None, _) | (Variant::Saga, Task::Audit) => {
@@ -211,7 +211,7 @@ impl TwoPhaseCommit {
             Message::Ack { tx, decision } => self.on_ack(coordinator, tx, decision, from, io),
             Message::Ask { tx } => self.answer_decision_request(coordinator, tx, from, io),
             Message::Ready { tx } => {
-                let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+                let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
                 if transaction.phase == Phase::Readying {
                     io.line(Line::AllReady);
                     transaction.answered.insert(from);
@@ -229,7 +229,7 @@ impl TwoPhaseCommit {
                 self.adopt_decision(coordinator, tx, Decision::Abort, from, io)
             }
             Message::Moved { tx, balance } => {
-                match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
+                match coordinator.transactions.get(&tx).map(|transaction| transaction.phase) {
                     Some(Phase::Debiting | Phase::Crediting) => {
                         self.on_moved(coordinator, tx, from, balance, io);
                     }
@@ -237,7 +237,7 @@ impl TwoPhaseCommit {
                 }
             }
             Message::Refused { tx } => {
-                match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
+                match coordinator.transactions.get(&tx).map(|transaction| transaction.phase) {
                     Some(Phase::Debiting | Phase::Crediting) => {
                         self.on_debit_refused(coordinator, tx, io)
                     }
@@ -276,10 +276,10 @@ impl TwoPhaseCommit {
         balance: i64,
         io: &mut Context<'_, Self>,
     ) {
-        if tx.0 <= coordinator.before && !coordinator.deals.contains_key(&tx) {
+        if tx.0 <= coordinator.before && !coordinator.transactions.contains_key(&tx) {
             return self.answer_decision_request(coordinator, tx, from, io);
         }
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         if transaction.phase != Phase::Voting {
             return;
         }
@@ -310,7 +310,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.no.insert(from);
         if transaction.phase != Phase::Voting {
             // A participant that voted no has already aborted, so its vote counts as an
@@ -324,7 +324,7 @@ impl TwoPhaseCommit {
 
     /// Aborts a transaction whose votes did not all arrive in time.
     fn on_vote_timeout(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         if transaction.phase == Phase::Voting && io.line(Line::VoteTimeout) {
             let (received, of) = (transaction.yes.len() as u16, transaction.changes.len() as u16);
             let why = Why::TimedOut { had: received, of, waited: self.vote_timeout };
@@ -339,7 +339,7 @@ impl TwoPhaseCommit {
         if self.is_replicated() {
             return self.propose_commit(coordinator, tx, io);
         }
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         let why = transaction.commit_reason();
         self.decide(coordinator, tx, Decision::Commit, why, io);
         if self.skips_rule(Line::CommitPoint, io) {
@@ -357,7 +357,7 @@ impl TwoPhaseCommit {
         why: Why,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.why = why;
         transaction.phase = Phase::Deciding(decision);
         for timer in [Timer::Deadline(tx), Timer::Ask(tx), Timer::Tally(tx)] {
@@ -370,7 +370,7 @@ impl TwoPhaseCommit {
                 for who in transaction.recipients() {
                     io.send(who, Message::Abort { tx });
                 }
-                coordinator.deals.remove(&tx);
+                coordinator.transactions.remove(&tx);
             }
             (Decision::Commit, _) => {
                 io.line(Line::WriteDecision);
@@ -393,7 +393,7 @@ impl TwoPhaseCommit {
             return;
         }
         let tx = record.tx();
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         match (record, transaction.phase) {
             _ if self.variant == Variant::Saga => {
                 self.on_saga_record_durable(coordinator, record, io)
@@ -418,7 +418,7 @@ impl TwoPhaseCommit {
     /// is presumed to have failed, and will ask for the decision after it restarts.
     fn finish_precommit(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
         if coordinator
-            .deals
+            .transactions
             .get(&tx)
             .is_some_and(|transaction| transaction.phase == Phase::Readying)
         {
@@ -436,7 +436,7 @@ impl TwoPhaseCommit {
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         io.line(Line::SendDecision);
         if decision == Decision::Abort {
             io.line(SECOND_OCCURRENCE);
@@ -456,7 +456,7 @@ impl TwoPhaseCommit {
     }
 
     fn on_resend_timer(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         match transaction.phase {
             Phase::Telling(decision) if io.line(Line::SendAgain) => {
                 for who in
@@ -486,7 +486,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         if transaction.phase == Phase::Telling(acked) {
             self.highlight(Line::SendAgain, io);
             io.line(SECOND_OCCURRENCE);
@@ -498,11 +498,11 @@ impl TwoPhaseCommit {
     /// Writes END once all acknowledgments are in. The record is not forced, since no node waits
     /// for it.
     fn end_if_all_acked(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         let Phase::Telling(decision) = transaction.phase else { return };
         if transaction.recipients().all(|who| transaction.answered.contains(&who)) {
             coordinator.log.write(Record::End { tx });
-            coordinator.deals.remove(&tx);
+            coordinator.transactions.remove(&tx);
             io.disarm(Timer::Resend(tx));
             io.note(Note::Ended { tx, decision });
         }
@@ -522,7 +522,8 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         io.line(Line::OnQuestion);
-        let decision = match coordinator.deals.get(&tx).map(|transaction| transaction.phase) {
+        let decision = match coordinator.transactions.get(&tx).map(|transaction| transaction.phase)
+        {
             Some(Phase::Telling(decision)) => Some(decision),
             Some(_) => None,
             // A decision missing from this log may be in the backups' logs.
@@ -547,7 +548,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         match transaction.phase {
             Phase::Voting | Phase::Readying | Phase::Asking | Phase::Proposing => {
                 self.decide(coordinator, tx, decision, Why::Told(from), io);

@@ -16,7 +16,7 @@ use sim::fingerprint::fingerprints;
 
 fingerprints! {
     enum Node { Coordinator(coordinator), Bank(bank), Backup(backup) }
-    struct Coordinator { boot, log, numbered, before, deals }
+    struct Coordinator { boot, log, numbered, before, transactions }
     struct Bank { boot, log, balance, lock, held, done, queue, asked }
     struct Backup { boot, log, leads }
     enum Boot { First, Again }

@@ -34,7 +34,7 @@ impl Phase {
 impl TwoPhaseCommit {
     /// Starts the transaction by sending all debits.
     pub(crate) fn debit(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         io.line(match self.variant {
             Variant::Saga => Line::SendStep,
             _ => Line::SendDebit,
@@ -48,7 +48,7 @@ impl TwoPhaseCommit {
 
     /// Sends or resends this phase's changes to the nodes that have not replied.
     pub(crate) fn send_moves(&self, coordinator: &Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let transaction = &coordinator.deals[&tx];
+        let transaction = &coordinator.transactions[&tx];
         for (who, change) in &transaction.changes {
             if transaction.phase.sends_change(*change) && !transaction.answered.contains(who) {
                 io.send(*who, Message::Move { tx, change: *change });
@@ -66,7 +66,7 @@ impl TwoPhaseCommit {
         balance: i64,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.answered.insert(from);
         transaction.yes.insert(from, balance);
         let is_outstanding = |phase: Phase, answered: &SortedSet<NodeId>| {
@@ -86,7 +86,7 @@ impl TwoPhaseCommit {
         if transaction.task == Task::Audit {
             io.note(Note::Audited { tx, sum: transaction.yes.values().sum() });
         }
-        coordinator.deals.remove(&tx);
+        coordinator.transactions.remove(&tx);
         io.disarm(Timer::Resend(tx));
         io.note(Note::Ended { tx, decision: Decision::Commit });
     }
@@ -98,7 +98,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        if coordinator.deals.remove(&tx).is_some() {
+        if coordinator.transactions.remove(&tx).is_some() {
             io.disarm(Timer::Resend(tx));
             io.note(Note::Denied { tx });
         }

@@ -51,7 +51,7 @@ impl Protocol for TwoPhaseCommit {
                 },
                 numbered: coordinator.numbered,
                 before: coordinator.numbered,
-                deals: SortedMap::new(),
+                transactions: SortedMap::new(),
             }),
             (_, Some(Node::Backup(backup))) => Node::Backup(Backup {
                 boot: Boot::Again,

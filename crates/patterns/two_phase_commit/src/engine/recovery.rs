@@ -30,7 +30,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         if transaction.phase == Phase::Asking {
             self.highlight(Line::ReadLog, io);
             for who in transaction.changes.keys() {
@@ -86,7 +86,7 @@ impl TwoPhaseCommit {
         }
         let phases: Vec<(Tx, Phase)> =
             open.iter().map(|(tx, transaction)| (*tx, transaction.phase)).collect();
-        coordinator.deals.extend(open);
+        coordinator.transactions.extend(open);
         for (tx, phase) in phases {
             match phase {
                 _ if self.variant == Variant::Saga => self.resume_saga(coordinator, tx, phase, io),

@@ -19,8 +19,9 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let (frame, status) = (ctx.layout.coordinator(), ctx.shot.status(COORDINATOR));
     let coordinator =
         ctx.shot.world.node(COORDINATOR).coordinator().filter(|_| status != Status::Down);
-    let transaction = coordinator.and_then(|coordinator| coordinator.deals.values().next());
-    let shown = coordinator.and_then(|it| it.deals.keys().next()).filter(|_| ctx.has_numbers);
+    let transaction = coordinator.and_then(|coordinator| coordinator.transactions.values().next());
+    let shown =
+        coordinator.and_then(|it| it.transactions.keys().next()).filter(|_| ctx.has_numbers);
     let titles = shown.map_or_else(Vec::new, |tx| {
         let name = Names::Words(ctx.lesson, ctx.shot.world.history()).numbered(*tx);
         vec![format!("Coordinator: {name}"), format!("Coordinator: {tx}")]
@@ -56,7 +57,8 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
 pub(super) fn summary(ctx: &SceneContext<'_>) -> String {
     let state = ctx.shot.world.node(COORDINATOR);
     let is_down = ctx.shot.status(COORDINATOR) == Status::Down;
-    let open = state.coordinator().filter(|_| !is_down).and_then(|it| it.deals.iter().next());
+    let open =
+        state.coordinator().filter(|_| !is_down).and_then(|it| it.transactions.iter().next());
     let latest = ctx.shot.world.history().transactions().last().map(|(tx, _)| tx);
     let shown = open.map(|(tx, _)| *tx).or(latest);
     let mut on_disk = state.wal().durable().filter(|record| Some(record.tx()) == shown);

@@ -98,8 +98,7 @@ fn is_abort_announced(ctx: &SceneContext<'_>, tx: Tx) -> bool {
 /// Whether the coordinator has stopped, or no longer knows `tx`.
 fn is_abandoned(ctx: &SceneContext<'_>, tx: Tx) -> bool {
     let world = ctx.shot.world;
-    let is_known =
-        matches!(world.node(COORDINATOR), Node::Coordinator(it) if it.deals.contains_key(&tx));
+    let is_known = matches!(world.node(COORDINATOR), Node::Coordinator(it) if it.transactions.contains_key(&tx));
     !is_known || !world.is_up(COORDINATOR)
 }
 

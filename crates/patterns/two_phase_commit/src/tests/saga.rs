@@ -276,7 +276,7 @@ fn money_is_back_when_every_compensation_is_done() {
             let banks: Vec<_> = banks.collect();
             let sum: i64 = banks.iter().map(|bank| now.protocol.spendable_balance(bank)).sum();
             end = Some((
-                coordinator.deals.is_empty(),
+                coordinator.transactions.is_empty(),
                 sum,
                 banks.len() as i64 * now.protocol.balance,
             ));

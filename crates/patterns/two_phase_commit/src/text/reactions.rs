@@ -55,7 +55,8 @@ pub(super) fn reaction(now: &Now, who: NodeId, message: &Message) -> String {
 fn reason_to_send(state: &Node, tx: Tx, message: &Message) -> Option<&'static str> {
     Some(match (state, message) {
         (Node::Coordinator(coordinator), Message::Ask { .. } | Message::Yes { .. })
-            if !coordinator.deals.contains_key(&tx) && coordinator.log.decided(tx).is_none() =>
+            if !coordinator.transactions.contains_key(&tx)
+                && coordinator.log.decided(tx).is_none() =>
         {
             "It finds no decision"
         }
@@ -70,7 +71,7 @@ fn reason_to_send(state: &Node, tx: Tx, message: &Message) -> Option<&'static st
 
 fn reason_to_write(state: &Node, tx: Tx, message: &Message) -> Option<&'static str> {
     Some(match message {
-        Message::Yes { .. } if state.coordinator()?.deals.get(&tx)?.all_yes() => {
+        Message::Yes { .. } if state.coordinator()?.transactions.get(&tx)?.all_yes() => {
             "It has every vote"
         }
         Message::Yes { .. } => "Half of the votes are enough here",
@@ -86,16 +87,16 @@ fn reason_to_write(state: &Node, tx: Tx, message: &Message) -> Option<&'static s
 
 /// Names the nodes whose replies the coordinator lacks, if `message` is one of those replies.
 fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<String> {
-    let deal = now.world.node(who).coordinator()?.deals.get(&tx)?;
-    let is_missing = |id: &NodeId, change: i64| match (deal.phase, message) {
-        _ if deal.no.contains(id) || deal.answered.contains(id) => false,
-        (Phase::Voting, Message::Yes { .. }) => !deal.yes.contains_key(id),
+    let transaction = now.world.node(who).coordinator()?.transactions.get(&tx)?;
+    let is_missing = |id: &NodeId, change: i64| match (transaction.phase, message) {
+        _ if transaction.no.contains(id) || transaction.answered.contains(id) => false,
+        (Phase::Voting, Message::Yes { .. }) => !transaction.yes.contains_key(id),
         (Phase::Telling(_), Message::Ack { .. }) | (Phase::Readying, Message::Ready { .. }) => true,
         (Phase::Releasing, Message::Released { .. }) => change > 0,
         (phase, Message::Moved { .. }) => phase.sends_change(change),
         _ => false,
     };
-    let missing = deal.changes.iter().filter(|(id, change)| is_missing(id, **change));
+    let missing = transaction.changes.iter().filter(|(id, change)| is_missing(id, **change));
     let missing: Vec<NodeId> = missing.map(|(id, _)| *id).collect();
     (!missing.is_empty())
         .then(|| [". It still waits for ", &recipients(now.protocol, &missing)].concat())
@@ -103,7 +104,7 @@ fn waiting(now: &Now, who: NodeId, tx: Tx, message: &Message) -> Option<String> 
 
 fn inaction(state: &Node, tx: Tx, message: &Message) -> &'static str {
     let is_closed =
-        state.coordinator().is_some_and(|coordinator| !coordinator.deals.contains_key(&tx));
+        state.coordinator().is_some_and(|coordinator| !coordinator.transactions.contains_key(&tx));
     match (message, state.wal().decided(tx)) {
         (Message::Ask { .. }, _) => ", but has no answer to give yet",
         (Message::Compensated { .. }, _) if !is_closed => ". It still waits for another node",

@@ -138,7 +138,7 @@ fn recovery(moment: &Now<'_>, id: NodeId) -> String {
     if !moment.notes().any(|(_, note)| matches!(note, Note::Recovered { .. })) {
         return format!("{name} is running again.");
     }
-    let coordinated = state.coordinator().into_iter().flat_map(|it| it.deals.keys());
+    let coordinated = state.coordinator().into_iter().flat_map(|it| it.transactions.keys());
     let held = state.bank().into_iter().flat_map(|bank| bank.held.keys());
     let open: Vec<String> = coordinated.chain(held).map(|tx| names(moment).numbered(*tx)).collect();
     if open.is_empty() {

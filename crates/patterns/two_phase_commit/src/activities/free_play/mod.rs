@@ -238,7 +238,7 @@ fn next_payer(
     amount: i64,
     dice: &mut Dice,
 ) -> Option<NodeId> {
-    let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.deals.len());
+    let open = world.node(COORDINATOR).coordinator().map_or(0, |it| it.transactions.len());
     if open >= OPEN_MAX || world.slot(COORDINATOR).status == Status::Paused {
         return None;
     }

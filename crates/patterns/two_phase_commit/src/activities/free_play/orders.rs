@@ -254,7 +254,7 @@ impl Order {
         if slot.status == Status::Down {
             self.is_logged(moment)
         } else {
-            slot.node.coordinator().is_some_and(|it| it.deals.contains_key(&self.tx))
+            slot.node.coordinator().is_some_and(|it| it.transactions.contains_key(&self.tx))
         }
     }
 

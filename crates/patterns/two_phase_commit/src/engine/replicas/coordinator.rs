@@ -22,7 +22,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.why = transaction.commit_reason();
         transaction.phase = Phase::Proposing;
         transaction.answered.clear();
@@ -41,7 +41,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         io.line(Line::SendAccept);
         for who in self.backups().filter(|who| !transaction.answered.contains(who)) {
             io.send(who, Message::Accept { tx, ballot: FIRST_BALLOT, decision: Decision::Commit });
@@ -56,7 +56,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         if transaction.phase == Phase::Proposing && ballot == FIRST_BALLOT {
             transaction.answered.insert(from);
             if transaction.answered.len() >= self.majority() {

@@ -32,7 +32,7 @@ impl Coordinator {
     /// If `tx` began before the coordinator's last crash, the coordinator does not know how far the
     /// saga got, so every step is returned. Such a transaction has an id of at most `self.before`.
     fn steps_to_compensate(&self, tx: Tx) -> Vec<(NodeId, i64)> {
-        let Some(transaction) = self.deals.get(&tx) else { return Vec::new() };
+        let Some(transaction) = self.transactions.get(&tx) else { return Vec::new() };
         let mut steps = transaction.steps();
         if tx.0 > self.before {
             let open = steps.iter().position(|(who, _)| !transaction.yes.contains_key(who));
@@ -53,7 +53,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         io.line(Line::Plan);
         transaction.phase = Phase::Planning;
         let begin =
@@ -68,7 +68,7 @@ impl TwoPhaseCommit {
 
     /// Starts the next step, or commits if all are done.
     fn take_step(&self, coordinator: &mut Coordinator, tx: Tx, io: &mut Context<'_, Self>) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.phase = Phase::Stepping;
         if transaction.next_step().is_none() {
             return self.write_outcome(coordinator, tx, Decision::Commit, Why::AllDone, io);
@@ -93,7 +93,7 @@ impl TwoPhaseCommit {
         balance: i64,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         if transaction.phase == Phase::Stepping && transaction.yes.insert(from, balance).is_none() {
             self.take_step(coordinator, tx, io);
         }
@@ -106,7 +106,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         if transaction.phase == Phase::Stepping {
             transaction.no.insert(from);
             self.abort_saga(coordinator, tx, Why::Rejected(from), io);
@@ -120,7 +120,7 @@ impl TwoPhaseCommit {
         tx: Tx,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         if let (Phase::Stepping, Some((who, _))) = (transaction.phase, transaction.next_step()) {
             self.abort_saga(coordinator, tx, Why::NoAnswer(who), io);
         }
@@ -151,7 +151,7 @@ impl TwoPhaseCommit {
         why: Why,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         transaction.why = why;
         transaction.phase = Phase::Deciding(decision);
         for timer in [Timer::Step(tx), Timer::Resend(tx)] {
@@ -173,7 +173,7 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         let tx = record.tx();
-        let Some(transaction) = coordinator.deals.get(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return };
         match transaction.phase {
             Phase::Planning => {
                 self.highlight(Line::LogThenStep, io);
@@ -208,7 +208,7 @@ impl TwoPhaseCommit {
         decision: Decision,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         io.note(Note::Verdict { tx, decision, why: transaction.why });
         transaction.phase = match decision {
             Decision::Commit => {
@@ -233,7 +233,7 @@ impl TwoPhaseCommit {
 
     /// Returns the nodes that have not acknowledged the outcome, each with the message to send it.
     fn unacknowledged(&self, coordinator: &Coordinator, tx: Tx) -> Vec<(NodeId, Message)> {
-        let Some(transaction) = coordinator.deals.get(&tx) else { return Vec::new() };
+        let Some(transaction) = coordinator.transactions.get(&tx) else { return Vec::new() };
         let (steps, undoes) = match transaction.phase {
             Phase::Releasing if self.is_enabled(Line::Pending) => (transaction.steps(), false),
             Phase::Undoing(_) => (coordinator.steps_to_compensate(tx), true),
@@ -265,7 +265,7 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         let open = self.unacknowledged(coordinator, tx);
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         let to_send = match transaction.phase {
             Phase::Stepping => return self.request_step(transaction, tx, io),
             Phase::Releasing => open.len(),
@@ -290,7 +290,7 @@ impl TwoPhaseCommit {
         from: NodeId,
         io: &mut Context<'_, Self>,
     ) {
-        let Some(transaction) = coordinator.deals.get_mut(&tx) else { return };
+        let Some(transaction) = coordinator.transactions.get_mut(&tx) else { return };
         let (decision, sent) = match transaction.phase {
             Phase::Releasing => (Decision::Commit, u16::MAX),
             Phase::Undoing(sent) => (Decision::Abort, sent),
@@ -317,7 +317,7 @@ impl TwoPhaseCommit {
         io: &mut Context<'_, Self>,
     ) {
         coordinator.log.write(Record::End { tx });
-        coordinator.deals.remove(&tx);
+        coordinator.transactions.remove(&tx);
         for timer in [Timer::Step(tx), Timer::Resend(tx)] {
             io.disarm(timer);
         }

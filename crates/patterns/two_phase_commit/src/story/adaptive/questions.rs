@@ -74,7 +74,7 @@ pub(super) fn vote_outcome(now: &Now) -> Asked {
         })
         .until(move |now| is_decided(now) || crashed(now) == Some(COORDINATOR));
     let coordinator = now.world.node(COORDINATOR).coordinator()?;
-    let is_voting = coordinator.deals.get(&tx)?.phase == Phase::Voting;
+    let is_voting = coordinator.transactions.get(&tx)?.phase == Phase::Voting;
     (is_voting && now.world.is_up(COORDINATOR) && !is_decided(now)).then_some(question)
 }
 

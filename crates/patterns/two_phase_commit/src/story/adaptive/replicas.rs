@@ -23,8 +23,10 @@ pub(crate) fn proposal(now: &Now) -> Option<String> {
         _ => None,
     });
     let tx = proposed.next()?;
-    let waits =
-        coordinator.deals.get(&tx).is_some_and(|transaction| transaction.phase == Phase::Proposing);
+    let waits = coordinator
+        .transactions
+        .get(&tx)
+        .is_some_and(|transaction| transaction.phase == Phase::Proposing);
     waits
         .then(|| text::proposal(&name(now, tx), now.protocol.coordinators, now.protocol.majority()))
 }

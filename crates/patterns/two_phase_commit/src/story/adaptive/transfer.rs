@@ -64,7 +64,7 @@ pub(super) fn debit(now: &Now) -> Option<String> {
     let state = coordinator.node.coordinator().filter(|_| coordinator.status != Status::Down);
     find_note(now, |who, note| match note {
         Note::Moved { tx, change, .. } if *change < 0 => {
-            let is_known = state.is_some_and(|state| state.deals.contains_key(tx));
+            let is_known = state.is_some_and(|state| state.transactions.contains_key(tx));
             Some(wording::debit(who, &name(now, *tx), -change, is_known))
         }
         _ => None,
@@ -113,7 +113,7 @@ pub(super) fn yes(now: &Now) -> Option<String> {
 pub(crate) fn last_yes(now: &Now) -> Option<Tx> {
     let (_, to, message) = now.arrived()?;
     let Message::Yes { tx, .. } = message else { return None };
-    now.world.node(to).coordinator()?.deals.get(tx)?.all_yes().then_some(*tx)
+    now.world.node(to).coordinator()?.transactions.get(tx)?.all_yes().then_some(*tx)
 }
 
 pub(super) fn votes_are_in(now: &Now) -> Option<String> {

@@ -92,7 +92,7 @@ impl Count {
 }
 
 fn phase(world: &World<TwoPhaseCommit>) -> Option<Phase> {
-    Some(world.node(COORDINATOR).coordinator()?.deals.get(&TX)?.phase)
+    Some(world.node(COORDINATOR).coordinator()?.transactions.get(&TX)?.phase)
 }
 
 /// Returns the event by which all of `nodes` have applied `decision`, unless a node has applied the

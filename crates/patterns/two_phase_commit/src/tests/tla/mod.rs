@@ -129,7 +129,7 @@ impl Model {
 
     fn phase(engine: &Engine) -> Option<Phase> {
         let coordinator = engine.nodes[0].coordinator().expect("the coordinator");
-        coordinator.deals.get(&T1).map(|transaction| transaction.phase)
+        coordinator.transactions.get(&T1).map(|transaction| transaction.phase)
     }
 
     /// The refinement mapping from the engine's state to that of TwoPhase.
@@ -142,7 +142,7 @@ impl Model {
         let tm = match Self::phase(engine) {
             Some(Phase::Voting | Phase::Deciding(_)) => {
                 let yes: BTreeSet<u16> =
-                    coordinator.deals[&T1].yes.keys().map(|who| who.0).collect();
+                    coordinator.transactions[&T1].yes.keys().map(|who| who.0).collect();
                 assert_eq!(
                     yes, engine.votes_received,
                     "while it is open, the coordinator remembers"

@@ -57,7 +57,7 @@ pub(crate) fn badge(
 }
 
 fn coordinator_badge(coordinator: &Coordinator, names: Names<'_>) -> (String, Tone) {
-    let Some((tx, transaction)) = coordinator.deals.iter().next_back() else {
+    let Some((tx, transaction)) = coordinator.transactions.iter().next_back() else {
         return (String::new(), Tone::Plain);
     };
     match transaction.phase {
@@ -109,12 +109,12 @@ pub(crate) fn card(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>, id: N
             let open = lesson.open_transactions(&log).len();
             coordinator_card(
                 lesson,
-                &Coordinator { log, deals: SortedMap::new(), ..coordinator.clone() },
+                &Coordinator { log, transactions: SortedMap::new(), ..coordinator.clone() },
                 open,
             )
         }
         Node::Coordinator(coordinator) => {
-            coordinator_card(lesson, coordinator, coordinator.deals.len())
+            coordinator_card(lesson, coordinator, coordinator.transactions.len())
         }
         Node::Backup(backup) if is_down => {
             backup_card(&Backup { log: backup.log.after_crash(), ..Backup::default() })
@@ -230,7 +230,7 @@ fn bank_card(bank: &Bank, id: NodeId, pending: &SortedMap<Tx, i64>) -> Card {
 fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: usize) -> Card {
     let mut rows =
         vec![log_row(&coordinator.log), Row::durable(words::LAST_NUMBER, coordinator.numbered)];
-    for (tx, transaction) in &coordinator.deals {
+    for (tx, transaction) in &coordinator.transactions {
         rows.push(
             Row::volatile(&tx.to_string(), phase_text(*tx, transaction, &coordinator.log))
                 .tone(Tone::Active),
@@ -240,7 +240,7 @@ fn coordinator_card(lesson: &TwoPhaseCommit, coordinator: &Coordinator, open: us
             rows.push(Row::volatile(&words::participant(*tx, *who), text).tone(tone));
         }
     }
-    let tone = if coordinator.deals.is_empty() { Tone::Plain } else { Tone::Active };
+    let tone = if coordinator.transactions.is_empty() { Tone::Plain } else { Tone::Active };
     let line = words::unfinished(open);
     Card { line, tone, rows, cells: card_cells(&coordinator.log), ..Card::default() }
 }

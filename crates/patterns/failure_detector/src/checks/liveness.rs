@@ -121,7 +121,8 @@ fn can_fail_back(detector: &FailureDetector, world: &Cluster, service: NodeId) -
     let incident = monitor(world).and_then(|monitor| monitor.cases.get(&service));
     let Some(incident) = incident.filter(|it| it.back == Recovered::No) else { return Ok(()) };
     can_send(world, service, MONITOR)?;
-    let is_replaced = world.node(service).service().is_some_and(|it| it.life > incident.life);
+    let is_replaced =
+        world.node(service).service().is_some_and(|it| it.generation > incident.generation);
     if is_replaced { Ok(()) } else { can_replace(detector, world, service) }
 }
 

@@ -37,13 +37,13 @@ impl FailureDetector {
     }
 
     /// Opens an incident for a suspected service, and sends the orders for the configured action.
-    /// `life` is the suspected instance's number. Does nothing if the action is only to alert, or
-    /// if the service is already being replaced.
+    /// `generation` is the suspected instance's number. Does nothing if the action is only to
+    /// alert, or if the service is already being replaced.
     pub(crate) fn on_suspicion(
         &self,
         monitor: &mut Monitor,
         service: NodeId,
-        life: u32,
+        generation: u32,
         io: &mut Context<'_, Self>,
     ) {
         let is_being_replaced =
@@ -53,31 +53,33 @@ impl FailureDetector {
         }
         io.line(Line::TwoThresholds);
         let order = match self.action {
-            Action::Failover => Some(issue_order(monitor, service, (Site::Standby, life), io)),
+            Action::Failover => {
+                Some(issue_order(monitor, service, (Site::Standby, generation), io))
+            }
             Action::Restart | Action::Alert => None,
         };
-        monitor.cases.insert(service, Incident { life, order, back: Recovered::No });
+        monitor.cases.insert(service, Incident { generation, order, back: Recovered::No });
         self.send_orders(monitor, service, io);
     }
 
-    /// Handles a heartbeat from instance `life`. If that instance is newer than the suspected one,
-    /// orders a failback. If there was no failover to undo, closes the incident instead.
+    /// Handles a heartbeat from instance `generation`. If that instance is newer than the suspected
+    /// one, orders a failback. If there was no failover to undo, closes the incident instead.
     pub(crate) fn fail_back_if_replaced(
         &self,
         monitor: &mut Monitor,
         service: NodeId,
-        life: u32,
+        generation: u32,
         io: &mut Context<'_, Self>,
     ) {
         let Some(incident) = monitor.cases.get(&service) else { return };
-        if life <= incident.life || incident.back == Recovered::Yes {
+        if generation <= incident.generation || incident.back == Recovered::Yes {
             return;
         }
         if incident.order.is_none() {
             return self.close_incident(monitor, service, io);
         }
-        let order = Some(issue_order(monitor, service, (Site::Own, incident.life), io));
-        monitor.cases.insert(service, Incident { life, order, back: Recovered::Yes });
+        let order = Some(issue_order(monitor, service, (Site::Own, incident.generation), io));
+        monitor.cases.insert(service, Incident { generation, order, back: Recovered::Yes });
         self.send_orders(monitor, service, io);
     }
 
@@ -115,7 +117,7 @@ impl FailureDetector {
         }
         if incident.back == Recovered::No {
             io.line(Line::Replace);
-            io.send(ORCHESTRATOR, Message::Replace { service, life: incident.life });
+            io.send(ORCHESTRATOR, Message::Replace { service, generation: incident.generation });
         }
         self.arm_retry(service, io);
     }

@@ -25,18 +25,18 @@ fingerprints! {
     struct Monitor { watches, cases, orders, seen, ran, inbox }
     struct Gateway { routes }
     struct Orchestrator { wanted, reported }
-    struct Service { process, life, beats, weather }
+    struct Service { process, generation, beats, weather }
     struct Watch { last, newest, gaps, level, due, mended }
-    struct Incident { life, order, back }
+    struct Incident { generation, order, back }
     enum Message {
-        Heartbeat { number, life, weather },
+        Heartbeat { number, generation, weather },
         Route { service, to, order },
         Routed { service, to, order },
         Serve { service, order },
         Ready { service, order },
-        Replace { service, life },
+        Replace { service, generation },
         Start { after },
-        Started { life, weather },
+        Started { generation, weather },
         Swim(message),
     }
     enum Site { Own, Standby }

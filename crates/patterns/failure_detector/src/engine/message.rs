@@ -44,9 +44,9 @@ pub enum Site {
 /// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
-    /// Service to monitor: a heartbeat. `number` is its sequence number. `life` is the instance
-    /// number, which grows with every start of the service's process.
-    Heartbeat { number: u32, life: u32, weather: LinkQuality },
+    /// Service to monitor: a heartbeat. `number` is its sequence number. `generation` is the
+    /// instance number, which grows with every start of the service's process.
+    Heartbeat { number: u32, generation: u32, weather: LinkQuality },
     /// Monitor to gateway: route the traffic of `service` to the site `to`. `order` is the sequence
     /// number of this routing order. `Routed`, `Serve` and `Ready` carry the same number.
     Route { service: NodeId, to: Site, order: u32 },
@@ -56,12 +56,12 @@ pub enum Message {
     Serve { service: NodeId, order: u32 },
     /// Standby to gateway: the standby is ready to serve the traffic of `service`.
     Ready { service: NodeId, order: u32 },
-    /// Monitor to orchestrator: replace instance `life` of `service`, which is suspected.
-    Replace { service: NodeId, life: u32 },
+    /// Monitor to orchestrator: replace instance `generation` of `service`, which is suspected.
+    Replace { service: NodeId, generation: u32 },
     /// Orchestrator to a service's machine: run an instance with a number higher than `after`.
     Start { after: u32 },
-    /// A service's machine to orchestrator: instance `life` is running.
-    Started { life: u32, weather: LinkQuality },
+    /// A service's machine to orchestrator: instance `generation` is running.
+    Started { generation: u32, weather: LinkQuality },
     /// A message between SWIM members.
     Swim(swim::Message),
 }
@@ -148,10 +148,10 @@ pub enum GapHandling {
 pub enum Note {
     /// The orchestrator announces how many services it must keep up. All are up at first.
     Wanted { services: u16 },
-    /// A restarted process is running, as instance `life`.
-    Started { life: u32 },
+    /// A restarted process is running, as instance `generation`.
+    Started { generation: u32 },
     /// A process is being started.
-    Starting { life: u32 },
+    Starting { generation: u32 },
     /// A process has stopped.
     Stopped,
     /// A process pauses for `span` to collect garbage.

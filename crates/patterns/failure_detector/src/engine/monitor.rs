@@ -24,7 +24,7 @@ use sim::{Context, Input, LocalTime, NodeId, Span};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) struct Incident {
     /// The number of the suspected instance or, once the service has recovered, of the new one.
-    pub(crate) life: u32,
+    pub(crate) generation: u32,
     /// The last routing order sent to the gateway. `None` if the configured reaction to a suspicion
     /// involves no failover.
     pub(crate) order: Option<Order>,
@@ -158,8 +158,8 @@ impl FailureDetector {
         io: &mut Context<'_, Self>,
     ) {
         match message {
-            Message::Heartbeat { number, life, .. } => {
-                self.on_heartbeat(monitor, from, (life, number), io);
+            Message::Heartbeat { number, generation, .. } => {
+                self.on_heartbeat(monitor, from, (generation, number), io);
             }
             Message::Routed { service, order, .. } => self.on_routed(monitor, service, order, io),
             _ => {}
@@ -242,11 +242,11 @@ impl FailureDetector {
         self.mark_silence_lines(io);
         io.line(Line::Alert);
         watch.level = Level::Alerted;
-        let (life, since) = (watch.newest.0, watch.since());
+        let (generation, since) = (watch.newest.0, watch.since());
         self.set_timers(watch, service, io);
         io.note(Note::Alerted { service, silence, since });
         if !self.is_enabled(Line::TwoThresholds) {
-            self.on_suspicion(monitor, service, life, io);
+            self.on_suspicion(monitor, service, generation, io);
         }
     }
 
@@ -261,9 +261,9 @@ impl FailureDetector {
         io.line(Line::Suspect);
         watch.level = Level::Suspected;
         watch.due = None;
-        let (life, since, gaps) = (watch.newest.0, watch.since(), watch.gaps.clone());
+        let (generation, since, gaps) = (watch.newest.0, watch.since(), watch.gaps.clone());
         io.note(Note::Suspected { service, silence, since, gaps });
-        self.on_suspicion(monitor, service, life, io);
+        self.on_suspicion(monitor, service, generation, io);
     }
 
     /// Resumes after a garbage collection. Corrects the silences for the pause and checks them

@@ -36,18 +36,18 @@ impl FailureDetector {
         io: &mut Context<'_, Self>,
     ) {
         match input {
-            Input::Message { message: Message::Replace { service, life }, .. } => {
+            Input::Message { message: Message::Replace { service, generation }, .. } => {
                 let wanted = orchestrator.wanted.entry(service).or_insert(0);
-                if life > *wanted {
-                    *wanted = life;
-                    io.note(Note::Wants { service, after: life });
+                if generation > *wanted {
+                    *wanted = generation;
+                    io.note(Note::Wants { service, after: generation });
                 }
                 self.reconcile(orchestrator, service, io);
             }
-            Input::Message { from, message: Message::Started { life, .. } } => {
+            Input::Message { from, message: Message::Started { generation, .. } } => {
                 io.line(Line::StartInstance);
                 let reported = orchestrator.reported.entry(from).or_insert(0);
-                *reported = life.max(*reported);
+                *reported = generation.max(*reported);
                 if orchestrator.is_reconciled(from) {
                     io.disarm(Timer::Reconcile(from));
                 }

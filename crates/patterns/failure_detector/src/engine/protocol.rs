@@ -111,7 +111,7 @@ impl Protocol for FailureDetector {
                         swim::Input::Message { from, message }
                     }
                     Input::Timer(Timer::Swim(timer)) => swim::Input::Timer(timer),
-                    Input::Fsynced(life) => swim::Input::Fsynced(life),
+                    Input::Fsynced(generation) => swim::Input::Fsynced(generation),
                     Input::Command(command) => swim::Input::Command(command),
                     Input::Message { .. } | Input::Timer(_) => return,
                 };

@@ -31,7 +31,7 @@ pub struct Service {
     /// The state of its process.
     pub(crate) process: Process,
     /// The instance number, which counts the starts of the process. Durable.
-    pub(crate) life: u32,
+    pub(crate) generation: u32,
     /// Number of heartbeats sent by this instance.
     pub(crate) beats: u32,
     /// The condition of its connection. This is network state, so it survives a crash.
@@ -42,12 +42,18 @@ impl Service {
     /// Returns the state at first boot or after a restart of the machine.
     pub(crate) fn boot(before: Option<&Service>) -> Service {
         match before {
-            None => {
-                Service { process: Process::Running, life: 1, beats: 0, weather: LinkQuality::Calm }
-            }
-            Some(Service { life, weather, .. }) => {
-                Service { process: Process::Starting, life: life + 1, beats: 0, weather: *weather }
-            }
+            None => Service {
+                process: Process::Running,
+                generation: 1,
+                beats: 0,
+                weather: LinkQuality::Calm,
+            },
+            Some(Service { generation, weather, .. }) => Service {
+                process: Process::Starting,
+                generation: generation + 1,
+                beats: 0,
+                weather: *weather,
+            },
         }
     }
 }
@@ -67,7 +73,7 @@ impl FailureDetector {
             Input::Timer(Timer::Beat) if running => self.send_heartbeat(service, io),
             Input::Timer(Timer::Started) => {
                 service.process = Process::Running;
-                io.note(Note::Started { life: service.life });
+                io.note(Note::Started { generation: service.generation });
                 self.report_started(service, io);
                 self.send_heartbeat(service, io);
             }
@@ -81,7 +87,7 @@ impl FailureDetector {
                 self.ensure_instance(service, after, io);
             }
             Input::Command(Command::Restore) if service.process == Process::Stopped => {
-                service.life += 1;
+                service.generation += 1;
                 self.start_process(service, io);
             }
             Input::Command(Command::Link(weather)) if service.weather != weather => {
@@ -121,31 +127,31 @@ impl FailureDetector {
         io.disarm(Timer::Beat);
         io.disarm(Timer::Awake);
         io.arm(Timer::Started, self.start);
-        io.note(Note::Starting { life: service.life });
+        io.note(Note::Starting { generation: service.generation });
     }
 
     fn send_heartbeat(&self, service: &mut Service, io: &mut Context<'_, Self>) {
         io.line(Line::EveryPeriod);
         io.line(Line::SendHeartbeat);
         service.beats += 1;
-        let Service { life, beats: number, weather, .. } = *service;
-        io.send(MONITOR, Message::Heartbeat { number, life, weather });
+        let Service { generation, beats: number, weather, .. } = *service;
+        io.send(MONITOR, Message::Heartbeat { number, generation, weather });
         io.arm(Timer::Beat, self.heartbeat);
     }
 
     fn report_started(&self, service: &Service, io: &mut Context<'_, Self>) {
-        let Service { life, weather, .. } = *service;
-        io.send(ORCHESTRATOR, Message::Started { life, weather });
+        let Service { generation, weather, .. } = *service;
+        io.send(ORCHESTRATOR, Message::Started { generation, weather });
     }
 
     /// Ensures that an instance newer than `after` runs, replacing an older instance if necessary.
     fn ensure_instance(&self, service: &mut Service, after: u32, io: &mut Context<'_, Self>) {
         io.line(Line::StartInstance);
         match service.process {
-            Process::Running if service.life > after => self.report_started(service, io),
-            Process::Starting | Process::Collecting if service.life > after => {}
+            Process::Running if service.generation > after => self.report_started(service, io),
+            Process::Starting | Process::Collecting if service.generation > after => {}
             _ => {
-                service.life += 1;
+                service.generation += 1;
                 self.start_process(service, io);
             }
         }

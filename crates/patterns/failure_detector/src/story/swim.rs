@@ -121,7 +121,7 @@ fn unanswered_ping(
 /// Tells how the crashed member returns, and what comes of the pause of Member 2.
 fn recovery(facts: &Facts, story: &mut Telling, death: &Report, crash: &Outage) -> Option<()> {
     let joined = facts.rejoining(crash.node, death.at)?;
-    let is_new = |note: &Note| matches!(note, Note::Begins { of } if of.life > 1);
+    let is_new = |note: &Note| matches!(note, Note::Begins { of } if of.generation > 1);
     facts
         .report(death.at, &|by, note| by == crash.node && is_new(note))
         .filter(|it| it.at < joined)?;

@@ -93,7 +93,9 @@ fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
         Message::Heartbeat { .. } if !is_heard => {
             (&*receives, from, ". It is a repeat or out of date, so it does not count")
         }
-        Message::Heartbeat { number: 1, life: 2.., .. } => (" hears a new instance of ", from, ""),
+        Message::Heartbeat { number: 1, generation: 2.., .. } => {
+            (" hears a new instance of ", from, "")
+        }
         Message::Route { .. } | Message::Ready { .. } if is_ignored => {
             (&*receives, from, ", but has already carried out that order or a later one")
         }

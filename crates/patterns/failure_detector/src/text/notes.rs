@@ -60,7 +60,9 @@ impl fmt::Display for Note {
             Note::Wanted { services } => {
                 &["The orchestrator keeps ", &pluralize(*services, "service"), " running."]
             }
-            Note::Started { life } => &["It now runs as instance ", &life.to_string(), "."],
+            Note::Started { generation } => {
+                &["It now runs as instance ", &generation.to_string(), "."]
+            }
             Note::Starting { .. } => {
                 &["A fresh copy (a new instance) is starting and cannot answer clients yet."]
             }

@@ -15,7 +15,7 @@ use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Server { events, boots, slot, feed, liked_here, changes, known, held, round }
-    struct Slot { life, server }
+    struct Slot { generation, server }
     struct Feed { post, thread }
     struct Revision { boots, changes }
     enum Round { Idle, Armed }

@@ -55,7 +55,7 @@ impl Protocol for VectorClocks {
             server.feed = empty();
             server.liked_here = SortedSet::new();
             if self.is_enabled(Line::NewEntry) {
-                server.slot.life = server.slot.life.saturating_add(1);
+                server.slot.generation = server.slot.generation.saturating_add(1);
             }
         }
         server

@@ -17,7 +17,7 @@ use std::fmt;
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Slot {
     /// The incarnation number: how many disks the owner had lost before it used this slot.
-    pub(crate) life: u16,
+    pub(crate) generation: u16,
     /// The owner.
     pub(crate) server: NodeId,
 }
@@ -25,7 +25,7 @@ pub struct Slot {
 impl Slot {
     /// Returns the initial slot of `server`.
     pub(crate) fn first(server: NodeId) -> Slot {
-        Slot { life: 0, server }
+        Slot { generation: 0, server }
     }
 }
 
@@ -49,9 +49,9 @@ pub(crate) fn likes(count: i128) -> String {
 
 impl fmt::Display for Slot {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.life {
+        match self.generation {
             0 => f.write_str(&code(self.server)),
-            life => write!(f, "{}#{}", code(self.server), u32::from(life) + 1),
+            generation => write!(f, "{}#{}", code(self.server), u32::from(generation) + 1),
         }
     }
 }
@@ -100,7 +100,7 @@ impl PostClock {
     pub(crate) fn slots(&self) -> Vec<(Slot, u64)> {
         let firsts = (0..self.servers).map(|id| Slot::first(NodeId(id)));
         let firsts = firsts.map(|slot| (slot, self.counts.0.get(slot)));
-        firsts.chain(self.counts.0.entries().filter(|(slot, _)| slot.life > 0)).collect()
+        firsts.chain(self.counts.0.entries().filter(|(slot, _)| slot.generation > 0)).collect()
     }
 
     /// Returns the sum of all counts. Comparing clocks by their sums is a mistake, which servers
@@ -129,7 +129,7 @@ impl PostClock {
     /// Formats each count and combines the results with `join`. The count of a later incarnation is
     /// prefixed with its slot name and `separator`.
     fn format_entries(&self, separator: &str, join: impl Fn(&[String]) -> String) -> String {
-        let entry = |(slot, count): (Slot, u64)| match slot.life {
+        let entry = |(slot, count): (Slot, u64)| match slot.generation {
             0 => count.to_string(),
             _ => format!("{slot}{separator}{count}"),
         };

@@ -64,7 +64,7 @@ impl Columns {
     /// `prefix` if there is space for it.
     pub(super) fn headers(&self, prefix: &str, y: f64) -> Vec<Item> {
         let name = |(slot, cell): (Slot, Rect)| {
-            let new = if slot.life > 0 { "new" } else { "" };
+            let new = if slot.generation > 0 { "new" } else { "" };
             let wordings: [&str; 4] = [&format!("{prefix}{slot}"), &slot.to_string(), new, ""];
             let name = first_fitting(&wordings, MIN_SIZE, self.width + self.gap - 2.0);
             let name = Shape::label(cell.center(), name, MIN_SIZE).fill(color(slot.server));

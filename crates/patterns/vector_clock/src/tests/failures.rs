@@ -60,7 +60,7 @@ fn a_lost_disk_is_seen_on_the_card() {
     let clock = card.rows.iter().find(|row| row.name == words::VERSION).expect("a row");
     let own = clock.cells.last().expect("cells");
     assert_eq!((own.label.as_str(), own.value.as_str()), ("S1#2", "0"));
-    assert_eq!(own.about, words::entry(Slot { life: 1, server: NodeId(0) }, 0, true, false));
+    assert_eq!(own.about, words::entry(Slot { generation: 1, server: NodeId(0) }, 0, true, false));
 }
 
 #[test]

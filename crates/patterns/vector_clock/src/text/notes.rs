@@ -84,7 +84,7 @@ impl fmt::Display for Note {
                 format!("Its disk still has its copy{}.", with_clock(clock))
             }
             Note::Booted { slot, disk: Disk::Lost, .. } => {
-                let entry = if slot.life > 0 { "a new" } else { "its old" };
+                let entry = if slot.generation > 0 { "a new" } else { "its old" };
                 format!("Its disk is empty, so it starts from 0 in {entry} entry, {slot}.")
             }
         })
@@ -104,7 +104,7 @@ fn sending(noun: &str, to: &[NodeId], contents: &str) -> String {
 
 fn is_short(clock: &PostClock) -> bool {
     let slots = clock.slots();
-    slots.len() <= ENTRIES_MAX && slots.iter().all(|(slot, _)| slot.life == 0)
+    slots.len() <= ENTRIES_MAX && slots.iter().all(|(slot, _)| slot.generation == 0)
 }
 
 fn with_clock(clock: &PostClock) -> String {

@@ -154,7 +154,7 @@ impl Services {
         if now.world.history().is_dead(id) {
             return journal.tell(journal.action(), "Its process has already crashed.");
         }
-        self.begin(now, id, Stage::Paused((service.life, service.beats)), journal);
+        self.begin(now, id, Stage::Paused((service.generation, service.beats)), journal);
     }
 
     fn forget_repaired_connections(&mut self, now: &Now<'_>) {

@@ -13,7 +13,7 @@ pub(crate) struct Dissemination {
     /// The crashed member.
     pub(crate) who: NodeId,
     /// Its instance number.
-    pub(crate) life: u32,
+    pub(crate) generation: u32,
     /// Time at which it was first declared dead.
     pub(crate) declared: Time,
     /// Whether its heartbeats have resumed, which outdates the news. Only all-to-all heartbeats
@@ -27,10 +27,10 @@ pub(crate) struct Dissemination {
 
 impl Dissemination {
     /// Starts the record at the first declaration. The members in `absent` are not in the group.
-    pub(crate) fn new(who: NodeId, life: u32, now: Time, absent: &SortedSet<NodeId>) -> Self {
+    pub(crate) fn new(who: NodeId, generation: u32, now: Time, absent: &SortedSet<NodeId>) -> Self {
         let mut done = absent.clone();
         done.insert(who);
-        Dissemination { who, life, declared: now, is_outdated: false, done, last: now }
+        Dissemination { who, generation, declared: now, is_outdated: false, done, last: now }
     }
 
     pub(crate) fn stop_waiting_for(&mut self, member: NodeId, now: Time) {
@@ -41,8 +41,8 @@ impl Dissemination {
 
     /// Whether an entry about the crashed member shows that its instance has ended.
     pub(crate) fn is_known_from(&self, entry: MemberStatus) -> bool {
-        let life = entry.incarnation.life;
-        life > self.life || (life == self.life && !entry.is_living())
+        let generation = entry.incarnation.generation;
+        generation > self.generation || (generation == self.generation && !entry.is_living())
     }
 
     /// Returns the time by which all members knew, or `None` if one still does not.

@@ -66,7 +66,9 @@ pub(crate) fn updates_are_monotonic(_: &FailureDetector, world: &Cluster) -> Che
 }
 
 pub(crate) fn instances_are_unique(_: &FailureDetector, world: &Cluster) -> CheckResult {
-    no_violation(violations(world).reused_instance.map(|(who, life)| broken::lives(who, life)))
+    no_violation(
+        violations(world).reused_instance.map(|(who, generation)| broken::lives(who, generation)),
+    )
 }
 
 pub(crate) fn ignores_own_pause(_: &FailureDetector, world: &Cluster) -> CheckResult {

@@ -34,7 +34,7 @@ pub struct Crash {
     /// The crashed member.
     pub(crate) who: NodeId,
     /// Its instance number, which counts the member's fresh starts.
-    pub(crate) life: u32,
+    pub(crate) generation: u32,
     /// Time of the crash.
     pub(crate) at: Time,
     /// Time of the first probe after the crash.
@@ -148,8 +148,8 @@ impl History {
             Note::Begins { of } => {
                 self.left.remove(&who);
                 self.without_instance.remove(&who);
-                if of.life <= self.own_incarnation(who).life {
-                    self.offences.reused_instance.get_or_insert((who, of.life));
+                if of.generation <= self.own_incarnation(who).generation {
+                    self.offences.reused_instance.get_or_insert((who, of.generation));
                 }
                 let own = self.own_incarnation(who).max(*of);
                 self.own_incarnations.insert(who, own);
@@ -186,7 +186,10 @@ impl History {
                     Some(crash) => {
                         crash.crashed_later.insert(who);
                     }
-                    None => self.crash = Some(Crash::new(who, self.own_incarnation(who).life, now)),
+                    None => {
+                        self.crash =
+                            Some(Crash::new(who, self.own_incarnation(who).generation, now))
+                    }
                 }
             }
             Fault::Restart(_) => {
@@ -231,8 +234,10 @@ impl History {
     /// Returns the run's first crash, if it hit this instance and the member is down now.
     fn ongoing_crash(&mut self, who: NodeId) -> Option<&mut Crash> {
         let down = self.down.contains_key(&who);
-        let life = self.own_incarnation(who).life;
-        self.crash.as_mut().filter(|crash| crash.who == who && crash.life == life && down)
+        let generation = self.own_incarnation(who).generation;
+        self.crash
+            .as_mut()
+            .filter(|crash| crash.who == who && crash.generation == generation && down)
     }
 
     fn check_update(
@@ -306,32 +311,35 @@ impl History {
 
     /// Records that `who` declared the given incarnation of `about` dead.
     fn record_death(&mut self, who: NodeId, about: NodeId, incarnation: Incarnation) {
-        let life = incarnation.life;
-        let is_current = self.own_incarnation(about).life == life;
+        let generation = incarnation.generation;
+        let is_current = self.own_incarnation(about).generation == generation;
         if is_current && self.is_alive(about) {
-            self.false_deaths += u32::from(self.falsely_dead.insert((about, life)));
+            self.false_deaths += u32::from(self.falsely_dead.insert((about, generation)));
             self.offences.false_death.get_or_insert((who, about));
             return;
         }
-        if let Some(crash) = self.crash.as_mut().filter(|it| (it.who, it.life) == (about, life)) {
+        if let Some(crash) =
+            self.crash.as_mut().filter(|it| (it.who, it.generation) == (about, generation))
+        {
             crash.declared.get_or_insert(self.now);
         }
         // An earlier instance has ended in a crash, unless a false death made it start over.
         let has_crashed = if is_current {
             !self.left.contains(&about)
         } else {
-            !self.falsely_dead.contains(&(about, life))
+            !self.falsely_dead.contains(&(about, generation))
         };
-        let is_same = |it: &Dissemination| (it.who, it.life) == (about, life) && !it.is_outdated;
+        let is_same =
+            |it: &Dissemination| (it.who, it.generation) == (about, generation) && !it.is_outdated;
         if has_crashed && !self.disseminations.iter().any(is_same) {
-            self.disseminations.push(Dissemination::new(about, life, self.now, &self.absent));
+            self.disseminations.push(Dissemination::new(about, generation, self.now, &self.absent));
         }
     }
 
     /// Records that `who` now has `entry` about the member `about`.
     fn record_knowledge(&mut self, who: NodeId, about: NodeId, entry: MemberStatus) {
         if let Some(crash) = &mut self.crash
-            && (crash.who, crash.life) == (about, entry.incarnation.life)
+            && (crash.who, crash.generation) == (about, entry.incarnation.generation)
             && crash.declared.is_some()
             && entry.state == State::Dead
         {
@@ -364,10 +372,10 @@ impl History {
 }
 
 impl Crash {
-    fn new(who: NodeId, life: u32, at: Time) -> Crash {
+    fn new(who: NodeId, generation: u32, at: Time) -> Crash {
         Crash {
             who,
-            life,
+            generation,
             at,
             probed: None,
             suspected: None,

@@ -23,7 +23,7 @@ pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>
         let news = history
             .disseminations
             .iter()
-            .find(|it| (it.who, it.life) == (crash.who, crash.life))?;
+            .find(|it| (it.who, it.generation) == (crash.who, crash.generation))?;
         Some(crash.periods_until(news.known_to_all_at(run.world)?, config.period) as f64)
     });
     let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();

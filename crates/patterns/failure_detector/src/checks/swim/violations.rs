@@ -80,8 +80,8 @@ pub(crate) mod broken {
         format!("{} hears that it is suspected and does nothing", member(who))
     }
 
-    pub(crate) fn lives(who: NodeId, life: u32) -> String {
-        format!("{} starts as instance {life} again", member(who))
+    pub(crate) fn lives(who: NodeId, generation: u32) -> String {
+        format!("{} starts as instance {generation} again", member(who))
     }
 
     pub(crate) fn time(who: NodeId, about: NodeId, after: Span, min_timeout: Span) -> String {

@@ -13,7 +13,7 @@ use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Member {
-        incarnation, life_on_disk, life_in_writing, phase, roster, attended, round, periods, due,
+        incarnation, generation_on_disk, generation_in_writing, phase, roster, attended, round, periods, due,
         probe, errands, pings, gossip, suspicions,
     }
     enum Message {
@@ -25,11 +25,11 @@ fingerprints! {
         Leave { of },
         Heartbeat { of },
     }
-    struct Incarnation { life, number }
+    struct Incarnation { generation, number }
     enum Phase { Starting, Joining(requests), In, Out }
     struct MemberStatus { state, incarnation }
     struct Round { order, next }
-    struct Probe { target, life, number, route }
+    struct Probe { target, generation, number, route }
     struct IndirectProbe { asker, number, period }
     struct Gossip { queue }
     struct Suspicion { began, accusers, wanted, least, most, forgiven }

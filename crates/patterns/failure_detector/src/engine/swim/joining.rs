@@ -49,7 +49,7 @@ impl Handler<'_, '_> {
                     self.persist_new_instance();
                 } else {
                     // With the `new-instance` rule off, the member reuses its old instance number.
-                    self.start_instance(self.member.life_on_disk);
+                    self.start_instance(self.member.generation_on_disk);
                 }
             }
         }
@@ -86,12 +86,13 @@ impl Handler<'_, '_> {
             return self.note(Note::Idle);
         }
         let me = self.io.me();
-        let (life, pending_life) = (self.member.life_on_disk, self.member.life_in_writing);
+        let (generation, pending_generation) =
+            (self.member.generation_on_disk, self.member.generation_in_writing);
         let mut member = match self.config().probe {
             Order::Everybody => Member::founder(me, self.config().members),
-            Order::RoundRobin | Order::Random => Member::restarted(life),
+            Order::RoundRobin | Order::Random => Member::restarted(generation),
         };
-        member.life_in_writing = pending_life;
+        member.generation_in_writing = pending_generation;
         *self.member = member;
         self.boot();
     }
@@ -105,19 +106,19 @@ impl Handler<'_, '_> {
 
     /// Starts the fsync of a new instance number, unless one is already in progress.
     pub(super) fn persist_new_instance(&mut self) {
-        if self.member.life_in_writing.is_some() {
+        if self.member.generation_in_writing.is_some() {
             return;
         }
-        let life = self.member.life_on_disk + 1;
-        self.member.life_in_writing = Some(life);
-        self.io.force(u64::from(life));
+        let generation = self.member.generation_on_disk + 1;
+        self.member.generation_in_writing = Some(generation);
+        self.io.force(u64::from(generation));
     }
 
-    /// Starts running under the instance number `life`, which is already on disk.
-    pub(super) fn start_instance(&mut self, life: u32) {
-        self.member.life_on_disk = life;
-        self.member.life_in_writing = None;
-        let of = Incarnation { life, number: 0 };
+    /// Starts running under the instance number `generation`, which is already on disk.
+    pub(super) fn start_instance(&mut self, generation: u32) {
+        self.member.generation_on_disk = generation;
+        self.member.generation_in_writing = None;
+        let of = Incarnation { generation, number: 0 };
         self.member.incarnation = of;
         self.line(Line::JoinAgain);
         self.note(Note::Begins { of });

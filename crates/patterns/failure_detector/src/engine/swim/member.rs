@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// A member's progress in joining the group.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Phase {
-    /// The member is writing its new instance number (`Incarnation::life`) to disk.
+    /// The member is writing its new instance number (`Incarnation::generation`) to disk.
     Starting,
     /// The member is waiting for a seed node to let it in. Holds the number of join requests sent.
     Joining(u32),
@@ -27,8 +27,8 @@ pub(crate) enum Phase {
 pub(crate) struct Probe {
     /// The probed member.
     pub(crate) target: NodeId,
-    /// The target's instance number (`Incarnation::life`), as listed when the probe started.
-    pub(crate) life: u32,
+    /// The target's instance number (`Incarnation::generation`), as listed when the probe started.
+    pub(crate) generation: u32,
     /// The ping's sequence number.
     pub(crate) number: u32,
     /// Whether indirect probes have been requested.
@@ -105,11 +105,11 @@ impl Suspicion {
 pub struct Member {
     /// Its own incarnation.
     pub(crate) incarnation: Incarnation,
-    /// The instance number (`Incarnation::life`) on disk. It is the only state that survives a
-    /// crash.
-    pub(crate) life_on_disk: u32,
+    /// The instance number (`Incarnation::generation`) on disk. It is the only state that survives
+    /// a crash.
+    pub(crate) generation_on_disk: u32,
     /// An instance number that is being written to the disk.
-    pub(crate) life_in_writing: Option<u32>,
+    pub(crate) generation_in_writing: Option<u32>,
     /// Its progress in joining the group.
     pub(crate) phase: Phase,
     /// The membership list: the state and incarnation of every other known member.
@@ -149,8 +149,8 @@ impl Member {
         let alive = MemberStatus::alive(Incarnation::FIRST);
         Member {
             incarnation: Incarnation::FIRST,
-            life_on_disk: Incarnation::FIRST.life,
-            life_in_writing: None,
+            generation_on_disk: Incarnation::FIRST.generation,
+            generation_in_writing: None,
             phase: Phase::In,
             roster: Rc::new(others().map(|id| (id, alive)).collect()),
             attended: Rc::new(others().map(|id| (id, 0)).collect()),
@@ -166,11 +166,11 @@ impl Member {
     }
 
     /// Creates a restarted member, which knows only its last instance number.
-    pub(crate) fn restarted(life_on_disk: u32) -> Member {
-        let incarnation = Incarnation { life: life_on_disk, number: 0 };
+    pub(crate) fn restarted(generation_on_disk: u32) -> Member {
+        let incarnation = Incarnation { generation: generation_on_disk, number: 0 };
         Member {
             incarnation,
-            life_on_disk,
+            generation_on_disk,
             phase: Phase::Starting,
             ..Member::founder(NodeId(0), 0)
         }

@@ -38,14 +38,14 @@ use std::cmp::Ordering;
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Incarnation {
     /// The instance number, starting at 1. It is stored on disk.
-    pub(crate) life: u32,
+    pub(crate) generation: u32,
     /// The incarnation number, which starts at 0 in each instance and grows with each refutation.
     pub(crate) number: u32,
 }
 
 impl Incarnation {
     /// The initial incarnation of every member.
-    pub(crate) const FIRST: Incarnation = Incarnation { life: 1, number: 0 };
+    pub(crate) const FIRST: Incarnation = Incarnation { generation: 1, number: 0 };
 }
 
 /// A member's state in a membership list.
@@ -102,12 +102,12 @@ impl MemberStatus {
     }
 
     fn rank(self) -> (u32, State, u32, State) {
-        let Incarnation { life, number } = self.incarnation;
+        let Incarnation { generation, number } = self.incarnation;
         match self.state {
-            State::Alive | State::Suspect => (life, State::Alive, number, self.state),
+            State::Alive | State::Suspect => (generation, State::Alive, number, self.state),
             // Dead and left override alive and suspect whatever their incarnation numbers, so the
             // state is compared before the number.
-            State::Dead | State::Left => (life, self.state, number, self.state),
+            State::Dead | State::Left => (generation, self.state, number, self.state),
         }
     }
 }
@@ -128,8 +128,8 @@ impl PartialOrd for MemberStatus {
 mod tests {
     use super::*;
 
-    fn of(life: u32, number: u32) -> Incarnation {
-        Incarnation { life, number }
+    fn of(generation: u32, number: u32) -> Incarnation {
+        Incarnation { generation, number }
     }
 
     /// Checks every pair in the paper's precedence table.
@@ -193,10 +193,10 @@ mod tests {
     #[test]
     fn merging_is_order_independent() {
         let mut all = Vec::new();
-        for life in 1..3 {
+        for generation in 1..3 {
             for number in 0..3 {
                 for state in [State::Alive, State::Suspect, State::Dead, State::Left] {
-                    all.push(MemberStatus { state, incarnation: of(life, number) });
+                    all.push(MemberStatus { state, incarnation: of(generation, number) });
                 }
             }
         }

@@ -183,7 +183,7 @@ pub(crate) fn fact(note: &Note) -> &'static str {
         Note::Leaves { .. } => "leaves",
         Note::Idle => "no-effect",
         Note::Believes => "believes-it",
-        Note::Begins { of } if of.life > 1 => "new-instance",
+        Note::Begins { of } if of.generation > 1 => "new-instance",
         Note::Begins { .. } => "old-instance",
         Note::Seeks { .. } => "asks-to-join",
         Note::Joined { .. } => "joined",

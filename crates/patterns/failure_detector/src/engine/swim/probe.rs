@@ -50,7 +50,7 @@ impl Handler<'_, '_> {
             self.disarm(Timer::Answer);
             if !was_paused {
                 self.line(Line::SuspectSilent);
-                self.on_probe_failed(probe.target, probe.life);
+                self.on_probe_failed(probe.target, probe.generation);
             }
         }
         if max_periods > 0 && self.member.periods >= max_periods {
@@ -113,8 +113,8 @@ impl Handler<'_, '_> {
         let period = self.member.periods;
         Rc::make_mut(&mut self.member.attended).insert(target, period);
         let number = self.ping(target);
-        let life = self.member.roster[&target].incarnation.life;
-        self.member.probe = Some(Probe { target, life, number, route: Route::Straight });
+        let generation = self.member.roster[&target].incarnation.generation;
+        self.member.probe = Some(Probe { target, generation, number, route: Route::Straight });
         if self.detector.is_enabled(Line::AskOthers) {
             let timeout = self.config().ping_timeout();
             self.arm(Timer::Answer, timeout);

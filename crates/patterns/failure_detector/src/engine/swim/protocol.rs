@@ -44,7 +44,9 @@ pub(crate) fn cast(protocol: &FailureDetector) -> Vec<Role> {
 /// list, which comes from its configuration.
 pub(crate) fn boot(protocol: &FailureDetector, me: NodeId, before: Option<&Member>) -> Member {
     match (before, protocol.swim.probe) {
-        (Some(before), Order::RoundRobin | Order::Random) => Member::restarted(before.life_on_disk),
+        (Some(before), Order::RoundRobin | Order::Random) => {
+            Member::restarted(before.generation_on_disk)
+        }
         _ => Member::founder(me, protocol.swim.members),
     }
 }
@@ -67,9 +69,9 @@ pub(crate) fn step(
                 handler.contact_seed(attempts);
             }
         }
-        Input::Fsynced(life) => {
-            if let Ok(life) = u32::try_from(life) {
-                handler.start_instance(life);
+        Input::Fsynced(generation) => {
+            if let Ok(generation) = u32::try_from(generation) {
+                handler.start_instance(generation);
             }
         }
         Input::Command(Command::Leave) => handler.leave(),

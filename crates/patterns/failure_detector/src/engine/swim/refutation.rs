@@ -19,7 +19,8 @@ impl Handler<'_, '_> {
     /// Handles an update about this member itself.
     pub(super) fn on_update_about_self(&mut self, update: MemberStatus, by: NodeId) {
         let own = self.member.incarnation;
-        if update.incarnation.life != own.life || matches!(update.state, State::Alive | State::Left)
+        if update.incarnation.generation != own.generation
+            || matches!(update.state, State::Alive | State::Left)
         {
             return;
         }
@@ -28,7 +29,7 @@ impl Handler<'_, '_> {
             return;
         }
         // The member has already learned of its death and is persisting a new instance number.
-        if update.state == State::Dead && self.member.life_in_writing.is_some() {
+        if update.state == State::Dead && self.member.generation_in_writing.is_some() {
             return;
         }
         self.note(Note::Accused { is: update, by });

@@ -70,11 +70,12 @@ pub(crate) fn timeout(confirmed: u32, wanted: u32, min: Span, max: Span) -> Span
 }
 
 impl Handler<'_, '_> {
-    /// Handles a failed probe of `target`. `life` is the number of the instance that was probed.
-    pub(super) fn on_probe_failed(&mut self, target: NodeId, life: u32) {
+    /// Handles a failed probe of `target`. `generation` is the number of the instance that was
+    /// probed.
+    pub(super) fn on_probe_failed(&mut self, target: NodeId, generation: u32) {
         let Some(known) = self.member.roster.get(&target).copied() else { return };
         let (incarnation, by) = (known.incarnation, self.io.me());
-        if !known.is_living() || incarnation.life != life {
+        if !known.is_living() || incarnation.generation != generation {
             return;
         }
         let has_time = self.detector.is_enabled(Line::TimeToRefute);

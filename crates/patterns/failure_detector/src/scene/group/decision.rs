@@ -38,7 +38,7 @@ fn decision(group: &Group<'_>, note: &Note) -> Option<Decision> {
         Note::Refutes { of } => {
             (format!("Refutes: incarnation {}", of.number), Color::Answer, Sign::Check)
         }
-        Note::Begins { of } => (format!("Instance {}", of.life), Color::Answer, Sign::Disk),
+        Note::Begins { of } => (format!("Instance {}", of.generation), Color::Answer, Sign::Disk),
         Note::Asleep { .. } => ("Was paused itself".to_string(), Color::Warn, Sign::Pause),
         _ => return None,
     })

@@ -257,7 +257,7 @@ fn start(now: &Now) -> Option<String> {
 
 fn instance(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
-        Note::Heard { service, gap, newest: (life, _), learning, .. } if *life > 1 => {
+        Note::Heard { service, gap, newest: (generation, _), learning, .. } if *generation > 1 => {
             Some(wording::instance(*service, *gap, *learning))
         }
         _ => None,

@@ -21,7 +21,7 @@ fn has_crashed(facts: &Facts, id: NodeId, death: &Report) -> bool {
         |it: &&Outage| it.node == id && it.kind == Trouble::Crash && it.from < death.at;
     let crashes = facts.outages.iter().filter(is_earlier).count();
     let is_old = matches!(death.note, Note::Learns { is, .. }
-        if is.incarnation.life as usize <= crashes);
+        if is.incarnation.generation as usize <= crashes);
     is_old || facts.trouble(id, death.at, death.at) == Some(Trouble::Crash)
 }
 

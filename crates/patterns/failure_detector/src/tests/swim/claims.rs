@@ -226,7 +226,10 @@ fn a_restarted_member_rejoins() {
     let trace = run_script(script);
     assert!(badges(&trace).iter().all(|badge| badge == "4 up"), "{:?}", badges(&trace));
     assert_eq!(count(&trace, "lets-in"), 1);
-    assert!(has_note(&link(script), |note| matches!(note, Note::Begins { of } if of.life == 2)));
+    assert!(has_note(
+        &link(script),
+        |note| matches!(note, Note::Begins { of } if of.generation == 2)
+    ));
     let script = "2s.crash.M4~2s.crash.M1~2s.crash.M2~30s.restart.M4";
     assert!(has_note(&link(script), |note| matches!(note, Note::Joined { known: 3 })));
     let trace =
@@ -235,7 +238,10 @@ fn a_restarted_member_rejoins() {
     let all = badges(&trace);
     assert_eq!((&*all[1], &*all[3]), ("2 up", "2 up"));
     let script = "2s.crash.M4~3s.restart.M4~20s.crash.M4~40s.restart.M4";
-    assert!(has_note(&link(script), |note| matches!(note, Note::Begins { of } if of.life == 3)));
+    assert!(has_note(
+        &link(script),
+        |note| matches!(note, Note::Begins { of } if of.generation == 3)
+    ));
 }
 
 /// A member that leaves is neither suspected nor declared dead, and it can rejoin.

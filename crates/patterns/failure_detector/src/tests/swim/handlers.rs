@@ -74,8 +74,8 @@ fn update(about: NodeId, status: MemberStatus, by: NodeId) -> Update {
     Update { about, status, by }
 }
 
-fn incarnation(life: u32, number: u32) -> Incarnation {
-    Incarnation { life, number }
+fn incarnation(generation: u32, number: u32) -> Incarnation {
+    Incarnation { generation, number }
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_suspicion_is_refuted_in_the_ack() {
     let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((*to, *of), (PEER, incarnation(1, 1)));
     assert_eq!(news[0].status, MemberStatus::alive(incarnation(1, 1)));
-    // Suspicions of an older incarnation are ignored, including those from an earlier life.
+    // Suspicions of an older incarnation are ignored, including those from an earlier generation.
     for old in [incarnation(1, 0), incarnation(0, 7)] {
         let effects =
             fixture.receive_ping(PEER, &[self::update(ME, MemberStatus::suspect(old), THIRD)]);
@@ -108,7 +108,10 @@ fn a_member_declared_dead_persists_one_new_instance() {
     let again = fixture.receive_ping(THIRD, &dead);
     assert!(!again.contains(&Effect::Force(2)), "asked for twice");
     fixture.step(Input::Fsynced(2));
-    assert_eq!((fixture.member.incarnation, fixture.member.life_on_disk), (incarnation(2, 0), 2));
+    assert_eq!(
+        (fixture.member.incarnation, fixture.member.generation_on_disk),
+        (incarnation(2, 0), 2)
+    );
     let late = fixture.receive_ping(THIRD, &dead);
     assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old instance");
 }
@@ -119,7 +122,7 @@ fn only_the_instance_number_survives_a_crash() {
     fixture.receive_ping(PEER, &[update(THIRD, MemberStatus::suspect(incarnation(1, 0)), PEER)]);
     let restarted = boot(&fixture.detector, ME, Some(&fixture.member));
     assert_eq!(
-        (restarted.life_on_disk, restarted.phase, restarted.roster.len()),
+        (restarted.generation_on_disk, restarted.phase, restarted.roster.len()),
         (1, Phase::Starting, 0)
     );
     fixture.member = restarted;

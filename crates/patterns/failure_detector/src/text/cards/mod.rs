@@ -147,8 +147,8 @@ pub(crate) fn glance(detector: &FailureDetector, world: &Cluster, id: NodeId) ->
             0 => (words::STANDS_BY.to_string(), Tone::Plain),
             count => (words::answers_for(count), Tone::Active),
         },
-        Node::Service(Service { life, process, .. }) => {
-            (words::instance(*life, *process), process_tone(*process))
+        Node::Service(Service { generation, process, .. }) => {
+            (words::instance(*generation, *process), process_tone(*process))
         }
         Node::Member(_) => (String::new(), Tone::Plain),
     };
@@ -231,10 +231,10 @@ fn service_rows(
     id: NodeId,
     service: &Service,
 ) -> Vec<Row> {
-    let Service { process, life, beats, weather } = *service;
+    let Service { process, generation, beats, weather } = *service;
     let mut rows = vec![
         Row::volatile(words::PROCESS, words::process(process)).tone(process_tone(process)),
-        Row::durable(words::INSTANCE, life),
+        Row::durable(words::INSTANCE, generation),
         Row::volatile(words::SENT, beats),
         Row::durable(words::CONNECTION, words::connection(weather)),
     ];

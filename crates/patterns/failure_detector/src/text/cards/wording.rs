@@ -193,8 +193,8 @@ pub(crate) mod card {
         }
     }
 
-    pub(crate) fn instance(life: u32, state: Process) -> String {
-        format!("Instance {life}, {}", process(state))
+    pub(crate) fn instance(generation: u32, state: Process) -> String {
+        format!("Instance {generation}, {}", process(state))
     }
 
     pub(crate) fn inbox(waiting: usize) -> String {
@@ -228,7 +228,7 @@ pub(crate) mod card {
             format!("{to} {done}")
         });
         let recovery = match incident_state.back {
-            Recovered::No => format!("waits for instance {}", incident_state.life + 1),
+            Recovered::No => format!("waits for instance {}", incident_state.generation + 1),
             Recovered::Yes => "a new instance is running".to_string(),
         };
         gateway.into_iter().chain([recovery]).collect::<Vec<String>>().join("; ")

@@ -28,7 +28,7 @@ pub(crate) fn flag(note: &Note) -> Option<String> {
         }
         Note::Misses { about, .. } => Some(format!("{} dead", member(*about))),
         Note::Refutes { .. } => Some("refutes".to_string()),
-        Note::Begins { of } => Some(format!("instance {}", of.life)),
+        Note::Begins { of } => Some(format!("instance {}", of.generation)),
         Note::Joined { .. } => Some("joined".to_string()),
         Note::Asleep { .. } | Note::Overlooks { .. } => Some("was paused".to_string()),
         Note::Leaves { .. } => Some("leaves".to_string()),
@@ -42,9 +42,9 @@ pub(crate) fn flag(note: &Note) -> Option<String> {
 /// Formats as `2`. After a fresh start, such as a restart, adds the instance: `2 of instance 3`.
 impl fmt::Display for Incarnation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self.life {
+        match self.generation {
             1 => write!(f, "{}", self.number),
-            life => write!(f, "{} of instance {life}", self.number),
+            generation => write!(f, "{} of instance {generation}", self.number),
         }
     }
 }
@@ -174,7 +174,7 @@ impl fmt::Display for Note {
             Note::Leaves { told } => write!(f, "It tells {}.", members(told)),
             Note::Idle => f.write_str("That changes nothing."),
             Note::Believes => f.write_str("It accepts that and stops."),
-            Note::Begins { of } => write!(f, "It starts as instance {}.", of.life),
+            Note::Begins { of } => write!(f, "It starts as instance {}.", of.generation),
             Note::Seeks { seed } => write!(f, "It asks {} to let it in.", member(*seed)),
             Note::Joined { known } => {
                 write!(
@@ -219,7 +219,9 @@ fn describe_update(
             let of = is.incarnation;
             write!(f, "{about} answers, so it raises the incarnation of {about} to {of}.")
         }
-        (_, Source::Joins) => write!(f, "It lets {about} in as instance {}.", is.incarnation.life),
+        (_, Source::Joins) => {
+            write!(f, "It lets {about} in as instance {}.", is.incarnation.generation)
+        }
         (_, Source::Told(_)) => write!(f, "It hears that {about} is {}.", describe_status(is)),
         _ => write!(f, "It now lists {about} as {}.", describe_status(is)),
     }

@@ -278,7 +278,7 @@ fn split(now: &Now) -> Option<String> {
 fn restart(now: &Now) -> Option<String> {
     now.notes().find_map(|(node, note)| match note {
         Note::Booted { slot, clock, disk } => {
-            let is_new = *disk == Disk::Lost && slot.life > 0;
+            let is_new = *disk == Disk::Lost && slot.generation > 0;
             Some(text::restart(node, *slot, clock, *disk, is_new))
         }
         _ => None,

@@ -124,7 +124,7 @@ pub(crate) fn refutation(now: &Now) -> Option<(NodeId, Incarnation)> {
 /// Returns whether a running member lists this instance of `who` as dead.
 fn is_declared_dead(now: &Now, who: NodeId, of: Incarnation) -> bool {
     let mut entries = members(now.world).filter_map(|(_, member)| member.roster.get(&who));
-    entries.any(|entry| entry.state == State::Dead && entry.incarnation.life == of.life)
+    entries.any(|entry| entry.state == State::Dead && entry.incarnation.generation == of.generation)
 }
 
 /// Returns the members that are up and in the group.
@@ -258,9 +258,9 @@ fn all_know(now: &Now) -> Option<String> {
 
 fn new_instance(now: &Now) -> Option<String> {
     find(now, |who, note| match note {
-        Note::Begins { of } if of.life > 1 => {
+        Note::Begins { of } if of.generation > 1 => {
             let Node::Member(member) = now.world.node(who) else { return None };
-            Some(wording::new_instance(who, member.phase, of.life, news_order(now)))
+            Some(wording::new_instance(who, member.phase, of.generation, news_order(now)))
         }
         _ => None,
     })

@@ -122,7 +122,7 @@ pub(crate) fn glance(world: &Cluster, id: NodeId) -> Card {
 /// Returns a member's full card for the inspector.
 pub(crate) fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> Card {
     let Some(member) = member_at(world, id) else { return Card::default() };
-    let disk = Row::durable(words::ON_DISK, member.life_on_disk);
+    let disk = Row::durable(words::ON_DISK, member.generation_on_disk);
     if world.slot(id).status == Status::Down {
         return Card { rows: vec![disk], ..glance(world, id) };
     }

@@ -229,14 +229,14 @@ pub(crate) fn all_know(about: NodeId, periods: Option<u64>) -> String {
 
 /// Describes a new instance. A member that is in the group at that moment has not restarted, but
 /// has heard of its own death.
-pub(crate) fn new_instance(who: NodeId, phase: Phase, life: u32, order: NewsOrder) -> String {
+pub(crate) fn new_instance(who: NodeId, phase: Phase, generation: u32, order: NewsOrder) -> String {
     let safety = match order {
         NewsOrder::LaterWins => " News of its earlier instances cannot harm it any more.",
         NewsOrder::Unordered => "",
     };
     let cause = if phase == Phase::In { " was declared dead, so it" } else { "" };
     format!(
-        "{}{cause} starts as instance {life}, a number that it has saved to its disk \
+        "{}{cause} starts as instance {generation}, a number that it has saved to its disk \
          first.{safety}",
         member(who)
     )

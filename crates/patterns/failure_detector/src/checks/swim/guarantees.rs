@@ -261,15 +261,15 @@ pub(crate) fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster)
     }
     let periods = u64::from(config.members.next_power_of_two().trailing_zeros());
     let mut finding = Ok(());
-    for news in &history.disseminations {
-        let known = news.known_to_all_at(world);
+    for updates in &history.disseminations {
+        let known = updates.known_to_all_at(world);
         let is_late =
-            known.unwrap_or(history.now).since(news.declared) > config.period.times(periods);
+            known.unwrap_or(history.now).since(updates.declared) > config.period.times(periods);
         if is_late || (known.is_none() && have_stopped(world)) {
-            return Err(Unmet::Broken(broken::soon(news.who, periods)));
+            return Err(Unmet::Broken(broken::soon(updates.who, periods)));
         }
         if known.is_none() {
-            finding = finding.and(Err(Unmet::NotJudged(unless::still_spreading(news.who))));
+            finding = finding.and(Err(Unmet::NotJudged(unless::still_spreading(updates.who))));
         }
     }
     finding

@@ -345,17 +345,17 @@ impl History {
         {
             crash.learned_at.entry(who).or_insert(self.now);
         }
-        for news in &mut self.disseminations {
-            if news.who == about && news.is_known_from(entry) {
-                news.stop_waiting_for(who, self.now);
+        for dissemination in &mut self.disseminations {
+            if dissemination.who == about && dissemination.is_known_from(entry) {
+                dissemination.stop_waiting_for(who, self.now);
             }
         }
     }
 
     fn record_absence(&mut self, who: NodeId) {
         self.absent.insert(who);
-        for news in &mut self.disseminations {
-            news.stop_waiting_for(who, self.now);
+        for dissemination in &mut self.disseminations {
+            dissemination.stop_waiting_for(who, self.now);
         }
     }
 
@@ -365,8 +365,10 @@ impl History {
         self.left.remove(&who);
         self.absent.remove(&who);
         self.without_instance.remove(&who);
-        for news in self.disseminations.iter_mut().filter(|news| news.who == who) {
-            news.is_outdated = true;
+        for dissemination in
+            self.disseminations.iter_mut().filter(|dissemination| dissemination.who == who)
+        {
+            dissemination.is_outdated = true;
         }
     }
 }

@@ -20,11 +20,11 @@ pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>
         Some(crash.periods_until(time(crash)?, config.period) as f64)
     };
     let known = crash.and_then(|crash| {
-        let news = history
+        let updates = history
             .disseminations
             .iter()
             .find(|it| (it.who, it.generation) == (crash.who, crash.generation))?;
-        Some(crash.periods_until(news.known_to_all_at(run.world)?, config.period) as f64)
+        Some(crash.periods_until(updates.known_to_all_at(run.world)?, config.period) as f64)
     });
     let sent = run.envelopes.iter().filter(|envelope| envelope.copy_of.is_none()).count();
     let (completed, silent) = (history.judged as f64, history.unanswered as f64);

@@ -14,12 +14,12 @@ use sim::fingerprint::fingerprints;
 fingerprints! {
     struct Member {
         incarnation, generation_on_disk, generation_in_writing, phase, roster, attended, round, periods, due,
-        probe, errands, pings, gossip, suspicions,
+        probe, indirect_probes, pings, gossip, suspicions,
     }
     enum Message {
-        Ping { number, of, news },
-        Ack { number, by, of, news },
-        PingReq { number, target, news },
+        Ping { number, of, updates },
+        Ack { number, by, of, updates },
+        PingReq { number, target, updates },
         Join { of },
         Welcome { roster },
         Leave { of },
@@ -35,5 +35,5 @@ fingerprints! {
     struct Suspicion { began, accusers, wanted, least, most, forgiven }
     struct Update { about, status, by }
     enum State { Alive, Suspect, Dead, Left }
-    enum Route { Straight, Around }
+    enum Route { Direct, Indirect }
 }

@@ -39,9 +39,9 @@ pub(crate) struct Probe {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Route {
     /// Only directly from the target.
-    Straight,
+    Direct,
     /// Directly, or through the members that were asked to ping the target (with a ping-req).
-    Around,
+    Indirect,
 }
 
 /// An indirect probe that this member performs in response to a ping-req.
@@ -133,7 +133,7 @@ pub struct Member {
     pub(crate) probe: Option<Probe>,
     /// The indirect probes that this member performs for others, keyed by the sequence number of
     /// its own ping.
-    pub(crate) errands: SortedMap<u32, IndirectProbe>,
+    pub(crate) indirect_probes: SortedMap<u32, IndirectProbe>,
     /// Number of pings sent.
     pub(crate) pings: u32,
     /// The updates that are waiting to be piggybacked.
@@ -158,7 +158,7 @@ impl Member {
             periods: 0,
             due: LocalTime(0),
             probe: None,
-            errands: SortedMap::new(),
+            indirect_probes: SortedMap::new(),
             pings: 0,
             gossip: Gossip::default(),
             suspicions: SortedMap::new(),

@@ -10,12 +10,12 @@ use sim::{NodeId, Span};
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Message {
     /// A probe. `of` is the sender's incarnation.
-    Ping { number: u32, of: Incarnation, news: Vec<Update> },
+    Ping { number: u32, of: Incarnation, updates: Vec<Update> },
     /// The reply to a ping, with the pinged member's id and incarnation. Another member may relay
     /// it.
-    Ack { number: u32, by: NodeId, of: Incarnation, news: Vec<Update> },
+    Ack { number: u32, by: NodeId, of: Incarnation, updates: Vec<Update> },
     /// A request to probe `target` on the sender's behalf.
-    PingReq { number: u32, target: NodeId, news: Vec<Update> },
+    PingReq { number: u32, target: NodeId, updates: Vec<Update> },
     /// A request to join the group.
     Join { of: Incarnation },
     /// The reply to a join request, with the sender's membership list.
@@ -30,9 +30,9 @@ impl Message {
     /// Returns the piggybacked updates.
     pub(crate) fn updates(&self) -> &[Update] {
         match self {
-            Message::Ping { news, .. }
-            | Message::Ack { news, .. }
-            | Message::PingReq { news, .. } => news,
+            Message::Ping { updates, .. }
+            | Message::Ack { updates, .. }
+            | Message::PingReq { updates, .. } => updates,
             Message::Join { .. }
             | Message::Welcome { .. }
             | Message::Leave { .. }

@@ -64,7 +64,7 @@ impl Handler<'_, '_> {
             return self.send_heartbeats(was_paused);
         }
         let current_period = self.member.periods;
-        self.member.errands.retain(|_, request| request.period + 1 >= current_period);
+        self.member.indirect_probes.retain(|_, request| request.period + 1 >= current_period);
         self.ping_next(last);
         self.ping_dead_member();
     }
@@ -114,7 +114,7 @@ impl Handler<'_, '_> {
         Rc::make_mut(&mut self.member.attended).insert(target, period);
         let number = self.ping(target);
         let generation = self.member.roster[&target].incarnation.generation;
-        self.member.probe = Some(Probe { target, generation, number, route: Route::Straight });
+        self.member.probe = Some(Probe { target, generation, number, route: Route::Direct });
         if self.detector.is_enabled(Line::AskOthers) {
             let timeout = self.config().ping_timeout();
             self.arm(Timer::Answer, timeout);
@@ -147,8 +147,8 @@ impl Handler<'_, '_> {
     fn ping(&mut self, to: NodeId) -> u32 {
         self.member.pings += 1;
         let (number, of) = (self.member.pings, self.member.incarnation);
-        let news = self.piggyback_for(to);
-        self.send(to, Message::Ping { number, of, news });
+        let updates = self.piggyback_for(to);
+        self.send(to, Message::Ping { number, of, updates });
         number
     }
 
@@ -169,24 +169,30 @@ impl Handler<'_, '_> {
         }
         self.line(Line::AskOthers);
         let target = probe.target;
-        self.member.probe = Some(Probe { route: Route::Around, ..probe });
+        self.member.probe = Some(Probe { route: Route::Indirect, ..probe });
         self.note(Note::AsksOthers { target, relays: relays.clone() });
         for relay in relays {
-            let news = self.piggyback_for(relay);
-            self.send(relay, Message::PingReq { number: probe.number, target, news });
+            let updates = self.piggyback_for(relay);
+            self.send(relay, Message::PingReq { number: probe.number, target, updates });
         }
     }
 
-    pub(super) fn on_ping(&mut self, from: NodeId, number: u32, of: Incarnation, news: &[Update]) {
+    pub(super) fn on_ping(
+        &mut self,
+        from: NodeId,
+        number: u32,
+        of: Incarnation,
+        updates: &[Update],
+    ) {
         self.mark_alive(from, of);
-        self.apply_piggybacked(from, news);
+        self.apply_piggybacked(from, updates);
         if self.member.phase != Phase::In {
             return;
         }
         self.line(Line::SendAck);
         let (by, of) = (self.io.me(), self.member.incarnation);
-        let news = self.piggyback_for(from);
-        self.send(from, Message::Ack { number, by, of, news });
+        let updates = self.piggyback_for(from);
+        self.send(from, Message::Ack { number, by, of, updates });
     }
 
     pub(super) fn on_ping_req(
@@ -194,13 +200,13 @@ impl Handler<'_, '_> {
         asker: NodeId,
         number: u32,
         target: NodeId,
-        news: &[Update],
+        updates: &[Update],
     ) {
         self.line(Line::OnPingReq);
-        self.apply_piggybacked(asker, news);
+        self.apply_piggybacked(asker, updates);
         let period = self.member.periods;
         let own_number = self.ping(target);
-        self.member.errands.insert(own_number, IndirectProbe { asker, number, period });
+        self.member.indirect_probes.insert(own_number, IndirectProbe { asker, number, period });
     }
 
     /// Handles an ack. `by` is the member that was pinged, and `of` is its incarnation. `from` is
@@ -210,10 +216,10 @@ impl Handler<'_, '_> {
         (from, by): (NodeId, NodeId),
         number: u32,
         of: Incarnation,
-        news: &[Update],
+        updates: &[Update],
     ) {
         self.mark_alive(by, of);
-        self.apply_piggybacked(from, news);
+        self.apply_piggybacked(from, updates);
         match self.member.probe {
             Some(probe) if probe.number == number && probe.target == by => {
                 self.line(Line::SendAck);
@@ -223,12 +229,12 @@ impl Handler<'_, '_> {
             _ => {}
         }
         if by == from
-            && let Some(request) = self.member.errands.remove(&number)
+            && let Some(request) = self.member.indirect_probes.remove(&number)
         {
             self.line(Line::OnPingReq);
-            let news = self.piggyback_for(request.asker);
+            let updates = self.piggyback_for(request.asker);
             let number = request.number;
-            self.send(request.asker, Message::Ack { number, by, of, news });
+            self.send(request.asker, Message::Ack { number, by, of, updates });
         }
     }
 }

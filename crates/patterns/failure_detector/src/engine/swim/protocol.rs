@@ -79,14 +79,14 @@ pub(crate) fn step(
         Input::Command(_) => {}
         Input::Message { from, message } => match (handler.member.phase, message) {
             (Phase::Joining(_), Message::Welcome { roster }) => handler.on_welcome(from, &roster),
-            (Phase::In, Message::Ping { number, of, news }) => {
-                handler.on_ping(from, number, of, &news);
+            (Phase::In, Message::Ping { number, of, updates }) => {
+                handler.on_ping(from, number, of, &updates);
             }
-            (Phase::In, Message::Ack { number, by, of, news }) => {
-                handler.on_ack((from, by), number, of, &news);
+            (Phase::In, Message::Ack { number, by, of, updates }) => {
+                handler.on_ack((from, by), number, of, &updates);
             }
-            (Phase::In, Message::PingReq { number, target, news }) => {
-                handler.on_ping_req(from, number, target, &news);
+            (Phase::In, Message::PingReq { number, target, updates }) => {
+                handler.on_ping_req(from, number, target, &updates);
             }
             (Phase::In, Message::Join { of }) => handler.on_join(from, of),
             (Phase::In, Message::Leave { of }) => handler.on_leave(from, of),

@@ -49,7 +49,7 @@ impl Fixture {
         let (number, of) = (1, Incarnation::FIRST);
         self.step(Input::Message {
             from,
-            message: Message::Ping { number, of, news: updates.into() },
+            message: Message::Ping { number, of, updates: updates.into() },
         })
     }
 }
@@ -84,9 +84,9 @@ fn a_suspicion_is_refuted_in_the_ack() {
     let effects =
         fixture.receive_ping(PEER, &[update(ME, MemberStatus::suspect(incarnation(1, 0)), THIRD)]);
     assert!(has_note(&effects, |note| matches!(note, Note::Refutes { of } if of.number == 1)));
-    let (to, Message::Ack { of, news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
+    let (to, Message::Ack { of, updates, .. }) = &sent(&effects)[0] else { panic!("no ack") };
     assert_eq!((*to, *of), (PEER, incarnation(1, 1)));
-    assert_eq!(news[0].status, MemberStatus::alive(incarnation(1, 1)));
+    assert_eq!(updates[0].status, MemberStatus::alive(incarnation(1, 1)));
     // Suspicions of an older incarnation are ignored, including those from an earlier generation.
     for old in [incarnation(1, 0), incarnation(0, 7)] {
         let effects =
@@ -176,14 +176,14 @@ fn a_paused_member_extends_the_suspicion_timeout() {
 #[test]
 fn a_ping_req_is_forwarded_and_its_ack_relayed() {
     let mut fixture = Fixture::new("members=4");
-    let request = Message::PingReq { number: 9, target: THIRD, news: Vec::new() };
+    let request = Message::PingReq { number: 9, target: THIRD, updates: Vec::new() };
     let effects = fixture.step(Input::Message { from: PEER, message: request });
     let (to, Message::Ping { number: own, .. }) = sent(&effects).remove(0) else {
         panic!("no ping")
     };
     assert_eq!(to, THIRD);
     let of = incarnation(1, 3);
-    let ack = Message::Ack { number: own, by: THIRD, of, news: Vec::new() };
+    let ack = Message::Ack { number: own, by: THIRD, of, updates: Vec::new() };
     let effects = fixture.step(Input::Message { from: THIRD, message: ack.clone() });
     let [(PEER, Message::Ack { number: 9, by: THIRD, of: passed, .. })] = &sent(&effects)[..]
     else {
@@ -201,8 +201,8 @@ fn messages_to_a_suspect_carry_the_suspicion() {
     let suspect = update(THIRD, MemberStatus::suspect(incarnation(1, 0)), PEER);
     fixture.receive_ping(PEER, &[suspect]);
     let effects = fixture.receive_ping(THIRD, &[]);
-    let (_, Message::Ack { news, .. }) = &sent(&effects)[0] else { panic!("no ack") };
-    assert_eq!((news.len(), news[0].status), (1, suspect.status));
+    let (_, Message::Ack { updates, .. }) = &sent(&effects)[0] else { panic!("no ack") };
+    assert_eq!((updates.len(), updates[0].status), (1, suspect.status));
     let effects = fixture.receive_ping(NodeId(5), &[]);
     assert_eq!(sent(&effects)[0].1.updates(), [], "other members get no update");
 }

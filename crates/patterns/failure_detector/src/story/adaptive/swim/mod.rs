@@ -21,7 +21,7 @@ use lesson::kit::story::part;
 use lesson::narration::Narration;
 use lesson::{Beat, Moment};
 use sim::{Fault, NodeId, World};
-use wording::{Audience, NewsOrder};
+use wording::{Audience, UpdateOrder};
 
 pub(crate) type Now<'m> = Moment<'m, FailureDetector>;
 
@@ -150,11 +150,11 @@ fn probe_order(now: &Now) -> Order {
     }
 }
 
-fn news_order(now: &Now) -> NewsOrder {
+fn update_order(now: &Now) -> UpdateOrder {
     if now.protocol.is_enabled(Line::LaterWins) {
-        NewsOrder::LaterWins
+        UpdateOrder::LaterWins
     } else {
-        NewsOrder::Unordered
+        UpdateOrder::Unordered
     }
 }
 
@@ -219,7 +219,7 @@ pub(crate) fn declaration(now: &Now, who: NodeId, note: &Note) -> Option<String>
     match note {
         Note::Learns { about, is, from, .. } if is.state == State::Dead => match from {
             Source::Unrefuted(after) => {
-                Some(wording::unrefuted(who, *about, *after, news_order(now)))
+                Some(wording::unrefuted(who, *about, *after, update_order(now)))
             }
             Source::Silence => Some(wording::dead_at_once(who, *about)),
             _ => None,
@@ -260,7 +260,7 @@ fn new_instance(now: &Now) -> Option<String> {
     find(now, |who, note| match note {
         Note::Begins { of } if of.generation > 1 => {
             let Node::Member(member) = now.world.node(who) else { return None };
-            Some(wording::new_instance(who, member.phase, of.generation, news_order(now)))
+            Some(wording::new_instance(who, member.phase, of.generation, update_order(now)))
         }
         _ => None,
     })

@@ -147,7 +147,7 @@ pub(crate) fn card(protocol: &FailureDetector, world: &Cluster, id: NodeId) -> C
 fn pending_rows(member: &Member) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(probe) = member.probe {
-        let is_indirect = matches!(probe.route, Route::Around);
+        let is_indirect = matches!(probe.route, Route::Indirect);
         let row = Row::volatile(words::PROBE, words::waits(probe.target, is_indirect));
         rows.push(row.tone(Tone::Active));
     }

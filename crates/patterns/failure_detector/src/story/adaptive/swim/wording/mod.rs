@@ -177,17 +177,17 @@ pub(crate) fn second_suspicion(who: NodeId, by: NodeId, about: NodeId, left: Spa
 
 /// Whether the rule `later-wins` orders the news about a member.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub(crate) enum NewsOrder {
+pub(crate) enum UpdateOrder {
     /// The rule is on.
     LaterWins,
     /// The rule is off.
     Unordered,
 }
 
-pub(crate) fn unrefuted(who: NodeId, about: NodeId, after: Span, order: NewsOrder) -> String {
+pub(crate) fn unrefuted(who: NodeId, about: NodeId, after: Span, order: UpdateOrder) -> String {
     let finality = match order {
-        NewsOrder::LaterWins => " That is final for this instance: no other news overrides it.",
-        NewsOrder::Unordered => "",
+        UpdateOrder::LaterWins => " That is final for this instance: no other news overrides it.",
+        UpdateOrder::Unordered => "",
     };
     format!(
         "No refutation of {} has reached {} for {after}, so it declares the suspect \
@@ -229,10 +229,15 @@ pub(crate) fn all_know(about: NodeId, periods: Option<u64>) -> String {
 
 /// Describes a new instance. A member that is in the group at that moment has not restarted, but
 /// has heard of its own death.
-pub(crate) fn new_instance(who: NodeId, phase: Phase, generation: u32, order: NewsOrder) -> String {
+pub(crate) fn new_instance(
+    who: NodeId,
+    phase: Phase,
+    generation: u32,
+    order: UpdateOrder,
+) -> String {
     let safety = match order {
-        NewsOrder::LaterWins => " News of its earlier instances cannot harm it any more.",
-        NewsOrder::Unordered => "",
+        UpdateOrder::LaterWins => " News of its earlier instances cannot harm it any more.",
+        UpdateOrder::Unordered => "",
     };
     let cause = if phase == Phase::In { " was declared dead, so it" } else { "" };
     format!(

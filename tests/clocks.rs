@@ -203,8 +203,8 @@ fn clocks_are_written_beside_events_where_there_is_room() {
     assert!(drawn(0, &SpacetimeOptions { lane_height: 12.0, ..wide.clone() }).is_empty());
     assert!(drawn(0, &SpacetimeOptions { clocks: false, ..wide.clone() }).is_empty());
     // While a question is open, the clocks of future events are hidden.
-    let discreet = drawn(receives, &SpacetimeOptions { discreet: true, ..wide });
-    assert!(discreet.iter().all(|(target, _)| *target <= Some(Target::Event(receives))));
+    let hides_future = drawn(receives, &SpacetimeOptions { hides_future: true, ..wide });
+    assert!(hides_future.iter().all(|(target, _)| *target <= Some(Target::Event(receives))));
 }
 
 #[test]

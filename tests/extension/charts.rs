@@ -221,7 +221,7 @@ fn levels_and_shades_are_where_they_belong() {
         assert!((width - whole * (right - left)).abs() < 0.2, "{width}");
     }
     // What is to come is covered while a question is open, and no name tells where a line will be.
-    let open = SpacetimeOptions { discreet: true, ..options };
+    let open = SpacetimeOptions { hides_future: true, ..options };
     let scene = drawn(&trace, 3, &open, &view);
     let covers =
         |shape: &Shape| matches!(shape, Shape::Rect { class, .. } if class == "veil discreet");
@@ -243,8 +243,8 @@ fn what_lasts_is_told_and_drawn() {
         assert_eq!(trace.record(bar.from).node, Some(bar.node));
         assert!(bar.to.is_none_or(|to| trace.record(to).node == Some(bar.node)));
     }
-    let drawn = |at, discreet| {
-        let options = SpacetimeOptions { discreet, ..SpacetimeOptions::default() };
+    let drawn = |at, hides_future| {
+        let options = SpacetimeOptions { hides_future, ..SpacetimeOptions::default() };
         svg(&spacetime(&trace, at, &options), Sheet::Diagram, "").matches("bar-text").count()
     };
     assert!(

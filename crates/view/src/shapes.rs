@@ -141,7 +141,7 @@
 //! | `curve-line` `curve-ticks` | path | its line, dashed by `dash-…`; its ticks below the axis |
 //! | `curve end` | group | its name at its right end: text `curve-name` |
 //! | `bar shade` | group | an interval: path `shade-area`, and in its row rect `bar-box` |
-//! | `veil` | rect | over the future; opaque when `discreet` |
+//! | `veil` | rect | over the future; opaque when `hides_future` |
 //! | `level` | group | a threshold: line `level-line`, text `level-text`; with `tone-…` |
 //! | `bins` `fit` `tail` | path | the observed samples, the fitted curve and its tail |
 //! | `chart` | group | in an exported picture: a chart under the diagram |

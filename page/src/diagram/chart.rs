@@ -181,7 +181,7 @@ impl Render<'_> {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
         let (left, right) = sides(self.trace(), options);
         let time = time_at(self.trace(), options, x);
-        let last_visible = if options.discreet { Some(session.cursor) } else { options.until };
+        let last_visible = if options.hides_future { Some(session.cursor) } else { options.until };
         let is_future =
             last_visible.is_some_and(|last_visible| time > session.trace.record(last_visible).time);
         if is_future || !(left - PAD..=right + PAD).contains(&x) {

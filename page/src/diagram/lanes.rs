@@ -94,7 +94,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
         selected: session.selected,
         hovered: session.hovered,
         until: session.until(),
-        discreet: session.has_open_question(),
+        hides_future: session.has_open_question(),
         clocks: session.clocks(),
         compared: session.compared,
         cut: session.cut.clone(),

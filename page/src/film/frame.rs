@@ -195,7 +195,7 @@ impl Renderer {
         let fixed_diagram = Some(SpacetimeOptions {
             selected: session.selected,
             until: session.until(),
-            discreet: session.has_open_question(),
+            hides_future: session.has_open_question(),
             clocks: session.clocks(),
             compared: session.compared,
             cut: session.cut.clone(),

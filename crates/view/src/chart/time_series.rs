@@ -110,7 +110,7 @@ pub fn chart(
     }
     shapes.extend(frame.future_overlay());
     shapes.extend(chart.levels.iter().map(|level| frame.level(level, &mut placer)));
-    if !options.discreet && options.until.is_none_or(|until| until >= trace.last()) {
+    if !options.hides_future && options.until.is_none_or(|until| until >= trace.last()) {
         let first = lines().filter(|(at, _)| chosen(at));
         let names = first.chain(lines().filter(|(at, _)| !chosen(at)));
         shapes.extend(
@@ -285,7 +285,7 @@ impl Frame<'_> {
     fn future_overlay(&self) -> Vec<Shape> {
         let left = self.playhead_x.max(self.scale.left) + 0.7;
         let revealed_x = match self.options.until.filter(|until| *until < self.trace.last()) {
-            _ if self.options.discreet => left,
+            _ if self.options.hides_future => left,
             Some(until) => self.scale.x_event(self.trace, until).max(left),
             None => f64::INFINITY,
         };

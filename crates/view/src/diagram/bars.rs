@@ -68,12 +68,12 @@ pub fn visible_bars<'t>(plot: &Plot<'t>) -> Vec<VisibleBar<'t>> {
 }
 
 fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t StateInterval, row: usize) -> Option<VisibleBar<'t>> {
-    let (scale, discreet) = (&plot.scale, plot.options.discreet);
+    let (scale, hides_future) = (&plot.scale, plot.options.hides_future);
     plot.lanes.row(bar.node)?;
     // While the story waits for a prediction, reveal nothing after the cursor, not even the bar's
     // end.
-    let last_revealed = if discreet { plot.cursor } else { plot.last_revealed };
-    let is_fully_revealed = !discreet && plot.is_fully_revealed();
+    let last_revealed = if hides_future { plot.cursor } else { plot.last_revealed };
+    let is_fully_revealed = !hides_future && plot.is_fully_revealed();
     if !is_fully_revealed && bar.from > last_revealed {
         return None;
     }

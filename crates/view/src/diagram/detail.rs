@@ -153,7 +153,7 @@ pub(super) fn draw_labels(
     shapes: &mut Vec<Shape>,
     wanted: impl Fn(u32) -> bool,
 ) {
-    let is_shown = |at: &&u32| !plot.options.discreet || **at <= plot.cursor;
+    let is_shown = |at: &&u32| !plot.options.hides_future || **at <= plot.cursor;
     let events = || visible.events.iter().filter(is_shown);
     shapes.extend(events().filter_map(|at| events::violation_line(plot, *at)).map(Shape::Group));
     let (first, mut rest): (Vec<u32>, Vec<u32>) =
@@ -178,7 +178,7 @@ pub(super) fn draw_clocks(
     shapes: &mut Vec<Shape>,
 ) {
     let is_focused = |at: u32| dense::is_emphasized(plot, at) || plot.focus.is_compared(at);
-    let is_shown = |at: &u32| !plot.options.discreet || *at <= plot.cursor;
+    let is_shown = |at: &u32| !plot.options.hides_future || *at <= plot.cursor;
     let events = visible.events.iter().copied().filter(is_shown);
     let (first, mut rest): (Vec<u32>, Vec<u32>) = events.partition(|at| is_focused(*at));
     if visible.detail == Detail::Dense {

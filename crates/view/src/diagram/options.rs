@@ -41,7 +41,7 @@ pub struct SpacetimeOptions {
     pub until: Option<u32>,
     /// Whether to hide the event labels, bars, violations and chart curves after the cursor. This
     /// is set while the story asks a question, so that the diagram does not give away the answer.
-    pub discreet: bool,
+    pub hides_future: bool,
     /// Whether to show each event's logical clock beside it, where there is room.
     pub clocks: bool,
     /// A second event to compare with the selected one. The causal chain between them is
@@ -91,7 +91,7 @@ impl Default for SpacetimeOptions {
             selected: None,
             hovered: None,
             until: None,
-            discreet: false,
+            hides_future: false,
             clocks: false,
             compared: None,
             cut: None,

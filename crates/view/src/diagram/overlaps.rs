@@ -43,7 +43,7 @@ struct VisibleOverlap {
 /// Returns the overlaps that are at least partly within the window. They are cut off at the last
 /// event that the story has revealed.
 fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
-    let last_revealed = if plot.options.discreet { plot.cursor } else { plot.last_revealed };
+    let last_revealed = if plot.options.hides_future { plot.cursor } else { plot.last_revealed };
     let revealed_until = plot.trace.record(last_revealed).time;
     let until = |it: Overlap| {
         if last_revealed == plot.trace.last() {

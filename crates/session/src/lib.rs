@@ -122,7 +122,7 @@ pub struct Session {
     /// it, if there is one.
     pub previous: Option<(Rc<Trace>, Option<u32>)>,
     /// Whether the previous run is drawn behind the current one.
-    pub ghost: bool,
+    pub shows_previous_run: bool,
     /// The event that the selected event is compared with.
     pub compared: Option<u32>,
     /// The node that the selected node is compared with.
@@ -203,7 +203,7 @@ impl PartialEq for Session {
             guesses,
             shared,
             previous,
-            ghost,
+            shows_previous_run,
             compared,
             beside,
             cut,
@@ -262,7 +262,7 @@ impl PartialEq for Session {
             && *shared == other.shared
             && previous.is_some() == other.previous.is_some()
             && before.is_some() == other.before.is_some()
-            && *ghost == other.ghost
+            && *shows_previous_run == other.shows_previous_run
             && *compared == other.compared
             && *beside == other.beside
             && *cut == other.cut

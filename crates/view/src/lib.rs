@@ -36,7 +36,7 @@ pub mod tree;
 
 pub use chart::ChartOptions;
 pub use diagram::export::diagram_with_charts;
-pub use diagram::{Axis, Ghost, SpacetimeOptions, spacetime};
+pub use diagram::{Axis, PreviousRun, SpacetimeOptions, spacetime};
 pub use ring::{TopologyOptions, topology};
 pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
 pub use svg::{Sheet, svg};

@@ -19,7 +19,7 @@ use sim::{NodeId, Time};
 use std::rc::Rc;
 use view::diagram::part::messages_to_draw;
 use view::diagram::{fold, is_vector, with_labels};
-use view::{Ghost, SpacetimeOptions, Target};
+use view::{PreviousRun, SpacetimeOptions, Target};
 use yew::prelude::*;
 
 /// Minimum lane height when a cluster is too large to give every node a lane. This height
@@ -52,7 +52,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     stored_viewport.replace(if is_growing { viewport.with_axis_of(drawn) } else { viewport });
     let viewport = drawn;
     viewport.mark_shown();
-    let ghost = session.previous.as_ref().filter(|_| session.ghost);
+    let previous_run = session.previous.as_ref().filter(|_| session.shows_previous_run);
     let show_all = use_state(|| false);
     // The finding about an event takes height away. Scroll then, or the event's lane could vanish.
     let lanes_height = if is_studied(session) { height.max(FIVE_LANES_HEIGHT) } else { height };
@@ -98,8 +98,9 @@ pub(super) fn Lanes(props: &Props) -> Html {
         clocks: session.clocks(),
         compared: session.compared,
         cut: session.cut.clone(),
-        ghost: ghost
-            .and_then(|(trace, differs)| Some(Ghost { trace: trace.clone(), from: (*differs)? })),
+        previous_run: previous_run.and_then(|(trace, differs)| {
+            Some(PreviousRun { trace: trace.clone(), from: (*differs)? })
+        }),
         dragged: *dragged,
         differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };

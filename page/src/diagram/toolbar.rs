@@ -78,9 +78,9 @@ impl Render {
             <>
                 if let Some((_, Some(_))) = session.previous {
                     <button class="button small" data-test="ghost"
-                        aria-pressed={session.ghost.to_string()}
+                        aria-pressed={session.shows_previous_run.to_string()}
                         title="Show what the run before did, behind this one"
-                        onclick={panel.on(Action::Ghost(!session.ghost))}>
+                        onclick={panel.on(Action::ShowPreviousRun(!session.shows_previous_run))}>
                         { "Previous run" }</button>
                 }
                 { for all_lanes }

@@ -68,7 +68,7 @@ impl Session {
             guesses: SortedMap::new(),
             shared: None,
             previous: None,
-            ghost: false,
+            shows_previous_run: false,
             compared: None,
             beside: None,
             cut: None,

@@ -122,7 +122,7 @@ impl Session {
             guesses: SortedMap::new(),
             shared,
             previous: None,
-            ghost: false,
+            shows_previous_run: false,
             compared: None,
             beside: None,
             cut: None,

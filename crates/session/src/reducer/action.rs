@@ -75,7 +75,7 @@ pub enum Action {
     /// Place a cut right after the current event, or remove the cut.
     ToggleCut,
     /// Show or hide the run from before the last edit, behind the current one.
-    Ghost(bool),
+    ShowPreviousRun(bool),
     /// Show the current run without its story.
     Explore,
     /// Return to the story's run, at the point where the user left it.

@@ -105,7 +105,7 @@ impl Action {
                 | Action::Hover(_)
                 | Action::ToggleClocks
                 | Action::Escape
-                | Action::Ghost(_)
+                | Action::ShowPreviousRun(_)
                 | Action::BackToStory
                 | Action::Guess(..)
                 | Action::SetParam(..)

@@ -126,7 +126,7 @@ impl Session {
             // Free play has no end, so it is not compared with another run.
             previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
             playing: self.playing && self.live.and(fresh.live).is_some(),
-            ghost: self.ghost,
+            shows_previous_run: self.shows_previous_run,
             shown_values: fresh
                 .shown_values
                 .or(self.shown_values)

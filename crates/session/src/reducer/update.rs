@@ -68,7 +68,9 @@ impl Session {
                 Session { shown_values: None, ..self.clone() }
             }
             Action::Escape => self.clone().with_cut(None),
-            Action::Ghost(ghost) => Session { ghost, ..self.clone() },
+            Action::ShowPreviousRun(shows_previous_run) => {
+                Session { shows_previous_run, ..self.clone() }
+            }
             Action::BackToStory if self.live.is_some() && self.story.is_none() => {
                 self.switched_to(catalog, self.left_story())
             }

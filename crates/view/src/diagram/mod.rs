@@ -24,7 +24,7 @@ pub mod export;
 pub mod fit;
 mod focus;
 pub mod fold;
-mod ghosts;
+mod previous_run;
 mod lanes;
 pub(super) mod layout;
 mod local_clock;
@@ -50,7 +50,7 @@ use x_axis::Scale;
 
 pub use detail::ELEMENTS_MAX;
 pub use event_labels::is_vector;
-pub use options::{Axis, Ghost, SpacetimeOptions};
+pub use options::{Axis, PreviousRun, SpacetimeOptions};
 pub use pointer::event_near;
 
 /// Draws the run as a space-time diagram, with the playhead at event `cursor`.
@@ -70,8 +70,9 @@ pub fn with_labels(
     let mut plot = Plot::new(trace, cursor, options);
     plot.only = only;
     let mut shapes = axis_labels::axis(&plot);
-    let ghost = options.ghost.as_ref().and_then(|other| ghosts::ghost(&plot, other));
-    shapes.extend(ghost.map(Shape::Group));
+    let previous_run =
+        options.previous_run.as_ref().and_then(|other| previous_run::previous_run(&plot, other));
+    shapes.extend(previous_run.map(Shape::Group));
     shapes.extend(partitions::partitions(&plot));
     shapes.extend(fold::band(&plot));
     shapes.extend(lanes::lanes(&plot));

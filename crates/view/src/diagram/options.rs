@@ -50,7 +50,7 @@ pub struct SpacetimeOptions {
     /// A cut to draw: a line across all lanes that defines a global state.
     pub cut: Option<Cut>,
     /// Another run of the same cluster, drawn behind this one.
-    pub ghost: Option<Ghost>,
+    pub previous_run: Option<PreviousRun>,
     /// The id of a message that is being dragged, and the arrival time to preview.
     pub dragged: Option<(u32, Time)>,
     /// The event at which this run first differs from another.
@@ -59,20 +59,20 @@ pub struct SpacetimeOptions {
 
 /// Another run to draw in the background, and the first event to show of it.
 #[derive(Clone)]
-pub struct Ghost {
+pub struct PreviousRun {
     /// The other run.
     pub trace: Rc<Trace>,
     /// The first event at which the two runs differ.
     pub from: u32,
 }
 
-impl PartialEq for Ghost {
-    fn eq(&self, other: &Ghost) -> bool {
+impl PartialEq for PreviousRun {
+    fn eq(&self, other: &PreviousRun) -> bool {
         Rc::ptr_eq(&self.trace, &other.trace) && self.from == other.from
     }
 }
 
-impl fmt::Debug for Ghost {
+impl fmt::Debug for PreviousRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let events = self.trace.records.len();
         write!(f, "Ghost {{ from event {} of {events} }}", self.from)
@@ -95,7 +95,7 @@ impl Default for SpacetimeOptions {
             clocks: false,
             compared: None,
             cut: None,
-            ghost: None,
+            previous_run: None,
             dragged: None,
             differs: None,
         }

@@ -1,10 +1,10 @@
-//! Tests the drawing of compared events, drag handles, ghosts and cuts. A ghost is the previous
-//! run, drawn behind the current one. A cut divides the events into past and future.
+//! Tests the drawing of compared events, drag handles, previous runs and cuts. A previous run is
+//! the previous run, drawn behind the current one. A cut divides the events into past and future.
 
 use super::invariants::{check, class_of, groups, texts};
 use super::{runs, short_runs};
 use crate::diagram::viewport::{frontier_at, least_width, share_at, time_at};
-use crate::diagram::{Axis, Ghost, SpacetimeOptions, sides, spacetime};
+use crate::diagram::{Axis, PreviousRun, SpacetimeOptions, sides, spacetime};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
 use crate::shapes::{Grip, Group, Point, Scene, Target};
 use lesson::run::cut::Cut;
@@ -31,7 +31,8 @@ fn group_of(scene: &Scene, class: &str, target: Target) -> Option<Group> {
 fn a_drawing_with_everything_at_once_is_sound() {
     let runs = runs();
     for (number, (link, trace)) in runs.iter().enumerate() {
-        // Any other run will do as the ghost. Run the next link with the catalog's first pattern.
+        // Any other run will do as the previous one. Run the next link with the catalog's first
+        // pattern.
         let other = &runs[(number + 1) % runs.len()].0;
         let lesson = crate::patterns::catalog();
         let other = lesson
@@ -54,7 +55,9 @@ fn a_drawing_with_everything_at_once_is_sound() {
                     hovered: Some(Target::Message(cursor)),
                     compared: Some(trace.last()),
                     cut: Some(skewed.clone()),
-                    ghost: other.clone().map(|trace| Ghost { trace, from: cursor / 2 }),
+                    previous_run: other
+                        .clone()
+                        .map(|trace| PreviousRun { trace, from: cursor / 2 }),
                     dragged: Some((cursor / 2, Time(u64::from(cursor) * 3_000))),
                     differs: Some(cursor / 2),
                     ..SpacetimeOptions::default()
@@ -139,24 +142,27 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
 }
 
 #[test]
-fn a_ghost_shows_only_the_differences() {
+fn a_previous_run_shows_only_the_differences() {
     let runs = short_runs();
     let (link, first) = &runs[0];
     let lessons = crate::patterns::catalog();
     let lesson = lessons.iter().next().expect("a pattern");
     let run = |link: &str| Rc::new(lesson.run(&lesson::link::Link::parse(link)));
-    let ghost_of = |trace: Rc<Trace>, axis| {
-        let ghost = Some(Ghost { trace, from: 0 });
-        let options = SpacetimeOptions { axis, ghost, ..SpacetimeOptions::default() };
+    let previous_run_of = |trace: Rc<Trace>, axis| {
+        let previous_run = Some(PreviousRun { trace, from: 0 });
+        let options = SpacetimeOptions { axis, previous_run, ..SpacetimeOptions::default() };
         find(&spacetime(first, 3, &options), "ghost").cloned()
     };
     for axis in [Axis::Time, Axis::Steps] {
-        assert_eq!(ghost_of(run(link), axis), None, "a run does not differ from itself");
+        assert_eq!(previous_run_of(run(link), axis), None, "a run does not differ from itself");
         let others = runs.iter().map(|(other, _)| run(other));
         let different = others.filter(|other| other.digest() != first.digest());
-        let ghosts: Vec<_> = different.filter_map(|other| ghost_of(other, axis)).collect();
-        assert!(!ghosts.is_empty());
-        assert!(ghosts.iter().all(|ghost| (1..=3).contains(&ghost.shapes.len())));
+        let previous_runs: Vec<_> =
+            different.filter_map(|other| previous_run_of(other, axis)).collect();
+        assert!(!previous_runs.is_empty());
+        assert!(
+            previous_runs.iter().all(|previous_run| (1..=3).contains(&previous_run.shapes.len()))
+        );
     }
 }
 

@@ -48,7 +48,7 @@ impl Input<'_> {
             Next(self.any(&each_variant![Kind: Message, Node])),
             Cut(self.maybe(Self::cut)),
             ToggleCut,
-            Ghost(!self.dice.one_in(4)),
+            ShowPreviousRun(!self.dice.one_in(4)),
             Explore, BackToStory, Tell,
             Guess(self.part(), self.guess()),
             SetParam(setting, self.maybe(|_| value.clone())),

@@ -6,7 +6,7 @@ use crate::reducer::stale_ids::exists;
 use crate::trade_offs::{Playback, Staging};
 use crate::{Guess, Session};
 use lesson::draw::Room;
-use view::{Ghost, Point, SpacetimeOptions, Target, TopologyOptions};
+use view::{Point, PreviousRun, SpacetimeOptions, Target, TopologyOptions};
 
 pub(super) fn render(input: &mut Input<'_>) {
     assert_own_ids(input.session);
@@ -83,7 +83,8 @@ fn stage(input: &mut Input<'_>) {
 
 fn diagram(input: &mut Input<'_>) {
     let session @ Session { trace, previous, .. } = input.session;
-    let ghost = previous.clone().and_then(|(trace, from)| Some(Ghost { trace, from: from? }));
+    let previous_run =
+        previous.clone().and_then(|(trace, from)| Some(PreviousRun { trace, from: from? }));
     let options = SpacetimeOptions {
         selected: session.selected,
         hovered: session.hovered,
@@ -91,8 +92,8 @@ fn diagram(input: &mut Input<'_>) {
         clocks: session.clocks(),
         compared: session.compared,
         cut: session.cut.clone(),
-        differs: ghost.as_ref().map(|ghost| ghost.from),
-        ghost: ghost.filter(|_| session.ghost),
+        differs: previous_run.as_ref().map(|previous_run| previous_run.from),
+        previous_run: previous_run.filter(|_| session.shows_previous_run),
         dragged: Some((input.message(), input.time())),
         ..SpacetimeOptions::default()
     };

@@ -4,7 +4,7 @@
 use super::fold;
 use super::layout::Plot;
 use super::routes::{Extent, arc, clip};
-use super::{Axis, Ghost};
+use super::{Axis, PreviousRun};
 use crate::shapes::{Group, Point, Shape};
 use crate::svg::path::PathData;
 use crate::symbols;
@@ -21,11 +21,11 @@ const CANDIDATES_MAX: usize = 64;
 const HEAD_LENGTH: f64 = 6.0;
 
 /// Draws the ghost where it differs from the current run. Returns `None` if nothing is visible.
-pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
-    let other = &*ghost.trace;
+pub fn previous_run(plot: &Plot<'_>, previous_run: &PreviousRun) -> Option<Group> {
+    let other = &*previous_run.trace;
     let mut shapes = Vec::new();
-    let (arrows, losses) = arrows(plot, ghost);
-    let marks = marks(plot, ghost);
+    let (arrows, losses) = arrows(plot, previous_run);
+    let marks = marks(plot, previous_run);
     for (stroke, class) in
         [(arrows, "ghost-arrows"), (marks, "ghost-marks"), (losses, "ghost-crosses")]
     {
@@ -33,8 +33,8 @@ pub fn ghost(plot: &Plot<'_>, ghost: &Ghost) -> Option<Group> {
             shapes.push(Shape::path(stroke, class));
         }
     }
-    let from = other.record(ghost.from);
-    let label = format!("the other run, from event {} at {} on", ghost.from, from.time);
+    let from = other.record(previous_run.from);
+    let label = format!("the other run, from event {} at {} on", previous_run.from, from.time);
     (!shapes.is_empty()).then(|| Group {
         class: "ghost".into(),
         label: Some(label),
@@ -52,18 +52,18 @@ fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
 }
 
 /// Returns the range of the ghost's events that may be visible.
-fn visible(plot: &Plot<'_>, ghost: &Ghost) -> std::ops::Range<u32> {
-    let (other, scale) = (&*ghost.trace, &plot.scale);
-    let from = ghost.from.max(scale.events_until(other, scale.value(scale.left) - 1.0));
+fn visible(plot: &Plot<'_>, previous_run: &PreviousRun) -> std::ops::Range<u32> {
+    let (other, scale) = (&*previous_run.trace, &plot.scale);
+    let from = previous_run.from.max(scale.events_until(other, scale.value(scale.left) - 1.0));
     from..scale.events_until(other, scale.value(scale.right)).max(from)
 }
 
 /// Draws the messages that only the ghost has. Returns one path for their arrows, and one for the
 /// crosses that mark losses.
-fn arrows(plot: &Plot<'_>, ghost: &Ghost) -> (PathData, PathData) {
-    let (other, scale) = (&*ghost.trace, &plot.scale);
+fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
+    let (other, scale) = (&*previous_run.trace, &plot.scale);
     let (mut arrows, mut losses) = (PathData::default(), PathData::default());
-    let events = visible(plot, ghost);
+    let events = visible(plot, previous_run);
     let sent = other.messages.partition_point(|message| message.sent_by < events.end);
     let nodes = plot.trace.cast.len();
     let drawn = |message: &&Message| {
@@ -114,12 +114,12 @@ fn head(before: Point, tip: Point) -> PathData {
 }
 
 /// Returns a path with a short vertical tick for each event that only the ghost has.
-fn marks(plot: &Plot<'_>, ghost: &Ghost) -> PathData {
-    let other = &*ghost.trace;
+fn marks(plot: &Plot<'_>, previous_run: &PreviousRun) -> PathData {
+    let other = &*previous_run.trace;
     let mut last: Vec<i64> = vec![i64::MIN; plot.trace.cast.len()];
     let mut stroke = PathData::default();
     let mut count = 0;
-    for at in visible(plot, ghost) {
+    for at in visible(plot, previous_run) {
         let record = other.record(at);
         let shown = |node: &NodeId| node.index() < last.len() && plot.lanes.row(*node).is_some();
         let Some(node) = record.node.filter(shown) else { continue };

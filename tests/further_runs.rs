@@ -186,7 +186,7 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         let (id, old_link) = (case.id(), case.own_run_at(case.index));
         assert_eq!(part_id(&old_link), Some(id));
         let part = &ToldPart::from(&case.chapter.parts[case.index]);
-        let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::Onward);
+        let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::NextPart);
         if case.chapter.parts[case.index].has_place() {
             assert_eq!(old_link.offered_runs(part), part.runs);
             let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));

@@ -94,10 +94,10 @@ fn stops(pattern: &str, chapter: &Chapter) -> Vec<Session> {
     let catalog = catalog();
     let mut stops = vec![open(chapter.link(pattern))];
     while stops.len() < chapter.parts.len() {
-        let mut session = stops[stops.len() - 1].update(&catalog, Action::Onward);
+        let mut session = stops[stops.len() - 1].update(&catalog, Action::NextPart);
         // A second press skips the playback.
         if session.playing {
-            session = session.update(&catalog, Action::Onward);
+            session = session.update(&catalog, Action::NextPart);
         }
         stops.push(session);
     }
@@ -311,7 +311,7 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                     assert_eq!(back.page().number, number - 1, "{}", stop.link);
                 }
             }
-            let after = stops[stops.len() - 1].update(&catalog, Action::Onward);
+            let after = stops[stops.len() - 1].update(&catalog, Action::NextPart);
             match storyboard.chapters.get(index + 1) {
                 Some(next) => {
                     assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));

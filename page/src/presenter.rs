@@ -136,7 +136,7 @@ impl Props {
             _ if key.contains("Arrow") && !has_parts => return false,
             "Shift ArrowRight" => send.emit(Action::Step(1)),
             "Shift ArrowLeft" => send.emit(Action::Step(-1)),
-            " " | "PageDown" | "ArrowRight" => send.emit(Action::Onward),
+            " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
             "PageUp" | "ArrowLeft" => match session.before_chapter() {
                 Some(link) => navigate(&link),
                 None if session.is_branch() && session.previous_stop().is_none() => {

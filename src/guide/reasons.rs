@@ -133,7 +133,7 @@ mod tests {
         let (catalog, opened) = (catalog(), open(&link));
         assert_eq!((opened.cursor, opened.complaints().count()), (0, 0));
         let session = opened.update(&catalog, Action::TogglePlay);
-        assert_eq!(session.update(&catalog, Action::Onward).cursor, 14);
+        assert_eq!(session.update(&catalog, Action::NextPart).cursor, 14);
         let session = testing::page::play_out(&catalog, session);
         assert_eq!(session.cursor, 14);
         assert_eq!(open(&session.share().address()).guide_reason(), opened.guide_reason());

@@ -16,7 +16,7 @@ fn events(session: &Session) -> Vec<u32> {
 fn stops(mut session: Session) -> Vec<u32> {
     let (catalog, mut stops) = (catalog(), Vec::new());
     while session.cursor < session.trace.last() {
-        session = play_out(&catalog, send(&catalog, &session, Action::Onward));
+        session = play_out(&catalog, send(&catalog, &session, Action::NextPart));
         stops.push(session.cursor);
     }
     stops
@@ -66,7 +66,7 @@ fn a_hidden_story_leaves_only_the_notes() {
     }
     let end = session.update(&catalog, Action::End);
     assert_eq!(end.update(&catalog, Action::Part(-1)).cursor, 15);
-    assert!(!end.update(&catalog, Action::Onward).is_closed());
+    assert!(!end.update(&catalog, Action::NextPart).is_closed());
     assert!(session.update(&catalog, Action::Notes(Vec::new())).hides_story());
 }
 

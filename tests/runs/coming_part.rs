@@ -18,7 +18,7 @@ fn texts(session: &Session) -> Vec<String> {
 /// Presses Next. Returns the session at its start and in each clip on the way, and then at rest.
 fn play(start: &Session) -> (Vec<Session>, Session) {
     let (catalog, mut frames) = (catalog(), Vec::new());
-    let mut session = start.update(&catalog, Action::Onward);
+    let mut session = start.update(&catalog, Action::NextPart);
     while session.playing {
         let next = send(&catalog, &session, Action::Tick);
         frames.push(std::mem::replace(&mut session, next));
@@ -67,7 +67,7 @@ fn a_pause_keeps_the_coming_part_and_a_step_does_not() {
     for link in ["quorum?r=1&w=1&read_repair=off&seed=2", "quorum?seed=1&at=12"] {
         let start = open(Link::parse(link));
         let (frames, arrived) = play(&start);
-        let midway = frames[0].update(&catalog, Action::Step(1)).update(&catalog, Action::Onward);
+        let midway = frames[0].update(&catalog, Action::Step(1)).update(&catalog, Action::NextPart);
         let paused = midway.update(&catalog, Action::TogglePlay);
         assert!(!paused.playing, "{link}");
         assert_eq!(texts(&paused), texts(&arrived), "{link}");

@@ -59,12 +59,12 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                     (stop.intervention_time(), stop.news())
                 );
 
-                let running = after(&stop, Action::Onward);
+                let running = after(&stop, Action::NextPart);
                 let next = waited(&running);
                 assert!(running.playing && !next.playing, "{link}");
                 assert!(next.intervention_time() > stop.intervention_time(), "{link}");
                 assert_eq!(
-                    after(&running, Action::Onward).intervention_time(),
+                    after(&running, Action::NextPart).intervention_time(),
                     next.intervention_time(),
                     "{link}"
                 );
@@ -84,7 +84,7 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
                 }
                 assert_eq!(back.previous_stop(), None, "{link}");
                 assert_eq!(
-                    waited(&after(&back, Action::Onward)).intervention_time(),
+                    waited(&after(&back, Action::NextPart)).intervention_time(),
                     times[1],
                     "{link}"
                 );
@@ -108,14 +108,14 @@ fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation()
     {
         assert!(!waited(&after(&played, action)).playing, "it stops again");
     }
-    let left = after(&after(&stop, Action::Onward), Action::Present(false));
+    let left = after(&after(&stop, Action::NextPart), Action::Present(false));
     assert!(waited(&left).playing);
 }
 
 #[test]
 fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
     let first = waited(&acted(&presented(Link::parse("raft?at=106")), "crash.C"));
-    let next = waited(&after(&first, Action::Onward));
+    let next = waited(&after(&first, Action::NextPart));
     let told = |session: &Session| format!("{:?}", session.feed(usize::MAX));
     let skipped = first.cursor + 1..next.cursor;
     assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);

@@ -53,7 +53,7 @@ pub fn uncovering(Panel { session, send }: &Panel) -> Callback<Action> {
         return send;
     }
     Callback::from(move |action| {
-        if matches!(action, Action::Onward | Action::Part(_)) {
+        if matches!(action, Action::NextPart | Action::Part(_)) {
             send.emit(Action::ShowValues(None));
         }
         send.emit(action);

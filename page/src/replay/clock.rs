@@ -33,7 +33,7 @@ pub enum Msg {
     Next,
     Previous,
     /// A presenter's "next": play, or skip to the outcomes.
-    Onward,
+    NextPart,
 }
 
 /// A playback at one position.
@@ -155,9 +155,9 @@ impl State {
             (Msg::Open(Opening::Playing), _) if !reduced_motion() => (0.0, Some(playback.stop)),
             (Msg::Open(_), _) => (playback.stop, None),
             (Msg::Toggle, Some(_)) => (position, None),
-            (Msg::Onward, Some(target)) => (target, None),
-            (Msg::Toggle | Msg::Onward, None) if !is_over => (start, Some(goal)),
-            (Msg::Toggle | Msg::Onward | Msg::Replay, _) => {
+            (Msg::NextPart, Some(target)) => (target, None),
+            (Msg::Toggle | Msg::NextPart, None) if !is_over => (start, Some(goal)),
+            (Msg::Toggle | Msg::NextPart | Msg::Replay, _) => {
                 (playback.opening(), Some(playback.stop))
             }
             (Msg::Seek(position), _) => (position.clamp(0.0, playback.end), None),

@@ -56,8 +56,8 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let (question, is_at_end) = (session.question(), session.has_told_run());
     let is_under_way = session.playing || session.is_settling();
     let is_over = session.ends_chapter() && question.is_none() && !is_under_way;
-    let onward = is_over.then(|| crate::worksheet::next_button("button next primary", test));
-    if let Some(button) = onward.flatten() {
+    let next_part = is_over.then(|| crate::worksheet::next_button("button next primary", test));
+    if let Some(button) = next_part.flatten() {
         return button;
     }
     let next = session.next_stop();
@@ -87,7 +87,7 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let action = match question {
         Some((part, _)) if !is_under_way => Action::Guess(part.name, Guess::Skipped),
         _ if plays_again => Action::TogglePlay,
-        _ => Action::Onward,
+        _ => Action::NextPart,
     };
     // After a found run, its remedy is the way on.
     let is_primary = question.is_none() && !(plays_again && session.tells_finding());

@@ -22,8 +22,8 @@ fn opened(pattern: &str, id: &str) -> Session {
 
 /// Presses **Next part**, and skips the wait.
 fn next(session: &Session) -> Session {
-    let pressed = session.update(&catalog(), Action::Onward);
-    if pressed.playing { pressed.update(&catalog(), Action::Onward) } else { pressed }
+    let pressed = session.update(&catalog(), Action::NextPart);
+    if pressed.playing { pressed.update(&catalog(), Action::NextPart) } else { pressed }
 }
 
 fn faults(lesson: &dyn AnyLesson, experiment: &Experiment) -> Vec<String> {

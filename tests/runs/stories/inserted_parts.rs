@@ -138,7 +138,8 @@ fn a_bookmark_keeps_its_part_and_advances_with_the_next() {
                 let mut progress = Progress::read(&saved.to_string()).unwrap();
                 let resumed = open(Link::parse(&progress.bookmark(pattern).unwrap().link));
                 assert_eq!(place(&resumed), (event, id));
-                let forward = if resumed.ends_chapter() { Action::Onward } else { Action::Part(1) };
+                let forward =
+                    if resumed.ends_chapter() { Action::NextPart } else { Action::Part(1) };
                 let next = resumed.update(&catalog(), forward);
                 for session in [resumed, next] {
                     session.record_position(&mut progress);

@@ -88,7 +88,7 @@ fn the_result_outlasts_a_setting_and_a_visit_to_the_next_chapter() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
     let closing = after(&after(&crashed, Action::End), Action::Part(1));
     assert!(set(&closing, "r", "2").has_earlier_what_if());
-    let next = after(&closing, Action::Onward);
+    let next = after(&closing, Action::NextPart);
     assert!(!next.has_earlier_what_if());
     let back = after(&next, Action::Open(next.before_chapter().unwrap().into()));
     assert!(back.has_earlier_what_if());

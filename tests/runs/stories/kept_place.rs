@@ -181,7 +181,7 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
         let mut session = set(&start, name, &text);
         for _ in 0..80 {
             if session.chapter().unwrap().0 == 1 {
-                session = session.update(&catalog, Action::Onward);
+                session = session.update(&catalog, Action::NextPart);
             }
         }
         assert!(session.link.same_experiment(&next.link(&start.link.pattern)));

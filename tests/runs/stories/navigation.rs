@@ -26,7 +26,7 @@ fn arrived(session: Session) -> Session {
 }
 
 fn next_part(session: &Session) -> Session {
-    arrived(after(session, Action::Onward))
+    arrived(after(session, Action::NextPart))
 }
 
 fn last_part(mut session: Session) -> Session {
@@ -68,7 +68,7 @@ fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
 fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
     for (name, value) in [("w", "5"), ("r", "4"), ("r", "1")] {
         let end = last_part(set(&at("quorum"), name, value));
-        let next = after(&end, Action::Onward);
+        let next = after(&end, Action::NextPart);
         assert_eq!((next.chapter().unwrap().0, next.is_changed()), (2, false));
         let back = after(&next, Action::Open(Box::new(next.before_chapter().unwrap())));
         assert_eq!((id(&back), back.page().of), (id(&end), end.page().of), "{name}={value}");
@@ -81,9 +81,9 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
 fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
     let catalog = catalog();
     for lesson in catalog.iter().filter(|lesson| has_quotas(lesson.about().name)) {
-        let mut playing = after(&open(Link::of(lesson.about().name)), Action::Onward);
+        let mut playing = after(&open(Link::of(lesson.about().name)), Action::NextPart);
         while !playing.playing {
-            playing = after(&playing, Action::Onward);
+            playing = after(&playing, Action::NextPart);
         }
         let (number, part) = (playing.page().number, playing.origin_of(playing.page().number - 1));
         let changed = set(&playing, "loss", "0.1");
@@ -92,7 +92,7 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
         assert_eq!((changed.page().number, end.page().number), (number, number), "{}", end.link);
         assert_eq!(end.origin_of(number - 1), part, "{}", end.link);
     }
-    let playing = after(&after(&at("failure-detector"), Action::Step(1)), Action::Onward);
+    let playing = after(&after(&at("failure-detector"), Action::Step(1)), Action::NextPart);
     for phi in ["0.5", "3", "16"] {
         let changed = set(&playing, "phi", phi);
         assert_eq!((changed.page().number, changed.playing), (2, true), "φ = {phi}");
@@ -102,7 +102,7 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
 #[test]
 fn a_link_that_is_shared_in_mid_animation_opens_the_part_and_the_event_that_were_shown() {
     for start in ["quorum?at=2", "failure-detector", "quorum?r=4&note=chapter.2&at=2"] {
-        let mut playing = after(&at(start), Action::Onward);
+        let mut playing = after(&at(start), Action::NextPart);
         while playing.playing {
             let opened = at(&playing.share().address());
             assert_eq!((id(&opened), opened.cursor), (id(&playing), playing.cursor), "{start}");

@@ -366,7 +366,7 @@ fn only_a_reader_who_begins_with_chapter_2_is_sent_to_the_problem() {
     }
     let mut reader = first;
     while reader.chapter().unwrap().0 == 0 {
-        reader = reader.update(&catalog(), Action::Onward);
+        reader = reader.update(&catalog(), Action::NextPart);
     }
     assert_eq!(reader.problem_link(), None);
 }

@@ -156,8 +156,8 @@ impl Session {
                 let stop = Some(Stop { speed: *speed, ..stop });
                 return Some(Session { speed: *speed, ..self.clone() }.with_stop(stop));
             }
-            (Action::Onward | Action::Part(1..), Some(stop)) => paused_at(stop.time),
-            (Action::Onward, None) => self.clone().running_to_next_stop(),
+            (Action::NextPart | Action::Part(1..), Some(stop)) => paused_at(stop.time),
+            (Action::NextPart, None) => self.clone().running_to_next_stop(),
             (Action::Part(1..), None) => {
                 let next = self.clone().running_to_next_stop();
                 let time = next.clicker.next.map_or(next.intervention_time(), |stop| stop.time);

@@ -73,7 +73,7 @@ impl Session {
             Action::Seek(time) => paused().at_time((*time).min(clock.present)),
             Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),
-            Action::TogglePlay | Action::Onward => {
+            Action::TogglePlay | Action::NextPart => {
                 Session { playing: !self.playing && !self.is_full(), ..self.clone() }
             }
             Action::Part(by) => paused().at_time(self.adjacent_entry(clock, *by)?),

@@ -44,10 +44,10 @@ impl Session {
         update: Reducer,
     ) -> Session {
         match action {
-            Action::TogglePlay | Action::Onward if self.embedded() && self.is_running() => {
+            Action::TogglePlay | Action::NextPart if self.embedded() && self.is_running() => {
                 self.clone().at_rest()
             }
-            Action::TogglePlay | Action::Onward if self.embedded() => {
+            Action::TogglePlay | Action::NextPart if self.embedded() => {
                 self.played_step(catalog, viewing)
             }
             Action::Tick if self.clip().is_some() => {

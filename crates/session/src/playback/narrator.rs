@@ -167,6 +167,6 @@ impl Session {
             _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
             _ => Action::Part(-1),
         };
-        Some([back, Action::Onward])
+        Some([back, Action::NextPart])
     }
 }

@@ -86,7 +86,7 @@ impl Session {
             }
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
-            Action::Onward | Action::Part(1..) if self.is_settling() => now.settled(),
+            Action::NextPart | Action::Part(1..) if self.is_settling() => now.settled(),
             Action::TogglePlay if self.is_running() => now.at_rest(),
             Action::TogglePlay if self.is_settling() => now.driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {
@@ -109,7 +109,7 @@ impl Session {
 
     /// Returns the action to send when the clip has ended.
     pub fn action_after_clip(&self) -> Action {
-        if self.is_reading() { Action::Onward } else { Action::Tick }
+        if self.is_reading() { Action::NextPart } else { Action::Tick }
     }
 
     /// Whether **Play** rests at a part.
@@ -153,7 +153,7 @@ impl Session {
             (Action::TogglePlay, _) | (_, Drive::Play) => Drive::Play,
             _ => Drive::NextPart,
         };
-        let goes_on = matches!(action, Action::Onward | Action::TogglePlay);
+        let goes_on = matches!(action, Action::NextPart | Action::TogglePlay);
         if self.playing && !is_same_event {
             let clip = (motion().first_picture)(&self);
             self.with_clips(vec![clip])

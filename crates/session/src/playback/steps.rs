@@ -70,7 +70,7 @@ impl Session {
         let is_at_end = self.cursor == self.trace.last();
         let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
         if leaves_run && self.has_next_part_elsewhere() {
-            return self.update(catalog, Action::Onward).at_rest();
+            return self.update(catalog, Action::NextPart).at_rest();
         }
         if self.has_another_part_here() {
             let next = self.update(catalog, Action::Part(1));

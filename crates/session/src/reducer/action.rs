@@ -42,7 +42,7 @@ pub enum Action {
     /// Play, or stop playing.
     TogglePlay,
     /// Play until the next story part. If already playing, jump there.
-    Onward,
+    NextPart,
     /// End the clip that is playing, and start the next. Only [`crate::Session::update_paced`]
     /// plays clips.
     Tick,

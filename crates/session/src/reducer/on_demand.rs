@@ -98,7 +98,7 @@ impl Action {
                 | Action::Home
                 | Action::End
                 | Action::TogglePlay
-                | Action::Onward
+                | Action::NextPart
                 | Action::Tick
                 | Action::Speed(_)
                 | Action::Select(_)

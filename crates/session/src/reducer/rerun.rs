@@ -27,7 +27,9 @@ impl Session {
                 (None, None) if self.live.is_some() => self.with_choices(self.left_story()),
                 (None, None) => return None,
             },
-            Action::Onward => self.part_elsewhere(action).or_else(|| self.link_after_chapter())?,
+            Action::NextPart => {
+                self.part_elsewhere(action).or_else(|| self.link_after_chapter())?
+            }
             Action::Part(_) => self.part_elsewhere(action)?,
             Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
             _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,

@@ -36,13 +36,13 @@ impl Session {
         // Several story parts can share one event. The first two arms step through them without
         // moving the cursor. `pending_parts` counts those that have not been shown yet.
         match action {
-            Action::Onward | Action::TogglePlay | Action::Part(1..) if self.pending_parts > 0 => {
+            Action::NextPart | Action::TogglePlay | Action::Part(1..) if self.pending_parts > 0 => {
                 self.clone().with_pending_parts(self.pending_parts - 1)
             }
             Action::Part(..=-1) if self.pending_parts + 1 < self.parts_at(self.cursor) => {
                 self.clone().with_pending_parts(self.pending_parts + 1)
             }
-            Action::Onward if self.link_after_chapter().is_some() => self
+            Action::NextPart if self.link_after_chapter().is_some() => self
                 .link_after_chapter()
                 .map_or_else(|| self.clone(), |link| self.opened(catalog, link)),
             Action::Go(at) => self.clone().seek(at),
@@ -55,9 +55,9 @@ impl Session {
             Action::Home => self.clone().seek(0),
             Action::End => self.clone().seek(self.trace.last()),
             Action::TogglePlay => self.clone().toggle_play(),
-            Action::Onward if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
-            Action::Onward if self.has_told_run() => self.clone().closed(),
-            Action::Onward => self.clone().toggle_play(),
+            Action::NextPart if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
+            Action::NextPart if self.has_told_run() => self.clone().closed(),
+            Action::NextPart => self.clone().toggle_play(),
             Action::Speed(speed) => Session { speed, ..self.clone() },
             Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },

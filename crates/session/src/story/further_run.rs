@@ -113,7 +113,7 @@ impl Session {
 
     /// Returns whether **Next part** opens another run of this chapter.
     pub fn has_next_part_elsewhere(&self) -> bool {
-        self.part_elsewhere(&Action::Onward).is_some()
+        self.part_elsewhere(&Action::NextPart).is_some()
     }
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
@@ -131,8 +131,8 @@ impl Session {
         let current = self.parts_shown().checked_sub(1)?;
         let event = self.trace.parts[current].at?;
         let index = match action {
-            Action::Onward if self.playing => return None,
-            Action::Onward | Action::Part(1..) if self.cursor >= event => current + 1,
+            Action::NextPart if self.playing => return None,
+            Action::NextPart | Action::Part(1..) if self.cursor >= event => current + 1,
             Action::Part(..=-1) if self.cursor <= event => current.checked_sub(1)?,
             _ => return None,
         };
@@ -187,7 +187,7 @@ impl Session {
                 let is_button = !self.is_further_run() && own == **link;
                 (is_button.then_some(own)?, true)
             }
-            _ => (self.part_elsewhere(action)?, matches!(action, Action::Onward)),
+            _ => (self.part_elsewhere(action)?, matches!(action, Action::NextPart)),
         };
         let next = self.opened(catalog, link);
         Some(match next.place.further_run().filter(|run| plays && run.start < run.event) {

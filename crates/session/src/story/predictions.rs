@@ -69,7 +69,7 @@ impl Session {
         let mut answered = self.clone();
         answered.guesses.insert(part.name, Guess::Chose(option));
         if self.has_open_question() && !self.playing && answered.question().is_none() {
-            actions.push(Action::Onward);
+            actions.push(Action::NextPart);
         }
         actions
     }

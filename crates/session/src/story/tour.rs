@@ -163,16 +163,16 @@ mod tests {
             let mut number = check_page(&session);
             while session.cursor < session.trace.last() {
                 // The first press starts playback, and the second jumps to the next stop.
-                session = session.update(&catalog, Action::Onward);
+                session = session.update(&catalog, Action::NextPart);
                 assert!(session.playing, "{name} at {}", session.cursor);
-                session = session.update(&catalog, Action::Onward);
+                session = session.update(&catalog, Action::NextPart);
                 assert!(!session.playing, "{name} at {}", session.cursor);
                 let now = check_page(&session);
                 assert!(now == number || now == number + 1, "{name}: {number}, then {now}");
                 number = now;
             }
             assert_eq!(number, stops, "{name}");
-            let end = session.update(&catalog, Action::Onward);
+            let end = session.update(&catalog, Action::NextPart);
             assert_eq!((end.cursor, end.playing), (session.cursor, false), "{name}: the end");
         }
     }

@@ -29,7 +29,7 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
     use_effect_with((clock.send.clone(), close.clone()), move |(send, close)| {
         let (send, leave) = (send.clone(), close.clone());
         let handle = move |msg| {
-            let is_leaving = matches!(msg, Msg::Onward) && *latest.borrow();
+            let is_leaving = matches!(msg, Msg::NextPart) && *latest.borrow();
             if is_leaving { leave.emit(()) } else { send.emit(msg) }
         };
         let keys = listen(Callback::from(handle), close.clone());
@@ -61,8 +61,8 @@ pub(super) struct NothingProps {
 #[component]
 pub(super) fn Nothing(NothingProps { why, close }: &NothingProps) -> Html {
     use_effect_with(close.clone(), |close| {
-        let onward = close.filter_reform(|msg| matches!(msg, Msg::Onward).then_some(()));
-        let keys = listen(Callback::from(move |msg| _ = onward.emit(msg)), close.clone());
+        let next_part = close.filter_reform(|msg| matches!(msg, Msg::NextPart).then_some(()));
+        let keys = listen(Callback::from(move |msg| _ = next_part.emit(msg)), close.clone());
         move || drop(keys)
     });
     html! { <p class="show-nothing" role="status" data-test="show-nothing">{ *why }</p> }
@@ -86,7 +86,7 @@ fn listen(send: Callback<Msg>, close: Callback<()>) -> Listener {
             "ArrowDown" if is_own => send.emit(Msg::Previous),
             "Home" => send.emit(Msg::Seek(0.0)),
             "End" => send.emit(Msg::Seek(f64::MAX)),
-            "PageDown" => send.emit(Msg::Onward),
+            "PageDown" => send.emit(Msg::NextPart),
             "PageUp" => send.emit(Msg::Replay),
             // These would select in the hidden run, or answer its question.
             _ if key.len() == 1 && "nmeclx123456789".contains(&key.to_ascii_lowercase()) => {}

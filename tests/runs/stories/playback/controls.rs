@@ -34,9 +34,9 @@ fn play_stops_at_the_note_of_a_teacher() {
 #[test]
 fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
     for link in ["quorum?at=2", "failure-detector?at=74", "vector-clock?at=4.1"] {
-        let (clips, end) = watch(&at(link), Action::Onward);
+        let (clips, end) = watch(&at(link), Action::NextPart);
         for session in clips {
-            let skipped = press(&session, Action::Onward);
+            let skipped = press(&session, Action::NextPart);
             assert_eq!((skipped.narrator(), &skipped.link), (Narrator::Part, &end.link));
             let paused = press(&session, Action::TogglePlay);
             assert!(!paused.is_running() && paused.cursor == session.cursor, "{link}");
@@ -51,7 +51,7 @@ fn replay_plays_the_same_way_again() {
         let mut session = open(link);
         assert_eq!(session.replay_actions(), None);
         while !session.ends_chapter() {
-            let (first, arrived) = watch(&session, Action::Onward);
+            let (first, arrived) = watch(&session, Action::NextPart);
             if let Some([back, onward]) = arrived.replay_actions() {
                 let (again, end) = watch(&press(&arrived, back), onward);
                 assert!(again[0].rewinds_from(&arrived) && !first[0].rewinds_from(&session));
@@ -69,7 +69,7 @@ fn replay_plays_the_same_way_again() {
 fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
     let asking = at("two-phase-commit?at=7");
     let guess = Action::Guess(asking.question().unwrap().0.name, Guess::Chose(0));
-    let (clips, end) = watch(&press(&asking, guess), Action::Onward);
+    let (clips, end) = watch(&press(&asking, guess), Action::NextPart);
     for page in clips.iter().map(Session::page) {
         assert!(page.judged.is_empty() && page.question.unwrap().answer.is_none());
         assert_eq!(page.number, asking.page().number);
@@ -114,12 +114,12 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
         }
         all.into_iter().map(|it| it.link).collect::<Vec<_>>()
     };
-    for action in [Action::Onward, Action::Step(1), Action::TogglePlay] {
+    for action in [Action::NextPart, Action::Step(1), Action::TogglePlay] {
         set_probe(|_| true);
         let expected = places(&action);
         set_probe(|chunk| chunk != Session::motion_chunk());
         assert_eq!(places(&action), expected, "{action:?}");
-        assert_eq!(watch(&at("quorum?at=2"), Action::Onward).0.len(), 1);
+        assert_eq!(watch(&at("quorum?at=2"), Action::NextPart).0.len(), 1);
     }
 }
 

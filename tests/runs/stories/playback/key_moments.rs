@@ -9,7 +9,7 @@ use session::clip::Kind;
 fn played(viewing: Viewing, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {
     let mut all = Vec::new();
     while !session.ends_chapter() {
-        let (clips, arrived) = watch_in(viewing, &session, Action::Onward);
+        let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
         for clip in clips.iter().filter_map(Session::clip) {
             if let Kind::KeyMoment(sequence) = &clip.kind {
                 assert!(sequence.ms() - sequence.arrival_ms() <= 3_500.0);
@@ -73,7 +73,7 @@ fn the_four_main_ones_play_under_changed_settings() {
 #[test]
 fn the_merge_reaches_the_server_then_the_phone_and_only_then_the_ack_leaves() {
     let start = at("vector-clock?at=4.1");
-    let frames = frames(&start, &watch(&start, Action::Onward).0, Room::Wide).unwrap();
+    let frames = frames(&start, &watch(&start, Action::NextPart).0, Room::Wide).unwrap();
     let first = |key: &str, text: &str| {
         let shows = |item: &Item| {
             item.key.starts_with(key) && item.texts().iter().any(|it| it.content == text)

@@ -41,7 +41,7 @@ fn parts(viewing: Viewing, link: &Link) -> Vec<(Vec<Session>, Session)> {
     let mut all = Vec::new();
     let mut session = open(link.clone());
     while !is_over(&session) {
-        all.push(watch_in(viewing, &session, Action::Onward));
+        all.push(watch_in(viewing, &session, Action::NextPart));
         session = all[all.len() - 1].1.clone();
     }
     all
@@ -233,7 +233,7 @@ fn chapters_with_a_rule_off_keep_those_rules_too() {
 
 /// Returns the subtitles from the moment of `link` to the next part.
 fn subtitles(link: &str) -> Vec<String> {
-    let (clips, _) = watch(&at(link), Action::Onward);
+    let (clips, _) = watch(&at(link), Action::NextPart);
     captions(&clips).into_iter().filter_map(|caption| caption.words).collect()
 }
 

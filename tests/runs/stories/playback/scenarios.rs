@@ -9,7 +9,7 @@ use view::stage::obstacles::{crosses, vertices};
 
 fn film(link: &str, viewing: Viewing) -> Vec<Frame> {
     let start = at(link);
-    frames(&start, &watch_in(viewing, &start, Action::Onward).0, viewing.room.unwrap()).unwrap()
+    frames(&start, &watch_in(viewing, &start, Action::NextPart).0, viewing.room.unwrap()).unwrap()
 }
 
 fn first(frames: &[Frame], holds: impl Fn(&Scene) -> bool) -> usize {
@@ -43,7 +43,7 @@ fn the_heart_arrives_before_the_count_rises() {
 #[test]
 fn the_status_does_not_give_away_the_merge() {
     let start = at("vector-clock?at=4.1");
-    let (clips, end) = watch(&start, Action::Onward);
+    let (clips, end) = watch(&start, Action::NextPart);
     let status = |it: &Session| it.status(&it.scene(Room::Wide).unwrap()).cloned();
     assert!(clips.iter().all(|it| status(it) == status(&start)));
     assert_ne!(status(&end), status(&start));
@@ -91,7 +91,7 @@ fn the_slow_write_stays_where_it_is_while_the_read_passes() {
 #[test]
 fn the_halo_is_on_the_clinic_that_crashes_and_returns_to_the_focus() {
     let start = at("quorum?chapter=2");
-    let (clips, end) = watch(&start, Action::Onward);
+    let (clips, end) = watch(&start, Action::NextPart);
     let frames = frames(&start, &clips[..1], Room::Wide).unwrap();
     assert_eq!(halos(&frames[frames.len() / 2].scene), ["clinic-E"]);
     let focus = end.part().unwrap().focus;
@@ -121,7 +121,7 @@ fn the_monitor_keeps_its_curve_and_shows_no_threshold_before_it_is_introduced() 
 
 #[test]
 fn a_new_layout_is_a_move_of_its_own_with_words() {
-    for action in [Action::Onward, Action::Step(1)] {
+    for action in [Action::NextPart, Action::Step(1)] {
         let (clips, _) = watch(&at("failure-detector?chapter=2&at=42"), action);
         assert_eq!(clips[0].clip().unwrap().kind, Kind::Layout);
         assert_eq!(words(&clips[0]).unwrap(), "The view changes.");
@@ -133,7 +133,7 @@ fn version_vectors_change_their_layout_once_in_chapter_2() {
     let mut session = at("version-vector?chapter=2");
     let mut count = 0;
     while !session.ends_chapter() {
-        let (clips, arrived) = watch(&session, Action::Onward);
+        let (clips, arrived) = watch(&session, Action::NextPart);
         count += clips.iter().filter(|it| it.clip().unwrap().kind == Kind::Layout).count();
         session = arrived;
     }
@@ -149,7 +149,7 @@ fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
 #[test]
 fn the_knob_finds_its_line_all_the_way() {
     let start = at("failure-detector?chapter=2&at=41");
-    let (clips, end) = watch(&start, Action::Onward);
+    let (clips, end) = watch(&start, Action::NextPart);
     let line = |it: &Session| it.setting_lines(&it.scene(Room::Wide).unwrap()).remove(0);
     let (from, to) = (line(&start), line(&end));
     let frames = frames(&start, &clips, Room::Wide).unwrap();
@@ -167,7 +167,7 @@ fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
     let mut session = at("idempotency?chapter=3");
     let mut count = 0;
     while !session.ends_chapter() {
-        let (clips, arrived) = watch(&session, Action::Onward);
+        let (clips, arrived) = watch(&session, Action::NextPart);
         for pair in clips.windows(2).filter(|pair| pair[0].is_fast_forwarding()) {
             let [from, to] = [0, 1].map(|it| pair[it].scene(Room::Wide).unwrap());
             let frame = pair[1].clip_frame(&from, &to, 0.2);

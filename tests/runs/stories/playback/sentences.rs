@@ -94,6 +94,6 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
 fn a_part_has_its_title_below_the_scene_once_the_reader_has_moved_on() {
     let start = at("quorum");
     assert_eq!(start.subtitle(LAPTOP), Subtitle::Unused);
-    let next = watch(&start, Action::Onward).1;
+    let next = watch(&start, Action::NextPart).1;
     assert_eq!(next.subtitle(LAPTOP), Subtitle::Title(next.part().unwrap().title));
 }

@@ -103,7 +103,7 @@ pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
     let mut session = open(link.clone());
     let mut faults = Vec::new();
     while !is_over(&session) {
-        let (clips, arrived) = watch_in(viewing, &session, Action::Onward);
+        let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
         let mut report = |fault: String| faults.push(format!("{}: {fault}", session.link));
         if total_ms(&clips) > WAY_MAX_MS && has_spare_words(&clips) {
             report(format!("takes {:.0} ms", total_ms(&clips)));
@@ -152,7 +152,7 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
         (late_delay, 46, &["focus-packer-2"][..]),
         (second_cut, 2, &["focus-member-1", "focus-member-2"]),
     ] {
-        let (clips, _) = watch(&at(link), Action::Onward);
+        let (clips, _) = watch(&at(link), Action::NextPart);
         let session = clips.iter().find(|it| it.cursor == event).unwrap();
         let end = session.scene(Room::Wide).unwrap();
         let midway = session.clip_frame(&end, &end, 0.5);
@@ -167,7 +167,7 @@ fn a_fault_that_changes_nothing_lights_the_nodes_that_it_is_about() {
 #[test]
 fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
     // Three clinics store the write at events 5 to 7.
-    let (clips, _) = watch(&at("quorum?at=2"), Action::Onward);
+    let (clips, _) = watch(&at("quorum?at=2"), Action::NextPart);
     let stores: Vec<_> = clips.iter().filter(|it| (5..=7).contains(&it.cursor)).collect();
     let [together] = stores[..] else { panic!("{} moves", stores.len()) };
     assert_eq!((together.clip().unwrap().from, together.cursor), (4, 7));
@@ -176,7 +176,7 @@ fn like_events_play_together_under_a_subtitle_that_names_their_nodes() {
 
 #[test]
 fn a_way_with_a_single_move_takes_about_two_seconds() {
-    let (clips, _) = watch(&at("two-phase-commit?at=0"), Action::Onward);
+    let (clips, _) = watch(&at("two-phase-commit?at=0"), Action::NextPart);
     assert!(clips.len() == 1 && (2_000.0..3_000.0).contains(&total_ms(&clips)));
 }
 
@@ -187,7 +187,7 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
         for link in chapters(lesson) {
             let mut session = open(link);
             while !session.ends_chapter() {
-                let (clips, arrived) = watch(&session, Action::Onward);
+                let (clips, arrived) = watch(&session, Action::NextPart);
                 if arrived.trace.digest() != session.trace.digest() && arrived.is_further_run() {
                     openings.push((arrived.link.clone(), clips.first().and_then(words)));
                 }
@@ -204,18 +204,18 @@ fn every_further_run_begins_with_a_statement_of_its_own() {
 
 #[test]
 fn routine_heartbeats_and_repeats_give_way_to_what_happens() {
-    let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::Onward);
+    let (clips, end) = watch(&at("failure-detector?chapter=2&at=42"), Action::NextPart);
     let moves = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Move);
     assert!(moves.map(|clip| clip.to).eq([end.cursor]));
     // The coordinator restarts amid the participants' retries.
-    let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::Onward);
+    let (clips, end) = watch(&at("2pc?chapter=3&at=12"), Action::NextPart);
     let restart = (13..end.cursor).find(|at| end.trace.fault_kind(*at).is_some()).unwrap();
     assert!(clips.iter().any(|it| it.cursor == restart && !it.is_fast_forwarding()));
 }
 
 #[test]
 fn the_silence_grows_at_one_speed() {
-    let (clips, end) = watch(&at("failure-detector?at=74"), Action::Onward);
+    let (clips, end) = watch(&at("failure-detector?at=74"), Action::NextPart);
     assert_eq!(end.part().unwrap().id, "sure-enough");
     let time = |event: u32| end.trace.record(event).time.0 as f64;
     let waits = clips.iter().filter_map(Session::clip).filter(|clip| clip.kind == Kind::Wait);
@@ -233,7 +233,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
         let mut session = at(&format!("{duel}{rest}"));
         let mut labels = Vec::new();
         while !session.ends_chapter() {
-            let (clips, arrived) = watch(&session, Action::Onward);
+            let (clips, arrived) = watch(&session, Action::NextPart);
             // A further run is never a changed one.
             let own = clips.iter().filter(|it| !it.is_further_run());
             labels.extend(own.filter_map(Session::fast_forward_label));
@@ -248,7 +248,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
 fn with_reduced_motion_each_move_is_a_still_picture() {
     let viewing = Viewing { reduces_motion: true, ..LAPTOP };
     let start = at("failure-detector");
-    let (clips, _) = watch_in(viewing, &start, Action::Onward);
+    let (clips, _) = watch_in(viewing, &start, Action::NextPart);
     assert!(clips.len() > 1 && total_ms(&clips) <= WAY_MAX_MS);
     for session in clips {
         let target = session.scene(Room::Wide).unwrap();

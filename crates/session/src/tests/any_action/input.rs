@@ -37,7 +37,7 @@ impl Input<'_> {
             Go(self.event()),
             Step(self.offset()),
             Part(self.offset()),
-            Home, End, TogglePlay, Onward, Tick,
+            Home, End, TogglePlay, NextPart, Tick,
             Speed(self.any(&[0, 25, 100, u16::MAX])),
             Select(self.maybe(Self::target)),
             Hover(self.maybe(Self::target)),

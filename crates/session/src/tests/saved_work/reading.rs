@@ -63,7 +63,7 @@ impl Reader {
 
     /// Presses **Next part**, and lets the run play to its next stop.
     fn next_part(&mut self) {
-        self.act(Action::Onward);
+        self.act(Action::NextPart);
         while self.session.is_running() {
             self.act(Action::Tick);
         }

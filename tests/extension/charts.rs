@@ -7,7 +7,7 @@ use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::sim::{NodeId, Time, World};
 use patternscope::view::{
-    Axis, ChartOptions, Group, Scene, Shape, Sheet, SpacetimeOptions, YAxis, chart, sides,
+    Axis, ChartOptions, Drawing, Group, Shape, Sheet, SpacetimeOptions, YAxis, chart, sides,
     spacetime, svg,
 };
 
@@ -93,7 +93,7 @@ fn a_stretch_of_a_curve_is_the_stretch_of_the_whole() {
     }
 }
 
-fn drawn(trace: &Trace, cursor: u32, options: &SpacetimeOptions, view: &ChartOptions) -> Scene {
+fn drawn(trace: &Trace, cursor: u32, options: &SpacetimeOptions, view: &ChartOptions) -> Drawing {
     let curves = trace.curves(view.chart, &chart::grid(trace, options));
     chart::chart(trace, cursor, options, view, &curves)
 }
@@ -123,7 +123,7 @@ pub fn numbers(shapes: &[Shape]) -> Vec<f64> {
 }
 
 /// The groups of a scene that carry a class.
-pub fn groups<'s>(scene: &'s Scene, class: &str) -> Vec<&'s Group> {
+pub fn groups<'s>(scene: &'s Drawing, class: &str) -> Vec<&'s Group> {
     fn walk<'s>(shapes: &'s [Shape], class: &str, found: &mut Vec<&'s Group>) {
         for shape in shapes {
             if let Shape::Group(group) = shape {
@@ -191,7 +191,7 @@ fn what_is_in_the_chart_is_below_the_same_in_the_diagram() {
         for (tick, event) in ticks.iter().zip(&arrived) {
             assert!((tick - event).abs() < 0.051, "{tick} {event}");
         }
-        let head = |scene: &Scene| groups(scene, "playhead")[0].motion;
+        let head = |scene: &Drawing| groups(scene, "playhead")[0].motion;
         assert_eq!(head(&scene), head(&events), "both playheads move alike");
     }
 }

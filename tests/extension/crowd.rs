@@ -8,7 +8,7 @@ use patternscope::run::Trace;
 use patternscope::sim::NodeId;
 use patternscope::view::diagram::{ELEMENTS_MAX, fold};
 use patternscope::view::{
-    Scene, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
+    Drawing, Shape, SpacetimeOptions, Target, TopologyOptions, spacetime, topology,
 };
 use std::rc::Rc;
 
@@ -108,7 +108,7 @@ fn the_rest_is_a_band() {
     let band = groups(&few, "fold")[0];
     assert_eq!(band.label.as_deref(), Some("197 more nodes, folded into one band"));
     assert!(band.shapes.len() > 2, "ticks for what happens there");
-    let marks = |scene: &Scene, event: u32| {
+    let marks = |scene: &Drawing, event: u32| {
         let marks = groups(scene, "event");
         marks.iter().filter(|mark| mark.target == Some(Target::Event(event))).count()
     };

@@ -7,7 +7,7 @@ use patternscope::lesson::{AnyLesson, Cell, Durability, Entry, Mark};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::{NodeId, Protocol, Time, World};
-use patternscope::view::{Group, Scene, Shape, Sheet, Target, TopologyOptions, svg, topology};
+use patternscope::view::{Drawing, Group, Shape, Sheet, Target, TopologyOptions, svg, topology};
 use session::{Action, Route, Session};
 
 impl Ring {
@@ -45,16 +45,16 @@ fn run(query: &str) -> Trace {
     trace
 }
 
-fn stage(trace: &Trace, at: u32, (width, height): (f64, f64), compact: bool) -> Scene {
+fn stage(trace: &Trace, at: u32, (width, height): (f64, f64), compact: bool) -> Drawing {
     let options = TopologyOptions { width, height, compact, ..TopologyOptions::default() };
     topology(trace, at, &options)
 }
 
-fn node(scene: &Scene, id: u16) -> Scene {
+fn node(scene: &Drawing, id: u16) -> Drawing {
     let found = groups(scene, "node").into_iter();
     let found = { found }.find(|group| group.target == Some(Target::Node(NodeId(id))));
     let shapes = found.expect("it is drawn").shapes.clone();
-    Scene { shapes, ..Scene::default() }
+    Drawing { shapes, ..Drawing::default() }
 }
 
 fn texts(group: &Group) -> String {
@@ -67,7 +67,7 @@ fn texts(group: &Group) -> String {
 
 /// What is written on the cells of a node, from the left: groups, with a sign for what is volatile
 /// (~), new in this step (+), folded (…) or cut off (-).
-fn strip(scene: &Scene, id: u16) -> String {
+fn strip(scene: &Drawing, id: u16) -> String {
     let node = node(scene, id);
     let cell = |group: &&Group| {
         let has = |word: &str| group.class.split(' ').any(|class| class == word);
@@ -79,7 +79,7 @@ fn strip(scene: &Scene, id: u16) -> String {
     cells.iter().map(cell).collect::<Vec<_>>().join(" ")
 }
 
-fn marks(scene: &Scene, id: u16) -> Vec<String> {
+fn marks(scene: &Drawing, id: u16) -> Vec<String> {
     let node = node(scene, id);
     let label = |group: &&Group| group.label.clone().expect("every mark is told");
     groups(&node, "strip-mark").iter().map(label).collect()

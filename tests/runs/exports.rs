@@ -10,7 +10,7 @@ use lesson::run::trace::{Ending, RecordKind};
 use std::collections::BTreeMap;
 use test_catalog::catalog;
 use testing::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
-use view::shapes::{Anchor, Group, Point, Scene, Shape};
+use view::shapes::{Anchor, Drawing, Group, Point, Shape};
 use view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 
 /// Calls `each` with the stories, experiments and random links of every pattern, and their runs.
@@ -368,7 +368,7 @@ fn picture_of(text: &str) -> String {
         ..Group::default()
     };
     let shapes = vec![Shape::Group(group)];
-    svg(&Scene { label: text.to_string(), shapes, ..Scene::default() }, Sheet::Diagram, CSS)
+    svg(&Drawing { label: text.to_string(), shapes, ..Drawing::default() }, Sheet::Diagram, CSS)
 }
 
 /// Returns the content of all `title` and `text` elements, as an XML parser reads it.

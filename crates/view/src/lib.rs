@@ -38,7 +38,7 @@ pub use chart::ChartOptions;
 pub use diagram::export::diagram_with_charts;
 pub use diagram::{Axis, PreviousRun, SpacetimeOptions, spacetime};
 pub use ring::{TopologyOptions, topology};
-pub use shapes::{Anchor, Dial, Grip, Group, Motion, Point, Scene, Shape, Target, Track};
+pub use shapes::{Anchor, Dial, Drawing, Grip, Group, Motion, Point, Shape, Target, Track};
 pub use svg::{Sheet, svg};
 
 // Used by the page to turn pointer positions into actions, and to animate.

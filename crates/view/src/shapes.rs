@@ -194,7 +194,7 @@ use std::borrow::Cow;
 
 /// A drawing in its own coordinates.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Scene {
+pub struct Drawing {
     /// The width, in drawing units.
     pub width: f64,
     /// The height, in drawing units.
@@ -205,7 +205,7 @@ pub struct Scene {
     pub shapes: Vec<Shape>,
 }
 
-impl Scene {
+impl Drawing {
     /// Returns the number of DOM elements needed. A group counts as one, plus a `<title>` if it has
     /// a label.
     pub fn elements(&self) -> usize {

@@ -10,7 +10,7 @@ use super::diagram::{
     Axis, ELEMENTS_MAX, SpacetimeOptions, event_near, scale_of, share_of, sides, spacetime,
 };
 use super::ring::{TopologyOptions, topology};
-use super::shapes::{Group, Point, Scene, Shape, Target};
+use super::shapes::{Drawing, Group, Point, Shape, Target};
 use invariants::{assert_finite, check, class_of, groups, texts};
 use lesson::AnyLesson;
 use lesson::link::Link;
@@ -439,7 +439,7 @@ fn a_message_label_reveals_its_outcome() {
 }
 
 /// Whether the ring view gives away that a message will be lost after event `cursor`.
-fn reveals_loss(scene: &Scene, trace: &Trace, cursor: u32) -> bool {
+fn reveals_loss(scene: &Drawing, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
         let Some(Target::Message(id)) = group.target else { return false };
         let Ending::Lost(end, _) = trace.messages[id as usize].ending else { return false };

@@ -13,7 +13,7 @@
 //! └─●        second child
 //! ```
 
-use super::shapes::{Class, Point, Scene, Shape};
+use super::shapes::{Class, Drawing, Point, Shape};
 use super::svg::path::PathData;
 use lesson::tree::{Operator, Progress, Tree};
 
@@ -29,7 +29,7 @@ const WIDTHS: u32 = 5;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     /// The tree lines to the left of its label, with its status marker.
-    pub guide: Scene,
+    pub guide: Drawing,
     /// Its full description, for screen readers.
     pub said: String,
 }
@@ -51,7 +51,7 @@ fn has_later_sibling(all: &[Operator], at: usize, depth: u16) -> bool {
     later.is_some_and(|it| it.depth == depth)
 }
 
-fn guide(all: &[Operator], at: usize, max_weight: u64) -> Scene {
+fn guide(all: &[Operator], at: usize, max_weight: u64) -> Drawing {
     let it = &all[at];
     let x = |depth: u16| INDENT * (f64::from(depth) + 0.5);
     let (middle, here) = (ROW / 2.0, x(it.depth));
@@ -73,7 +73,7 @@ fn guide(all: &[Operator], at: usize, max_weight: u64) -> Scene {
         shapes.push(Shape::line(from, Point::new(here - MARKER_RADIUS, middle), class));
     }
     shapes.push(mark(it.progress, Point::new(here, middle)));
-    Scene { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
+    Drawing { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
 }
 
 /// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `weight` is the amount of data

@@ -8,7 +8,7 @@ use crate::stage;
 use crate::widgets::field::Editor;
 use crate::widgets::gesture::{Gestures, position_in};
 use crate::widgets::player::Layer;
-use crate::widgets::svg::{Drawing, number};
+use crate::widgets::svg::{SvgDrawing, number};
 use lesson::chart::{Chart, Level};
 use lesson::run::Trace;
 use lesson::sort_by_key;
@@ -64,7 +64,7 @@ pub fn RunChart(props: &Props) -> Html {
     html! {
             <div class="plotted" data-test="chart" onpointermove={render.on_move(&pointer_x)}
                 onpointerleave={move |_: PointerEvent| set_pointer_x.set(None)}>
-                <Drawing {scene} layer={Layer::Chart} player={props.drawing.player.clone()}
+                <SvgDrawing {scene} layer={Layer::Chart} player={props.drawing.player.clone()}
                     gestures={props.gestures.clone()} />
                 { for render.chart().levels.iter().map(|level| render.handle(level)) }
                 { for pointer_x.map(|x| render.tooltip(x)) }

@@ -12,7 +12,7 @@ use crate::drawer::{Change, use_drawer};
 use crate::stage::Props;
 use crate::widgets::player::Layer;
 use crate::widgets::size::use_size;
-use crate::widgets::svg::Drawing;
+use crate::widgets::svg::SvgDrawing;
 use crate::widgets::wheel::use_wheel;
 use session::Session;
 use sim::{NodeId, Time};
@@ -155,7 +155,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
                     { all_messages_button(&all_messages) }
                 }
                 if height > 0.0 {
-                    <Drawing scene={scene()} layer={Layer::Diagram} player={props.player.clone()}
+                    <SvgDrawing scene={scene()} layer={Layer::Diagram} player={props.player.clone()}
                         gestures={render.gestures()} />
                 }
             </div>

@@ -31,7 +31,7 @@ use std::rc::Rc;
 use view::diagram::fit::Events;
 use view::diagram::fold;
 use view::{
-    Anchor, Point, Scene, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height, max_zoom,
+    Anchor, Drawing, Point, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height, max_zoom,
     spacetime, stage, svg, topology,
 };
 use wasm_bindgen::{JsCast, JsValue};
@@ -302,16 +302,27 @@ impl Renderer {
     }
 
     /// Returns a drawing as SVG, positioned by `place`, which is `[left, top, scale]`.
-    fn positioned(&self, mut scene: Scene, frame: Frame, sheet: Sheet, place: [f64; 3]) -> String {
+    fn positioned(
+        &self,
+        mut scene: Drawing,
+        frame: Frame,
+        sheet: Sheet,
+        place: [f64; 3],
+    ) -> String {
         move_to(&mut scene.shapes, frame.time);
         let ([left, top, scale], drawn) = (place, svg(&scene, sheet, &self.css));
         format!("<g transform=\"translate({left} {top}) scale({scale:.3})\">{drawn}</g>")
     }
 
     /// Returns the background with the texts on it.
-    fn caption_scene(&self, Segment { session, title, clip, .. }: &Segment, frame: Frame) -> Scene {
+    fn caption_scene(
+        &self,
+        Segment { session, title, clip, .. }: &Segment,
+        frame: Frame,
+    ) -> Drawing {
         let (width, height) = FILM_PIXELS;
-        let mut scene = Scene { width: width.into(), height: height.into(), ..Scene::default() };
+        let mut scene =
+            Drawing { width: width.into(), height: height.into(), ..Drawing::default() };
         let [x, top, _, bottom] = self.places.texts;
         let mut write = |mut y: f64, text: &str, font: (u32, f64), class: &str| {
             let line_height = font.1 * LINE_HEIGHT;

@@ -10,7 +10,7 @@ use lesson::run::Trace;
 use session::Session;
 use std::fmt::Write;
 use view::svg::raster::Pixels;
-use view::{Scene, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology};
+use view::{Drawing, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -26,7 +26,7 @@ const WIDTHS: (f64, f64) = (800.0, 3_200.0);
 const RANGE_WIDTH: f64 = 1_200.0;
 
 /// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
-pub fn save_drawing(name: String, scene: &Scene, sheet: Sheet, notify: Callback<String>) {
+pub fn save_drawing(name: String, scene: &Drawing, sheet: Sheet, notify: Callback<String>) {
     save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), notify);
 }
 
@@ -52,7 +52,7 @@ pub fn whole_run_options(trace: &Trace) -> SpacetimeOptions {
 
 /// Returns the drawing to save: the stage at the current event, or the visible range of the
 /// diagram with its charts.
-pub(super) fn scene(session: &Session, sheet: Sheet) -> Scene {
+pub(super) fn scene(session: &Session, sheet: Sheet) -> Drawing {
     let (trace, selected) = (&session.trace, session.selected);
     match sheet {
         Sheet::Stage => {

@@ -5,12 +5,12 @@
 //! in a separate wasm chunk. The chunk is loaded only if the pattern has no scene, or if the run
 //! has too many nodes for a scene. The limit on nodes is lower on a small screen.
 
-use crate::widgets::svg::{self, Drawing};
+use crate::widgets::svg::{self, SvgDrawing};
 use lesson::chunk;
 use lesson::run::Trace;
 use sim::NodeId;
 use view::ring::overlay::{Side, beside, best_side};
-use view::{Point, Scene, TopologyOptions, max_zoom, sides_of_line, topology};
+use view::{Drawing, Point, TopologyOptions, max_zoom, sides_of_line, topology};
 use yew::prelude::*;
 
 /// A width and a height.
@@ -23,7 +23,7 @@ type Sides = (Vec<NodeId>, Vec<NodeId>);
 #[derive(Copy, Clone)]
 pub struct Ring {
     pub drawing: fn(svg::Props) -> Html,
-    pub topology: fn(&Trace, u32, &TopologyOptions) -> Scene,
+    pub topology: fn(&Trace, u32, &TopologyOptions) -> Drawing,
     pub max_zoom: fn(&Trace, Size, f64) -> f64,
     pub sides_of_line: fn(&Trace, &TopologyOptions, Point, Point) -> Sides,
     pub beside: fn(&Trace, &TopologyOptions, NodeId, Size) -> Point,
@@ -38,7 +38,7 @@ impl Ring {
 }
 
 fn drawing(props: svg::Props) -> Html {
-    html! { <Drawing ..props /> }
+    html! { <SvgDrawing ..props /> }
 }
 
 fn functions() -> Ring {

@@ -7,14 +7,14 @@ use crate::widgets::patch::{Drawn, Markup, Node, collect_movers, sync};
 use crate::widgets::player::{Layer, Player};
 use std::rc::Rc;
 use view::svg::element as svg;
-use view::{Scene, Shape};
+use view::{Drawing, Shape};
 use web_sys::Element;
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
-    pub scene: Rc<Scene>,
+    pub scene: Rc<Drawing>,
     /// Identifies this drawing to the player.
     pub layer: Layer,
     /// Animates the moving shapes.
@@ -32,9 +32,9 @@ pub struct Props {
 
 /// An interactive, animated drawing of a scene. Its shapes bypass the virtual DOM.
 #[component]
-pub fn Drawing(props: &Props) -> Html {
+pub fn SvgDrawing(props: &Props) -> Html {
     let root = use_node_ref();
-    let shown = use_mut_ref(<(Rc<Scene>, Vec<Node>)>::default);
+    let shown = use_mut_ref(<(Rc<Drawing>, Vec<Node>)>::default);
     let (role, input_mode) = if props.is_focusable {
         ("group", InputMode::PointerAndKeyboard)
     } else {
@@ -67,16 +67,16 @@ pub fn Drawing(props: &Props) -> Html {
 }
 
 /// A static drawing without interaction.
-pub fn picture(scene: &Scene) -> Html {
+pub fn picture(scene: &Drawing) -> Html {
     still(scene, "img", html! {})
 }
 
 /// A static drawing with an interactive overlay.
-pub fn overlaid(scene: &Scene, overlay: Html) -> Html {
+pub fn overlaid(scene: &Drawing, overlay: Html) -> Html {
     still(scene, "group", overlay)
 }
 
-fn still(scene: &Scene, role: &'static str, overlay: Html) -> Html {
+fn still(scene: &Drawing, role: &'static str, overlay: Html) -> Html {
     let (width, height) = (number(scene.width), number(scene.height));
     html! {
         <svg class="drawing" {role} aria-label={scene.label.clone()}

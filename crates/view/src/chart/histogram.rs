@@ -4,7 +4,7 @@
 //! The tail is the area under the curve to the right of `Distribution::tail`, if that field is set.
 
 use crate::labels::{Face, SMALL, text_width};
-use crate::shapes::{Anchor, Point, Scene, Shape};
+use crate::shapes::{Anchor, Drawing, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::chart::Distribution;
 use lesson::format_number;
@@ -16,7 +16,7 @@ const MARGIN_BOTTOM: f64 = 15.0;
 const MARGIN_SIDE: f64 = 3.0;
 
 /// Draws the distribution at the given size.
-pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene {
+pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawing {
     let (width, height) = (width.max(40.0), height.max(40.0));
     let (from, to) = distribution.axis;
     let (baseline, bin_width) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
@@ -74,7 +74,7 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Scene 
         "bars for what was observed, a line for what was fitted to it"
     };
     let label = format!("{}: {description}. {}", distribution.title, distribution.words);
-    Scene { width, height, label, shapes }
+    Drawing { width, height, label, shapes }
 }
 
 /// Returns the density of each bin, or nothing if there are no samples. Samples beyond the axis
@@ -128,7 +128,7 @@ mod tests {
         }
     }
 
-    fn path(scene: &Scene, wanted: &str) -> String {
+    fn path(scene: &Drawing, wanted: &str) -> String {
         let found = scene.shapes.iter().find_map(|shape| match shape {
             Shape::Path { d, class } if class == wanted => Some(d.clone()),
             _ => None,

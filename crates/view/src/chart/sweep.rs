@@ -8,7 +8,7 @@
 use super::line_class;
 use super::y_axis::step;
 use crate::labels::{Face, SMALL, fit, text_width};
-use crate::shapes::{Anchor, Group, Point, Scene, Shape};
+use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::Summary;
 use lesson::{Spacing, format_number, format_rounded};
@@ -54,7 +54,7 @@ pub struct GraphLine {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plotted {
     /// The drawing.
-    pub scene: Scene,
+    pub scene: Drawing,
     /// The line index, value index and position of each marker.
     pub marks: Vec<(usize, usize, Point)>,
 }
@@ -93,12 +93,12 @@ pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
             );
         }
     }
-    Plotted { scene: Scene { width, height, label: label(graph), shapes }, marks }
+    Plotted { scene: Drawing { width, height, label: label(graph), shapes }, marks }
 }
 
 /// Draws a legend of the given width, with an entry for each line and optionally one for the
 /// theory.
-pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
+pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Drawing {
     let (mut at, mut shapes) = (Point::new(0.0, 0.0), Vec::new());
     let mut entry = |class: String, name: &str, marked: Option<usize>| {
         let entry_width = 26.0 + text_width(name, TEXT_SIZE, Face::Sans) + 14.0;
@@ -126,7 +126,7 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Scene {
         entry("curve".to_string(), theory, None);
     }
     let label = format!("Lines: {}", names.join(", "));
-    Scene { width, height: at.y + 18.0, label, shapes }
+    Drawing { width, height: at.y + 18.0, label, shapes }
 }
 
 /// Returns the range of the y-axis.

@@ -17,7 +17,7 @@ use crate::diagram::x_axis::Scale;
 use crate::diagram::{SpacetimeOptions, scale_of};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, SMALL, fit, text_width, tone_class};
-use crate::shapes::{Anchor, Group, Point, Scene, Shape, Target};
+use crate::shapes::{Anchor, Drawing, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use lesson::chart::{Chart, Curve, Level, Line};
 use lesson::format_number;
@@ -83,7 +83,7 @@ pub fn chart(
     options: &SpacetimeOptions,
     chart_options: &ChartOptions,
     curves: &[Curve],
-) -> Scene {
+) -> Drawing {
     let scale = scale_of(trace, options);
     let (chart, playhead_x) = (&trace.charts[chart_options.chart], scale.x_event(trace, cursor));
     let frame = Frame {
@@ -119,7 +119,7 @@ pub fn chart(
     }
     shapes.extend(frame.playhead(cursor));
     let label = frame.label(cursor);
-    Scene { width: layout::width(options), height: chart_options.height, label, shapes }
+    Drawing { width: layout::width(options), height: chart_options.height, label, shapes }
 }
 
 impl Frame<'_> {

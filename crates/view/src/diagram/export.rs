@@ -3,7 +3,7 @@
 
 use super::{SpacetimeOptions, spacetime};
 use crate::chart::{self, ChartOptions};
-use crate::shapes::{Group, Point, Scene, Shape};
+use crate::shapes::{Drawing, Group, Point, Shape};
 use lesson::run::trace::Trace;
 
 /// The height of a chart.
@@ -12,7 +12,7 @@ const CHART_HEIGHT: f64 = 220.0;
 const GAP: f64 = 16.0;
 
 /// Draws the diagram of `trace` with its charts below, and the playhead at event `cursor`.
-pub fn diagram_with_charts(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
+pub fn diagram_with_charts(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Drawing {
     let mut scene = spacetime(trace, cursor, options);
     for number in 0..trace.charts.len() {
         let chart_options = ChartOptions {

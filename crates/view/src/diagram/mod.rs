@@ -39,7 +39,7 @@ pub mod viewport;
 pub(super) mod x_axis;
 
 use crate::label_placement::Placer;
-use crate::shapes::{Scene, Shape};
+use crate::shapes::{Drawing, Shape};
 use dense::draw_dense;
 use detail::{Detail, Visible, draw_clocks, draw_full, draw_plain};
 use layout::Plot;
@@ -54,7 +54,7 @@ pub use options::{Axis, PreviousRun, SpacetimeOptions};
 pub use pointer::event_near;
 
 /// Draws the run as a space-time diagram, with the playhead at event `cursor`.
-pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Scene {
+pub fn spacetime(trace: &Trace, cursor: u32, options: &SpacetimeOptions) -> Drawing {
     with_labels(trace, cursor, options, None, None)
 }
 
@@ -66,7 +66,7 @@ pub fn with_labels(
     options: &SpacetimeOptions,
     labeled: Option<(u32, u32)>,
     only: Option<&SortedSet<u32>>,
-) -> Scene {
+) -> Drawing {
     let mut plot = Plot::new(trace, cursor, options);
     plot.only = only;
     let mut shapes = axis_labels::axis(&plot);
@@ -110,7 +110,7 @@ pub fn with_labels(
     let when = |before: &str, at: u32| {
         if trace.is_timed() { format!("{before}{}", trace.record(at).time) } else { String::new() }
     };
-    Scene {
+    Drawing {
         width: layout::width(options),
         height: plot.height(),
         label: format!(

@@ -22,7 +22,7 @@ mod zoom;
 
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::mark_target;
-use crate::shapes::{Point, Scene, Shape, Target};
+use crate::shapes::{Drawing, Point, Shape, Target};
 use crate::stage::description::faults;
 use cards::Row;
 use layout::{Form, Ring, ring};
@@ -132,7 +132,7 @@ impl Stage<'_> {
 }
 
 /// Draws the cluster after event `cursor`, with the messages then in flight.
-pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene {
+pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Drawing {
     let cursor = cursor.min(trace.last());
     let options = &with_valid_size(options);
     let ring = ring(trace, options);
@@ -185,7 +185,7 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Scene 
     // by one, and the keyboard focus with them.
     let shapes = parts.map(large_cluster::layer).into();
     let in_flight = trace.in_flight(cursor).count();
-    Scene {
+    Drawing {
         width: options.width,
         height: options.height,
         label: format!(

@@ -19,7 +19,7 @@ use super::{Stage, TopologyOptions};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, fit, role_class, text_width};
 use crate::ring;
-use crate::shapes::{Anchor, Group, Point, Scene, Shape};
+use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::Outline;
 use lesson::run::trace::Trace;
@@ -37,7 +37,12 @@ const CAPTION_SIZE: f64 = 12.0;
 
 /// Draws a thumbnail of the nodes with these `codes` at event `cursor`. If `codes` is empty, it
 /// shows the first few nodes that have state to display.
-pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f64, f64)) -> Scene {
+pub fn thumbnail(
+    trace: &Trace,
+    cursor: u32,
+    codes: &[&str],
+    (width, height): (f64, f64),
+) -> Drawing {
     let cursor = cursor.min(trace.last());
     let line: Vec<NodeId> = match codes {
         [] => stateful_nodes(trace, cursor),
@@ -75,7 +80,7 @@ pub fn thumbnail(trace: &Trace, cursor: u32, codes: &[&str], (width, height): (f
         let group = ring::node(&stage, *node, (&now[at], &old[at]), statuses[at]);
         shapes.push(Shape::Group(group));
     }
-    Scene { width, height, label: trace.record(cursor).text.clone(), shapes }
+    Drawing { width, height, label: trace.record(cursor).text.clone(), shapes }
 }
 
 /// Picks up to `MOST` of the nodes that the story has introduced, in order of id. If at least two

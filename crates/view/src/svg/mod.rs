@@ -25,7 +25,7 @@ pub(super) mod path;
 pub mod raster;
 mod writer;
 
-use crate::shapes::Scene;
+use crate::shapes::Drawing;
 use cascade::{Cascade, simplify_selectors};
 use element::{Element, Value};
 use palette::resolve_variables;
@@ -54,7 +54,7 @@ impl Sheet {
 }
 
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
-pub fn svg(scene: &Scene, sheet: Sheet, css: &str) -> String {
+pub fn svg(scene: &Drawing, sheet: Sheet, css: &str) -> String {
     let size = [("width", scene.width), ("height", scene.height)];
     let view_box = format!("0 0 {} {}", number(scene.width), number(scene.height));
     let css = simplify_selectors(&resolve_variables(css));
@@ -100,7 +100,7 @@ mod tests {
             ],
             ..Group::default()
         };
-        let scene = Scene { shapes: vec![Shape::Group(lost)], ..Scene::default() };
+        let scene = Drawing { shapes: vec![Shape::Group(lost)], ..Drawing::default() };
         let text = svg(&scene, Sheet::Diagram, CSS);
         for unknown in ["<style", "currentColor", "paint-order", "var(", "px"] {
             assert!(!text.contains(unknown), "{unknown}: {text}");
@@ -115,7 +115,7 @@ mod tests {
 
     #[test]
     fn text_is_escaped() {
-        let mut scene = Scene { width: 10.04, height: 5.0, ..Scene::default() };
+        let mut scene = Drawing { width: 10.04, height: 5.0, ..Drawing::default() };
         scene.label = "<&\">\u{1}".to_string();
         scene.shapes = vec![
             Shape::text(Point::new(-0.04, 1.26), Anchor::Middle, "</text>", "a\"b"),

@@ -6,14 +6,14 @@ use super::{runs, short_runs};
 use crate::diagram::viewport::{frontier_at, least_width, share_at, time_at};
 use crate::diagram::{Axis, PreviousRun, SpacetimeOptions, sides, spacetime};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
-use crate::shapes::{Grip, Group, Point, Scene, Target};
+use crate::shapes::{Drawing, Grip, Group, Point, Target};
 use lesson::run::cut::Cut;
 use lesson::run::trace::{Ending, FaultIntervalKind, Relation, Trace};
 use sim::time::{NodeId, Time};
 use std::rc::Rc;
 
 /// Returns the first group with this class.
-fn find<'s>(scene: &'s Scene, class: &str) -> Option<&'s Group> {
+fn find<'s>(scene: &'s Drawing, class: &str) -> Option<&'s Group> {
     groups(&scene.shapes).into_iter().find(|group| has(group, class))
 }
 
@@ -21,7 +21,7 @@ fn has(group: &Group, class: &str) -> bool {
     group.class.split(' ').any(|word| word == class)
 }
 
-fn group_of(scene: &Scene, class: &str, target: Target) -> Option<Group> {
+fn group_of(scene: &Drawing, class: &str, target: Target) -> Option<Group> {
     let all = groups(&scene.shapes);
     let mut found = all.into_iter().filter(|group| group.target == Some(target));
     found.find(|group| group.class.split(' ').next() == Some(class)).cloned()
@@ -204,7 +204,7 @@ fn hovering_highlights_linked_items() {
             let options = SpacetimeOptions { hovered, ..SpacetimeOptions::default() };
             spacetime(&trace, trace.last(), &options)
         };
-        let linked = |scene: &Scene, class: &str, target| {
+        let linked = |scene: &Drawing, class: &str, target| {
             group_of(scene, class, target).is_some_and(|group| has(&group, "linked"))
         };
         let all = trace.messages.len() as u64;

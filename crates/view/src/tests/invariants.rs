@@ -3,10 +3,10 @@
 
 use crate::label_placement::BoundingBox;
 use crate::labels::{Face, SMALL, text_width};
-use crate::shapes::{Anchor, Group, Motion, Point, Scene, Shape, Track};
+use crate::shapes::{Anchor, Drawing, Group, Motion, Point, Shape, Track};
 
 /// Checks all invariants. `case` identifies the drawing in failure messages.
-pub fn check(scene: &Scene, case: &str) {
+pub fn check(scene: &Drawing, case: &str) {
     assert_finite(scene, case);
     let mut points = Vec::new();
     for shape in &scene.shapes {
@@ -40,7 +40,7 @@ pub fn check(scene: &Scene, case: &str) {
 }
 
 /// Checks that all coordinates are finite, and that the drawing has a label.
-pub fn assert_finite(scene: &Scene, case: &str) {
+pub fn assert_finite(scene: &Drawing, case: &str) {
     assert!(scene.width.is_finite() && scene.height.is_finite(), "{case}");
     assert!(!scene.label.is_empty(), "{case}");
     let mut points = Vec::new();
@@ -61,7 +61,7 @@ fn assert_disjoint(boxes: &[BoundingBox], case: &str) {
 
 /// Returns the bounding boxes within the groups whose first class is `class`: the node's border for
 /// "node", and the texts for any other class.
-fn boxes(scene: &Scene, class: &str) -> Vec<BoundingBox> {
+fn boxes(scene: &Drawing, class: &str) -> Vec<BoundingBox> {
     let mut found = Vec::new();
     for group in groups(&scene.shapes) {
         if group.class.split(' ').next() != Some(class) {

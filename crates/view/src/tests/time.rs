@@ -3,7 +3,7 @@
 
 use super::invariants::{check, class_of, groups};
 use crate::diagram::{Axis, ELEMENTS_MAX, SpacetimeOptions, scale_of, spacetime};
-use crate::shapes::{Point, Scene, Shape};
+use crate::shapes::{Drawing, Point, Shape};
 use lesson::link::Link;
 use lesson::run::Trace;
 
@@ -18,7 +18,7 @@ fn wide() -> SpacetimeOptions {
 }
 
 /// Returns the x-coordinate and length of each tick on a lane, from left to right.
-fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
+fn ticks(trace: &Trace, scene: &Drawing, code: &str) -> Vec<(f64, f64)> {
     let lane = lane(trace, scene, code);
     let mut found = Vec::new();
     for shape in &scene.shapes {
@@ -41,7 +41,7 @@ fn ticks(trace: &Trace, scene: &Scene, code: &str) -> Vec<(f64, f64)> {
 }
 
 /// Returns the y-coordinate of a lane.
-fn lane(trace: &Trace, scene: &Scene, code: &str) -> f64 {
+fn lane(trace: &Trace, scene: &Drawing, code: &str) -> f64 {
     let node = crate::shapes::Target::Node(trace.node(code).expect("on stage"));
     let all = groups(&scene.shapes);
     let lane =
@@ -53,7 +53,7 @@ fn lane(trace: &Trace, scene: &Scene, code: &str) -> f64 {
     line.expect("a line")
 }
 
-fn texts(scene: &Scene, class: &str) -> Vec<(Point, String)> {
+fn texts(scene: &Drawing, class: &str) -> Vec<(Point, String)> {
     let text = |shape: &Shape| match shape {
         Shape::Text { at, text, .. } if class_of(shape).starts_with(class) => {
             Some((*at, text.clone()))
@@ -155,7 +155,7 @@ fn extreme_clocks_are_cheap() {
 fn two_holders_are_shaded_and_one_is_not() {
     let slow = run("lease?skew=-40%&latency=constant&skip=all&do=1s.cut.A-L");
     let scene = spacetime(&slow, slow.last(), &wide());
-    let bands = |scene: &Scene| -> Vec<String> {
+    let bands = |scene: &Drawing| -> Vec<String> {
         let all = groups(&scene.shapes).into_iter();
         let bands = all.filter(|group| group.class.starts_with("overlap"));
         bands.map(|group| group.label.clone().expect("a label")).collect()

@@ -32,7 +32,7 @@ fn example() -> Graph {
     }
 }
 
-fn paths<'s>(scene: &'s Scene, line: usize, wanted: &str) -> Vec<&'s str> {
+fn paths<'s>(scene: &'s Drawing, line: usize, wanted: &str) -> Vec<&'s str> {
     let groups = scene.shapes.iter().filter_map(|shape| match shape {
         Shape::Group(group) => Some(group),
         _ => None,
@@ -45,7 +45,7 @@ fn paths<'s>(scene: &'s Scene, line: usize, wanted: &str) -> Vec<&'s str> {
     found.collect()
 }
 
-fn texts(scene: &Scene, anchored: Anchor) -> Vec<&str> {
+fn texts(scene: &Drawing, anchored: Anchor) -> Vec<&str> {
     let found = scene.shapes.iter().filter_map(|shape| match shape {
         Shape::Text { anchor, text, class, .. } if class == "tick" && *anchor == anchored => {
             Some(text.as_str())

@@ -236,7 +236,10 @@ impl<'l> Judge<'l> {
 /// to the start, where they wait for their message.
 fn at_pace(run: &Scenario, percent: u64) -> Scenario {
     let scaled = |(time, intervention): &(Time, AnyIntervention)| {
-        let waits = matches!(intervention, AnyIntervention::Message(_, fault) if *fault != MessageFault::Deliver);
+        let waits = match intervention {
+            AnyIntervention::Message(_, fault) => *fault != MessageFault::Deliver,
+            _ => false,
+        };
         (Time(if waits { 0 } else { time.0.saturating_mul(percent) / 100 }), intervention.clone())
     };
     run.with_interventions(run.interventions.iter().map(scaled).collect())

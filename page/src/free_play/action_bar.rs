@@ -11,7 +11,8 @@ use yew::prelude::*;
 pub fn action_bar(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    html! { <Bar panel={panel.clone()} switches={run.journal.switches_at(session.intervention_time())} /> }
+    let switches = run.journal.switches_at(session.intervention_time());
+    html! { <Bar panel={panel.clone()} {switches} /> }
 }
 
 #[derive(Properties)]

@@ -91,7 +91,8 @@ pub fn headline(session: &Session) -> Html {
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>
-            { for news.as_ref().or(item.outcomes.last()).map(|it| outcome(it, session.intervention_time())) }
+            { for news.as_ref().or(item.outcomes.last())
+                .map(|it| outcome(it, session.intervention_time())) }
         </div>
     }
 }

@@ -174,7 +174,10 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
     let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.intervention));
-    let is_futile = |intervention: &AnyIntervention| matches!(intervention, AnyIntervention::Message(_, it) if !can_affect(message, *it));
+    let is_futile = |intervention: &AnyIntervention| match intervention {
+        AnyIntervention::Message(_, fault) => !can_affect(message, *fault),
+        _ => false,
+    };
     allowed
         .filter(|choice| session.exercise.is_none() || !is_futile(&choice.intervention))
         .map(|choice| Choice { test_id: format!("letter-{}", choice.test_id), ..choice })

@@ -48,7 +48,7 @@ pub fn key_settings(panel: &Panel, verdict: Option<&(String, Color)>) -> Html {
                     { clauses(&text) }
                 </strong>
             }
-            <MoreSettings next_part={session.way_to_key_settings()} />
+            <MoreSettings way_to_settings={session.way_to_key_settings()} />
         </div>
     }
 }
@@ -70,14 +70,15 @@ fn qualified(verdict: &str, color: Color, warning: Option<Warning>) -> (String, 
 #[derive(Properties, PartialEq)]
 struct MoreProps {
     /// The label and the link that lead to the main settings, if this chapter has none.
-    next_part: Option<(String, Link)>,
+    way_to_settings: Option<(String, Link)>,
 }
 
 #[component]
-fn MoreSettings(MoreProps { next_part }: &MoreProps) -> Html {
+fn MoreSettings(MoreProps { way_to_settings }: &MoreProps) -> Html {
     let Some(drawer) = use_drawer() else { return html! {} };
     // A worksheet's item is one chapter.
-    if let Some((label, link)) = next_part.as_ref().filter(|_| tab().is_last_item().is_none()) {
+    if let Some((label, link)) = way_to_settings.as_ref().filter(|_| tab().is_last_item().is_none())
+    {
         return html! {
             <a class="more-settings" href={href(link)} data-test="to-key-settings">{ label }</a>
         };

@@ -56,8 +56,8 @@ pub fn next_button(panel: &Panel, test: &'static str) -> Html {
     let (question, is_at_end) = (session.question(), session.has_told_run());
     let is_under_way = session.playing || session.is_settling();
     let is_over = session.ends_chapter() && question.is_none() && !is_under_way;
-    let next_part = is_over.then(|| crate::worksheet::next_button("button next primary", test));
-    if let Some(button) = next_part.flatten() {
+    let next_item = is_over.then(|| crate::worksheet::next_button("button next primary", test));
+    if let Some(button) = next_item.flatten() {
         return button;
     }
     let next = session.next_stop();

@@ -161,7 +161,7 @@ impl Component for Bar {
                     </a>
                 }
                 <p role="status" data-test="item-state">{ self.status(ctx) }</p>
-                { at.and_then(|at| self.next_part(at + 1, go(Some(at + 1)))) }
+                { at.and_then(|at| self.next_item(at + 1, go(Some(at + 1)))) }
                 <button class="button square bare" aria-label={close} title={close}
                     data-test="leave-worksheet"
                     onclick={on_close}>{ icon("cross") }
@@ -231,7 +231,7 @@ impl Bar {
 
     /// The link to the item at index `next`. It leads to the worksheet if the item has no link into
     /// the lab, or if it has instructions, which only the worksheet displays.
-    fn next_part(&self, next: usize, onclick: Callback<MouseEvent>) -> Option<Html> {
+    fn next_item(&self, next: usize, onclick: Callback<MouseEvent>) -> Option<Html> {
         let (sheet, work) = self.sheet.as_ref().zip(self.work.as_ref())?;
         let link = lab_link(sheet, work, next).filter(|_| sheet.items[next].text.is_empty());
         let href = link.map_or_else(|| self.worksheet_href.clone(), |link| href(&link));

@@ -96,7 +96,9 @@ fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
             }
             let run = nemesis.run(trial, &base, number);
             for (_, intervention) in &run.interventions {
-                unused.retain(|it| !matches!(intervention, AnyIntervention::Command(_, verb, _) if *verb == it.verb));
+                if let AnyIntervention::Command(_, verb, _) = intervention {
+                    unused.retain(|it| *verb != it.verb);
+                }
             }
             if !unjudged.is_empty() {
                 let mut verdicts = lesson.run_within(&run.link(), EVENTS).verdicts;

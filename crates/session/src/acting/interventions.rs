@@ -72,8 +72,9 @@ impl Session {
         rate_ppm: u32,
     ) -> (usize, String) {
         let time = self.intervention_time();
-        let index = self.position_of(&|at, intervention| {
-            at == time && matches!(intervention, AnyIntervention::Clock(target, ..) if target.node() == Some(node))
+        let index = self.position_of(&|at, intervention| match intervention {
+            AnyIntervention::Clock(target, ..) => at == time && target.node() == Some(node),
+            _ => false,
         });
         (
             index,
@@ -167,8 +168,9 @@ impl Session {
     fn delay_intervention(&self, message: u32, span: Span) -> (usize, String) {
         let message = &self.trace.messages[message as usize];
         let delay = MessageFault::Delay(Span(span.0.max(1)));
-        let index = self.position_of(&|_, intervention| {
-            matches!(intervention, AnyIntervention::Message(name, MessageFault::Delay(_)) if *name == message.name)
+        let index = self.position_of(&|_, intervention| match intervention {
+            AnyIntervention::Message(name, MessageFault::Delay(_)) => *name == message.name,
+            _ => false,
         });
         (
             index,

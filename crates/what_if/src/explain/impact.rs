@@ -74,7 +74,10 @@ pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> O
     let interval = fault.fault_interval(trace)?;
     let message = trace.messages.iter().find(|it| arrival(it) == Some(event))?;
     let sender = message.name.from;
-    let stops_sender = matches!(interval.kind, FaultIntervalKind::Down(id) | FaultIntervalKind::Paused(id) if id == sender);
+    let stops_sender = match interval.kind {
+        FaultIntervalKind::Down(id) | FaultIntervalKind::Paused(id) => id == sender,
+        _ => false,
+    };
     (stops_sender && (message.sent_by..event).contains(&interval.from)).then_some(message)
 }
 

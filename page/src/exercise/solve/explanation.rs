@@ -40,8 +40,8 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
                 } }</p>
             }
             if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
-                <MinimalityCheck link={Link { interventions: Vec::new(), ..panel.session.hand_in() }}
-                    count={used - 1} />
+                <MinimalityCheck count={used - 1}
+                    link={Link { interventions: Vec::new(), ..panel.session.hand_in() }} />
             }
             if !exercise.solved.is_empty() {
                 <p class="reason">{ &exercise.solved }</p>

@@ -46,7 +46,9 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     html! {
         <>
             if control.can_wait() {
-                <div class="pick-options">{ select("When", waits(session.intervention_time()), &wait) }</div>
+                <div class="pick-options">
+                    { select("When", waits(session.intervention_time()), &wait) }
+                </div>
             }
             if control.message_fault().is_some() && session.trace.messages.len() > UNFILTERED_MAX {
                 <div class="pick-options">

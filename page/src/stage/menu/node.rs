@@ -119,7 +119,7 @@ fn lines(menu: &Menu, node: NodeId) -> Vec<Html> {
     for spec in commands(session, node) {
         let choice = Choice::command(node, &spec);
         let stays = menu.effect.of(session, &choice.intervention) == Effect::InPlace;
-        let is_same = |click: &Click| matches!(click, Click::Intervention(_, intervention) if *intervention == choice.intervention);
+        let is_same = |click: &Click| matches!(click, Click::Intervention(_, it) if *it == choice.intervention);
         let line = match own.iter().position(is_same) {
             Some(index) => own_line(menu.panel, own.remove(index)),
             None if spec.args.is_empty() => menu.line(choice, name),

@@ -15,7 +15,7 @@ pub(super) fn pager(catalog: &Catalog, pattern: &str) -> Html {
         return html! {};
     };
     let previous = index.checked_sub(1).map(|previous| CLOSINGS[previous].0);
-    let (next_part, label) = match next(pattern) {
+    let (onward, label) = match next(pattern) {
         Some(name) => (Session::summary_link(name), title(catalog, name)),
         None => (Link::of(Page::Interview.name()), Page::Interview.title()),
     };
@@ -29,7 +29,7 @@ pub(super) fn pager(catalog: &Catalog, pattern: &str) -> Html {
             }
             <span data-test="summary-count">
                 { format!("{} of {}", index + 1, CLOSINGS.len()) }</span>
-            <a class="button" rel="next" href={href(&next_part)} aria-label={format!("Next: {label}")}
+            <a class="button" rel="next" href={href(&onward)} aria-label={format!("Next: {label}")}
                 data-test="next-summary">{ label }{ icon("next") }</a>
         </nav>
     }

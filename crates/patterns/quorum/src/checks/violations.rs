@@ -24,10 +24,10 @@ pub(crate) mod unless {
         "a sloppy quorum counts hints, and a read does not see hints";
     pub(crate) const SLOPPY_WRITES: &str = "a sloppy quorum counts hints towards W";
     pub(crate) const SIBLINGS: &str = "siblings are several versions, not a single copy";
-    pub(crate) const NO_SIBLINGS: &str = "without siblings, two adds can read the same chart, and only \
-                                   one of the charts that they write is kept";
-    pub(crate) const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one read may \
-                                     see a write that the next read misses";
+    pub(crate) const NO_SIBLINGS: &str = "without siblings, two adds can read the same chart, and \
+                                   only one of the charts that they write is kept";
+    pub(crate) const NO_WRITE_BACK: &str = "without write-back, clocks order the writes, and one \
+                                     read may see a write that the next read misses";
     pub(crate) const NO_ANTI_ENTROPY: &str =
         "without anti-entropy, a copy that has missed a write may never be repaired";
     pub(crate) const TOO_FEW_LIVE: &str =

@@ -157,5 +157,5 @@ pub(crate) const TWO_CHANGES: &str = two_changes!("");
 pub(crate) const TWO_CHANGES_MISTAKE: &str = two_changes!("&off=commit-first");
 
 /// D is added with an empty log while a voter is down, so nothing can be committed without D.
-pub(crate) const EMPTY_LOG: &str = "nodes=4&standby=1&sensors=1&workload=steady&snapshot=off&batch=1&\
-                             latency=constant&off=copy-first&do=1.5s.crash.B~1.55s.add.C.D";
+pub(crate) const EMPTY_LOG: &str = "nodes=4&standby=1&sensors=1&workload=steady&snapshot=off&\
+                             batch=1&latency=constant&off=copy-first&do=1.5s.crash.B~1.55s.add.C.D";

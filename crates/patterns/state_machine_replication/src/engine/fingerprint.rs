@@ -21,7 +21,9 @@ use sim::fingerprint::{Fingerprint, fingerprints};
 use sim::search::FastHasher;
 
 fingerprints! {
-    enum Node { Server(server), Sensor(client), Stream(stream), Database(subscriber), Operators(desk) }
+    enum Node {
+        Server(server), Sensor(client), Stream(stream), Database(subscriber), Operators(operators)
+    }
     struct Client { sequence, open, queue, leader, told }
     struct Operators { client, subscriber }
     struct Stream { items, transitions, reports, subscribers }

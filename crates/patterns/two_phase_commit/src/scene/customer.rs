@@ -98,7 +98,10 @@ fn is_abort_announced(ctx: &SceneContext<'_>, tx: Tx) -> bool {
 /// Whether the coordinator has stopped, or no longer knows `tx`.
 fn is_abandoned(ctx: &SceneContext<'_>, tx: Tx) -> bool {
     let world = ctx.shot.world;
-    let is_known = matches!(world.node(COORDINATOR), Node::Coordinator(it) if it.transactions.contains_key(&tx));
+    let is_known = match world.node(COORDINATOR) {
+        Node::Coordinator(it) => it.transactions.contains_key(&tx),
+        _ => false,
+    };
     !is_known || !world.is_up(COORDINATOR)
 }
 

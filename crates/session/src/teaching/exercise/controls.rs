@@ -229,7 +229,11 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
     let own = session.own_interventions();
     let mut is_allowed = |message: &Message| {
         let accepts = || session.accepts(&AnyIntervention::Message(message.name, fault));
-        if own.iter().any(|(_, intervention)| matches!(intervention, AnyIntervention::Message(it, _) if *it == message.name)) {
+        let is_about_it = |intervention: &AnyIntervention| match intervention {
+            AnyIntervention::Message(name, _) => *name == message.name,
+            _ => false,
+        };
+        if own.iter().any(|(_, intervention)| is_about_it(intervention)) {
             return accepts();
         }
         *senders[message.name.from.index()].get_or_insert_with(accepts)

@@ -57,7 +57,10 @@ impl Input<'_> {
             SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
             Insert(self.timed_intervention()),
             Arrive(self.message(), self.time()),
-            EditIntervention(self.below(self.source.link.interventions.len()), self.timed_intervention()),
+            EditIntervention(
+                self.below(self.source.link.interventions.len()),
+                self.timed_intervention(),
+            ),
             RemoveIntervention(self.below(self.source.link.interventions.len())),
             Skip(self.below(self.source.trace.interventions.len())),
             Unskip(self.below(self.source.trace.interventions.len())),

@@ -13,8 +13,8 @@ use sim::fingerprint::fingerprints;
 
 fingerprints! {
     struct Member {
-        incarnation, generation_on_disk, generation_in_writing, phase, roster, attended, round, periods, due,
-        probe, indirect_probes, pings, gossip, suspicions,
+        incarnation, generation_on_disk, generation_in_writing, phase, roster, attended, round,
+        periods, due, probe, indirect_probes, pings, gossip, suspicions,
     }
     enum Message {
         Ping { number, of, updates },

@@ -35,8 +35,8 @@ pub(crate) const APPLIED_ALREADY: &str = "here a node applies entries without wa
 /// All running nodes have the same state.
 pub(crate) const SAME_STATE: &str = "The same log in the same order has led to the same state.";
 /// All running nodes know how far the log is committed.
-pub(crate) const COMMIT_IS_KNOWN: &str = "With its next messages the leader tells the others how far the \
-                        log is committed.";
+pub(crate) const COMMIT_IS_KNOWN: &str = "With its next messages the leader tells the others how \
+                        far the log is committed.";
 /// The machine has the same status on all running nodes.
 pub(crate) const EVERYWHERE: &str = ", as on every other running node";
 /// A new leader has every committed entry.
@@ -47,8 +47,8 @@ pub(crate) const DOES_NOT_KNOW: &str = "does not know yet which entries are comm
 /// number and reply.
 pub(crate) const REPEATS: &str = "repeats the answer that it gave then";
 /// The snapshot includes the session table.
-pub(crate) const WITH_SESSIONS: &str = "The number of each client's last request is part of the state, so \
-                                 that a repeated request is still recognized.";
+pub(crate) const WITH_SESSIONS: &str = "The number of each client's last request is part of the \
+                                 state, so that a repeated request is still recognized.";
 /// PreVote would have kept a node from disrupting the leader with a new term.
 pub(crate) const WITH_PREVOTE: &str =
     "With PreVote, a node asks the others before it begins a new term.";

@@ -126,5 +126,5 @@ pub(crate) fn restart(who: NodeId, records: &[String]) -> String {
 pub(crate) const RESTARTS_UNREAD: &str =
     "The coordinator restarts, but it does not read its log. It begins with an empty one.";
 
-pub(crate) const RESTARTS_WITHOUT_LOG: &str = "The coordinator restarts, but it keeps no log. So it \
-    remembers no transfer, and cannot finish one that it had begun.";
+pub(crate) const RESTARTS_WITHOUT_LOG: &str = "The coordinator restarts, but it keeps no log. So \
+    it remembers no transfer, and cannot finish one that it had begun.";

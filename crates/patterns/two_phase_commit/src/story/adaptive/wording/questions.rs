@@ -66,8 +66,8 @@ pub(crate) const COMMIT_MOMENTS: [&str; 3] = [
     "Only after the coordinator has restarted",
 ];
 
-pub(crate) const ON_DISK: &str = "Until then, a crash of the coordinator would erase its decision. Only a \
-                           record on disk survives a crash.";
+pub(crate) const ON_DISK: &str = "Until then, a crash of the coordinator would erase its \
+                           decision. Only a record on disk survives a crash.";
 
 pub(crate) fn while_in_doubt(who: NodeId, tx: &str) -> String {
     let who = node(who);

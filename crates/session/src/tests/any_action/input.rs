@@ -59,7 +59,7 @@ impl Input<'_> {
             Arrive(self.message(), self.time()),
             EditIntervention(
                 self.below(self.source.link.interventions.len()),
-                self.timed_intervention(),
+                self.timed_intervention()
             ),
             RemoveIntervention(self.below(self.source.link.interventions.len())),
             Skip(self.below(self.source.trace.interventions.len())),

@@ -122,7 +122,7 @@ fn run_metrics(
     let mut simulation = Simulation::new(detector, detector.network(), seed, limits);
     for (number, (time, node, command)) in (0..).zip(interventions) {
         let intervention = Intervention::Command(*node, command.clone());
-        simulation.post((*time, When::Person), intervention, number, None);
+        simulation.schedule_intervention((*time, When::User), intervention, number, None);
     }
     let mut times = Vec::new();
     while let Ok(step) = simulation.step() {

@@ -32,7 +32,7 @@ macro_rules! with_patterns {
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::kit::trade_offs::TradeOffs;
 use lesson::registry::Profile;
-use lesson::{Lesson, Shows, sort_by_key};
+use lesson::{ExperimentPurpose, Lesson, sort_by_key};
 
 macro_rules! export {
     ($($folder:ident,)*) => { $(#[doc(inline)] pub use ::$folder;)* };
@@ -45,7 +45,7 @@ macro_rules! register {
         // the pattern's card nor its wasm chunk.
         $(const _: () = {
             assert!(
-                $folder::guide::PROFILE.is_named(stringify!($folder)),
+                $folder::guide::PROFILE.matches_crate_name(stringify!($folder)),
                 concat!("PROFILE.name must be `", stringify!($folder), "`, with `-` for `_`")
             );
             assert!(
@@ -71,7 +71,7 @@ macro_rules! register {
         fn entries<const EXERCISES: bool>() -> Vec<CatalogEntry> {
             vec![$({
                 let entry = CatalogEntry::lazy::<$folder::guide::Pattern>($folder::guide::lesson);
-                trimmed::<EXERCISES>(entry).also(const { $folder::guide::PROFILE.aliases })
+                trimmed::<EXERCISES>(entry).with_aliases(const { $folder::guide::PROFILE.aliases })
             }),*]
         }
     };
@@ -99,7 +99,7 @@ with_patterns!(register);
 with_patterns!(register_with_example);
 
 fn catalog_of(entries: Vec<CatalogEntry>) -> Catalog {
-    let challenges = CatalogEntry::lazy::<challenges::Scripted>(challenges::lesson);
+    let challenges = CatalogEntry::lazy::<challenges::ChallengeProtocol>(challenges::lesson);
     Catalog::new(entries).with_unlisted(challenges)
 }
 
@@ -154,16 +154,15 @@ pub fn trade_offs(pattern: &str) -> TradeOffs {
 
 /// Returns the drawer's tab with the evidence for an experiment, if its scene does not show it. The
 /// text is that of a link's `tab=`.
-pub fn evidence_tab(pattern: &str, shows: Shows) -> Option<&'static str> {
+pub fn evidence_tab(pattern: &str, shows: ExperimentPurpose) -> Option<&'static str> {
     match (pattern, shows) {
         // The bytes that each source sends, and the rows of the result.
-        ("federated-query", Shows::Claim(2 | 11)) => Some("algorithm.plan"),
+        ("federated-query", ExperimentPurpose::Claim(2 | 11)) => Some("algorithm.plan"),
         // The formats of the sources.
-        ("federated-query", Shows::Claim(12)) => Some("settings"),
+        ("federated-query", ExperimentPurpose::Claim(12)) => Some("settings"),
         // The bytes that vectors and syncs take.
-        ("vector-clock", Shows::Claim(9)) | ("version-vector", Shows::Claim(9 | 10)) => {
-            Some("state")
-        }
+        ("vector-clock", ExperimentPurpose::Claim(9))
+        | ("version-vector", ExperimentPurpose::Claim(9 | 10)) => Some("state"),
         _ => None,
     }
 }

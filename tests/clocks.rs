@@ -38,7 +38,7 @@ type EventKey = (RecordKind, &'static str);
 
 /// Returns the first event of this kind at this node.
 fn event(trace: &Trace, (kind, code): EventKey) -> u32 {
-    let node = trace.node(code);
+    let node = trace.node_by_code(code);
     let found = trace.records.iter().position(|record| (record.kind, record.node) == (kind, node));
     found.unwrap_or_else(|| panic!("no {kind:?} at {code:?} in {:#?}", trace.records)) as u32
 }
@@ -110,7 +110,7 @@ fn every_card_has_its_cells_and_nothing_moves_while_it_is_played() {
                     .iter()
                     .find_map(|text| text.strip_prefix('+')?.parse().ok())
                     .unwrap_or(0);
-                let cells = trace.stage().cards(cursor)[id.index()].cells.clone();
+                let cells = trace.state_queries().cards(cursor)[id.index()].cells.clone();
                 let down = node.class.contains("down");
                 let expected =
                     cells.iter().filter(|cell| !down || cell.keep == Durability::Durable);
@@ -157,8 +157,8 @@ fn a_changed_cell_is_marked_and_shows_its_previous_value() {
 fn clocks_are_written_beside_events_where_there_is_room() {
     let session = after("notes", &[Action::ToggleClocks]);
     assert_eq!(session.link.to_string(), "/notes?clocks=1");
-    assert!(session.clocks());
-    assert!(open("notes?clocks=1").clocks());
+    assert!(session.shows_clocks());
+    assert!(open("notes?clocks=1").shows_clocks());
     assert_eq!(session.update(&catalog(), Action::ToggleClocks).link, Link::of("notes"));
     let interventions: Vec<String> = (0..9).map(|k| format!("{}ms.write.S1.S2", 30 + k)).collect();
     let trace = &open(&format!("notes?do={}", interventions.join("~"))).trace;
@@ -168,7 +168,7 @@ fn clocks_are_written_beside_events_where_there_is_room() {
         clocks.map(|clock| (clock.target, texts(clock).join("|"))).collect()
     };
     let wide = SpacetimeOptions {
-        clocks: true,
+        shows_logical_clocks: true,
         axis: Axis::Steps,
         width: 3_000.0,
         ..SpacetimeOptions::default()
@@ -201,7 +201,7 @@ fn clocks_are_written_beside_events_where_there_is_room() {
     let few = drawn(receives, &narrow);
     assert!(few.len() < all.len() && few[0].0 == Some(Target::Event(receives)), "{few:?}");
     assert!(drawn(0, &SpacetimeOptions { lane_height: 12.0, ..wide.clone() }).is_empty());
-    assert!(drawn(0, &SpacetimeOptions { clocks: false, ..wide.clone() }).is_empty());
+    assert!(drawn(0, &SpacetimeOptions { shows_logical_clocks: false, ..wide.clone() }).is_empty());
     // While a question is open, the clocks of future events are hidden.
     let hides_future = drawn(receives, &SpacetimeOptions { hides_future: true, ..wide });
     assert!(hides_future.iter().all(|(target, _)| *target <= Some(Target::Event(receives))));
@@ -213,13 +213,14 @@ fn a_long_run_draws_only_the_clocks_of_inspected_events() {
         (0..600).map(|k| format!("{}ms.write.S1.S2", 3 * k + 40)).collect();
     let trace = open(&format!("notes?do={}", interventions.join("~"))).trace;
     let (cursor, selected) = (trace.last() / 2, Some(Target::Event(trace.last() / 3)));
-    let options = SpacetimeOptions { clocks: true, selected, ..SpacetimeOptions::default() };
+    let options =
+        SpacetimeOptions { shows_logical_clocks: true, selected, ..SpacetimeOptions::default() };
     let scene = spacetime(&trace, cursor, &options);
     let clocks = of_class(&scene.shapes, "clocked");
     let targets: Vec<_> = clocks.iter().map(|clock| clock.target).collect();
     assert!((1..=2).contains(&targets.len()), "{targets:?}");
     assert!(targets.iter().all(|it| *it == selected || *it == Some(Target::Event(cursor))));
-    assert!(scene.elements() <= 4_500, "{}", scene.elements());
+    assert!(scene.element_count() <= 4_500, "{}", scene.element_count());
 }
 
 /// A test case: the two events to compare, a substring of the verdict, and the expected start of
@@ -229,7 +230,7 @@ type Case<'t> = (EventKey, EventKey, &'t str, (&'t str, Agreement));
 #[test]
 fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     const SAME: (&str, Agreement) = ("The clocks say the same", Agreement::Agrees);
-    const UNSEEN: (&str, Agreement) = ("But a person", Agreement::Unseen);
+    const UNSEEN: (&str, Agreement) = ("But a person", Agreement::HiddenFromClocks);
     const NONE: (&str, Agreement) = ("Only the run's own record", Agreement::Missing);
     let table: &[Case<'_>] = &[
         ((Deliver, "S2"), (Deliver, "S1"), "One entry is <, another >", UNSEEN),
@@ -241,11 +242,11 @@ fn a_comparison_of_two_clocks_is_checked_against_the_trace() {
     let trace = open("notes").trace;
     for (a, b, verdict, (record, agreement)) in table {
         let (a, b) = (event(&trace, *a), event(&trace, *b));
-        let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
-        let related = after("notes", &actions).related().expect("two events");
-        let clocks = related.clocks.expect("clocks are kept");
+        let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+        let related = after("notes", &actions).event_relation().expect("two events");
+        let clocks = related.clock_comparison.expect("clocks are kept");
         assert!(clocks.verdict.contains(verdict), "{a} {b}: {clocks:?}");
-        assert!(clocks.record.starts_with(record), "{a} {b}: {clocks:?}");
+        assert!(clocks.trace_confirmation.starts_with(record), "{a} {b}: {clocks:?}");
         assert_eq!(clocks.accord, *agreement, "{a} {b}: {clocks:?}");
     }
 }
@@ -255,17 +256,23 @@ fn a_causal_link_that_no_clock_records_is_explained() {
     let trace = open("notes").trace;
     let (receive, command) = (event(&trace, (Deliver, "S2")), event(&trace, (Command, "S3")));
     let compare = |a: u32, b: u32| {
-        let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
-        after("notes", &actions).related().and_then(|it| it.clocks).expect("clocks")
+        let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+        after("notes", &actions)
+            .event_relation()
+            .and_then(|it| it.clock_comparison)
+            .expect("clocks")
     };
     let person = compare(receive, command);
-    assert_eq!(person.accord, Agreement::Unseen);
-    assert!(person.record.contains("person"), "{person:?}");
+    assert_eq!(person.accord, Agreement::HiddenFromClocks);
+    assert!(person.trace_confirmation.contains("person"), "{person:?}");
     let (send, delivery) = (event(&trace, (Command, "S2")), event(&trace, (Deliver, "S3")));
     let silent = compare(send, delivery);
-    assert_eq!(silent.accord, Agreement::Unseen);
-    assert_ne!(silent.record, person.record);
-    assert!(silent.record.contains("The user"), "names the node without a clock: {silent:?}");
+    assert_eq!(silent.accord, Agreement::HiddenFromClocks);
+    assert_ne!(silent.trace_confirmation, person.trace_confirmation);
+    assert!(
+        silent.trace_confirmation.contains("The user"),
+        "names the node without a clock: {silent:?}"
+    );
 }
 
 /// Correct clocks agree with the trace for every pair of events. Faulty clocks contradict it.
@@ -277,15 +284,15 @@ fn faulty_clocks_are_detected() {
         let mut differs = 0;
         let pairs = (0..=trace.last()).flat_map(|b| (0..b).map(move |a| (a, b)));
         for (a, b) in pairs {
-            let actions = [Action::Select(Some(Target::Event(a))), Action::Compare(Some(b))];
-            let related = after(&query, &actions).related().expect("two events");
-            let clocks = related.clocks.expect("clocks are kept");
+            let actions = [Action::Select(Some(Target::Event(a))), Action::CompareEvents(Some(b))];
+            let related = after(&query, &actions).event_relation().expect("two events");
+            let clocks = related.clock_comparison.expect("clocks are kept");
             let is_before = related.relation == Relation::Before;
             match clocks.accord {
                 Agreement::Agrees => assert_eq!(is_before, !clocks.verdict.contains("concurrent")),
-                Agreement::Unseen => assert!(is_before && related.chain.len() > 1),
+                Agreement::HiddenFromClocks => assert!(is_before && related.chain.len() > 1),
                 Agreement::Differs => {
-                    let reports_mismatch = clocks.record.starts_with("But ");
+                    let reports_mismatch = clocks.trace_confirmation.starts_with("But ");
                     assert!(reports_mismatch, "{clocks:?}");
                     differs += 1;
                 }
@@ -303,12 +310,12 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     let query = "notes?skip=all&do=1ms.write.S1.S2~1ms.write.S2.S1";
     let (s1, s2, user) = (NodeId(0), NodeId(1), NodeId(3));
     let here = |actions: &[Action]| after(query, actions);
-    let concurrent = here(&[Action::Go(2), Action::Beside(s1, Some(s2))]);
+    let concurrent = here(&[Action::Go(2), Action::CompareNodes(s1, Some(s2))]);
     assert_eq!(
         concurrent.link.to_string(),
         "/notes?do=1ms.write.S1.S2~1ms.write.S2.S1&skip=all&at=2&select=S1&with=S2"
     );
-    let pair = concurrent.pair(s1).expect("both count");
+    let pair = concurrent.compare_counters(s1).expect("both count");
     let signs: String = pair.columns.iter().map(|column| column.sign()).collect();
     assert_eq!(signs, "><=");
     assert_eq!(
@@ -317,14 +324,14 @@ fn the_clocks_of_two_nodes_can_be_compared() {
          what Station 1 and Station 2 say is concurrent."
     );
     let reopened = Session::open(&catalog, concurrent.link.clone()).expect("the same page");
-    assert_eq!((reopened.beside, reopened.complaints().count()), (Some(s2), 0));
-    assert_eq!(reopened.pair(s1), Some(pair));
+    assert_eq!((reopened.compared_node, reopened.complaints().count()), (Some(s2), 0));
+    assert_eq!(reopened.compare_counters(s1), Some(pair));
     // Once S2 has received a message from S1, S2 is ahead.
-    let session = after("notes", &[Action::End, Action::Beside(s1, Some(s2))]);
-    assert!(session.pair(s1).is_some());
+    let session = after("notes", &[Action::End, Action::CompareNodes(s1, Some(s2))]);
+    assert!(session.compare_counters(s1).is_some());
     let receive = event(&session.trace, (Deliver, "S2"));
     let session = session.update(&catalog, Action::Go(receive));
-    let words = session.pair(s1).expect("both count").words;
+    let words = session.compare_counters(s1).expect("both count").words;
     assert_eq!(words, "Every entry ≤, one <: Station 1 is behind Station 2.");
     // Only nodes with the same counters are comparable. Hovering is enough, and a node is never
     // compared with itself.
@@ -332,19 +339,19 @@ fn the_clocks_of_two_nodes_can_be_compared() {
     assert!(concurrent.comparable(user).is_empty());
     let hovered =
         here(&[Action::Select(Some(Target::Node(s1))), Action::Hover(Some(Target::Node(s2)))]);
-    assert!(hovered.pair(s1).is_some());
-    assert_eq!(here(&[Action::Beside(s1, Some(s1))]).beside, None);
+    assert!(hovered.compare_counters(s1).is_some());
+    assert_eq!(here(&[Action::CompareNodes(s1, Some(s1))]).compared_node, None);
     // The comparison survives a rerun and is cleared when the selection changes.
     let rerun = concurrent.update(&catalog, Action::AddIntervention("pause.S3".to_string()));
-    assert_eq!(rerun.beside, Some(s2));
+    assert_eq!(rerun.compared_node, Some(s2));
     for action in [
         Action::Select(Some(Target::Node(s2))),
         Action::Select(Some(Target::Event(1))),
-        Action::Compare(Some(1)),
+        Action::CompareEvents(Some(1)),
         Action::Escape,
     ] {
         let next = concurrent.update(&catalog, action.clone());
-        assert_eq!(next.beside, None, "{action:?}");
+        assert_eq!(next.compared_node, None, "{action:?}");
         let with = next.link.with.as_deref();
         assert!(with.is_none_or(|with| with.starts_with("event.")), "{action:?}: {}", next.link);
     }

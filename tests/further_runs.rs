@@ -111,7 +111,7 @@ impl Case {
     }
 
     fn starts_its_run(&self) -> bool {
-        self.chapter.last_of_run(self.index - 1) < self.index
+        self.chapter.last_part_of_run(self.index - 1) < self.index
     }
 
     /// Opens the part with this index, in the chapter's own run if it has a place there.
@@ -171,11 +171,11 @@ fn a_further_run_is_no_chapter_or_experiment_and_answers_only_its_own_questions(
         let lesson = catalog.get(pattern).expect("a known pattern");
         assert_eq!(lesson.storyboard().and_then(|it| it.chapter_of(&case.link)), None, "{id}");
         let mut experiments =
-            lesson.experiments().iter().map(|experiment| experiment.opening(pattern));
+            lesson.experiments().iter().map(|experiment| experiment.opening_link(pattern));
         assert!(!experiments.any(|link| link.same_run_in_any_order(&case.link)), "{id}");
         let parts = case.chapter.parts;
         assert!(!case.starts_its_run() || parts[case.index - 1].question.is_none(), "{id}");
-        assert!(parts[case.chapter.last_of_run(case.index)].question.is_none(), "{id}");
+        assert!(parts[case.chapter.last_part_of_run(case.index)].question.is_none(), "{id}");
     }
 }
 
@@ -187,24 +187,24 @@ fn next_and_the_button_play_a_further_run_inside_its_chapter() {
         assert_eq!(part_id(&old_link), Some(id));
         let part = &ToldPart::from(&case.chapter.parts[case.index]);
         let by_next = case.own_run_at(case.index - 1).update(&catalog, Action::NextPart);
-        if case.chapter.parts[case.index].has_place() {
-            assert_eq!(old_link.offered_runs(part), part.runs);
+        if case.chapter.parts[case.index].is_in_chapter_run() {
+            assert_eq!(old_link.offered_runs(part), part.run_buttons);
             let by_button = old_link.update(&catalog, Action::Open(Box::new(case.link.clone())));
             assert_eq!((part_id(&by_button), by_button.playing), (Some(id), true));
             assert_eq!(by_next.link == by_button.link, case.starts_its_run());
         }
         let mut session = by_next;
         assert!(session.playing && session.previous.is_none(), "{id}");
-        assert_eq!(session.offered_runs(part), &part.runs[1..]);
+        assert_eq!(session.offered_runs(part), &part.run_buttons[1..]);
         let scenes = scenes_on_the_way(&session);
         assert_eq!(scenes.len(), (case.event - session.cursor) as usize * Room::ALL.len(), "{id}");
         for (event, scene) in scenes {
             assert_eq!(scene.layout_problems(), [""; 0], "{id} at {event} ({:?})", scene.room);
         }
         while session.playing {
-            assert_eq!(session.page().number, case.index + 1, "{id}");
-            assert_eq!(session.starts_over(), case.starts_its_run(), "{id}");
-            assert_eq!(session.page().parts[0].name, id);
+            assert_eq!(session.panel_content().stop_number, case.index + 1, "{id}");
+            assert_eq!(session.has_just_switched_run(), case.starts_its_run(), "{id}");
+            assert_eq!(session.panel_content().parts[0].name, id);
             assert_eq!(session.listed_stops().len(), case.chapter.parts.len());
             session = send(&catalog, &session, Action::Tick);
         }

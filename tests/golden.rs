@@ -20,7 +20,7 @@ use export::mermaid::mermaid;
 use export::shiviz::shiviz;
 use lesson::link::Link;
 use lesson::run::digest::digest;
-use lesson::{AnyLesson, Kind, Shows, Value};
+use lesson::{AnyLesson, ExperimentPurpose, Kind, Value};
 use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::fs;
@@ -129,11 +129,11 @@ fn experiments_with_a_golden_file_match_it() {
         let mut numbers = BTreeMap::new();
         let mut checked = 0;
         for experiment in lesson.experiments() {
-            let number = numbers.entry(experiment.shows).or_insert(0);
+            let number = numbers.entry(experiment.purpose).or_insert(0);
             *number += 1;
-            let file = match experiment.shows {
-                Shows::Claim(claim) => format!("{name}/claim_{claim}_{number}.txt"),
-                Shows::Mistake => format!("{name}/mistake_{number}.txt"),
+            let file = match experiment.purpose {
+                ExperimentPurpose::Claim(claim) => format!("{name}/claim_{claim}_{number}.txt"),
+                ExperimentPurpose::Mistake => format!("{name}/mistake_{number}.txt"),
             };
             if path_of(&file).exists() {
                 let link = support::link(lesson, experiment.query);
@@ -157,7 +157,7 @@ fn pinned(lesson: &dyn AnyLesson) -> Vec<Link> {
     let mut links: Vec<Link> = pinned.lines().filter_map(link).collect();
     let random = if links.is_empty() { RANDOM } else { 0 };
     for link in links_to_pin(lesson, random) {
-        if !links.iter().any(|pinned| pinned.same_experiment(&link)) {
+        if !links.iter().any(|pinned| pinned.same_run(&link)) {
             links.push(link);
         }
     }
@@ -173,7 +173,7 @@ fn links_to_pin(lesson: &dyn AnyLesson, random: u64) -> Vec<Link> {
     let params = lesson.params();
     let (defaults, _) = params.resolve(&[]);
     for param in params.iter() {
-        let (Kind::Choice(words) | Kind::Several(words)) = param.kind else { continue };
+        let (Kind::Choice(words) | Kind::Subset(words)) = param.kind else { continue };
         for (word, _) in
             words.iter().filter(|word| defaults.get(param.name) != Value::Choice(word.0))
         {

@@ -4,7 +4,7 @@
 use challenges::texts::CARDS;
 use course::exercise::assignment::{reference_solution, variant_count};
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
-use course::exercise::{declared, has_practice_variants};
+use course::exercise::{has_practice_variants, parse_all};
 use course::worksheet::{Item, Worksheet};
 use lesson::AnyLesson;
 use lesson::link::Link;
@@ -24,10 +24,10 @@ const STUDENT: &str = "ada@example.edu";
 /// Opens a run through the text of its address, as a browser does.
 #[track_caller]
 fn follow(link: &Link) -> Session {
-    let address = link.address();
+    let address = link.to_url_safe();
     let session = Session::open(&catalog(), Link::parse(&address)).expect(&address);
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
-    problems.extend(session.exercise.iter().flat_map(|it| it.wrong.clone()));
+    problems.extend(session.exercise.iter().flat_map(|it| it.definition_errors.clone()));
     assert!(problems.is_empty(), "{address}: {problems:?}");
     assert_eq!(session.exercise.is_some(), link.exercise.is_some(), "{address}");
     session
@@ -37,7 +37,7 @@ fn follow(link: &Link) -> Session {
 fn follow_header(session: &Session) {
     follow(&session.story_link());
     assert!(follow(&session.free_play_link().expect("a pattern")).live.is_some());
-    assert!(follow(&session.share()).link.same_experiment(&session.link), "{}", session.link);
+    assert!(follow(&session.share()).link.same_run(&session.link), "{}", session.link);
     for part in [Embed::Run, Embed::Story, Embed::Code, Embed::Chart] {
         let embedded = follow(&Link { embed: Some(part.word().into()), ..session.share() });
         assert_eq!(embedded.embed(), Some(part));
@@ -66,10 +66,12 @@ fn follow_runs(lesson: &dyn AnyLesson) {
     let mut links = vec![follow(&lesson.free_play()).start_over()];
     for chapter in lesson.storyboard().iter().flat_map(|story| story.chapters) {
         starts.push(chapter.link(pattern));
-        links.extend(Survey::bare(&chapter.link(pattern), lesson.study().measure));
+        links.extend(Survey::workload_link(&chapter.link(pattern), lesson.study().many_runs_query));
         for (index, part) in chapter.parts.iter().enumerate() {
             links.push(chapter.part_link(pattern, index));
-            links.extend(part.runs.iter().map(|(_, query)| offered_links::run(pattern, query)));
+            links.extend(
+                part.run_buttons.iter().map(|(_, query)| offered_links::run(pattern, query)),
+            );
         }
     }
     for session in starts.iter().map(follow) {
@@ -77,7 +79,7 @@ fn follow_runs(lesson: &dyn AnyLesson) {
         links.extend(links_beside(&session));
     }
     for experiment in lesson.experiments() {
-        let session = follow(&experiment.opening(pattern));
+        let session = follow(&experiment.opening_link(pattern));
         links.extend(links_beside(&session));
         links.extend(session.free_play_link());
         links.push(session.story_link());
@@ -90,7 +92,8 @@ fn points(task: &str, hand_in: &Link) -> f64 {
     let catalog = catalog();
     let mut grader =
         Grader::new(&catalog, Plan::parse(task).expect(task), Ids::Detect).expect(task);
-    grader.load(format!("Email,Link\n{STUDENT},\"https://lab.example/#{}\"", hand_in.address()));
+    grader
+        .load(format!("Email,Link\n{STUDENT},\"https://lab.example/#{}\"", hand_in.to_url_safe()));
     while grader.advance(&catalog).expect(task) {}
     grader.gradebook(Repeats::Best).students[0].total()
 }
@@ -98,9 +101,9 @@ fn points(task: &str, hand_in: &Link) -> f64 {
 /// Hands in the open exercise, solved if it declares a solution, and follows its link to grading.
 fn hand_in(session: &Session) {
     let solution = reference_solution(session.exercise.as_ref().expect("an exercise"));
-    let work = follow(solution.as_ref().unwrap_or(&session.link)).hand_in();
+    let work = follow(solution.as_ref().unwrap_or(&session.link)).hand_in_link();
     assert_eq!(follow(&work).link.exercise, session.link.exercise);
-    let grading = Link::parse(&offered_links::grading(session).address());
+    let grading = Link::parse(&offered_links::grading(session).to_url_safe());
     assert!(Page::named(&grading.pattern) == Some(Page::Mark));
     let points = points(grading.param("of").expect("an exercise"), &work);
     assert_eq!(points > 0.0, solution.is_some(), "{work}");
@@ -117,7 +120,7 @@ fn follow_in_worksheet(link: &Link) -> Session {
 fn follow_exercises(lesson: &dyn AnyLesson) {
     let pattern = lesson.about().name;
     let text = lesson.exercises();
-    for exercise in effort::thin(1, declared(pattern, text)) {
+    for exercise in effort::thin(1, parse_all(pattern, text)) {
         let id = exercise.id.as_str();
         let plain = follow(&offered_links::exercise(pattern, id));
         follow_header(&plain);
@@ -165,12 +168,12 @@ test_catalog::for_each_pattern!(register);
 fn an_assignment_link_without_variants_is_the_plain_exercise() {
     for lesson in catalog().iter() {
         let pattern = lesson.about().name;
-        let all = declared(pattern, lesson.exercises());
+        let all = parse_all(pattern, lesson.exercises());
         for plain in all.iter().filter(|it| variant_count(lesson.exercises(), &it.id) == 0) {
             let link = offered_links::exercise(pattern, &format!("{}.assigned", plain.id));
             for session in [follow(&link), follow_in_worksheet(&link)] {
                 assert_eq!(session.exercise.as_deref(), Some(plain));
-                assert_eq!(session.hand_in(), offered_links::exercise(pattern, &plain.id));
+                assert_eq!(session.hand_in_link(), offered_links::exercise(pattern, &plain.id));
             }
         }
     }
@@ -180,7 +183,7 @@ fn an_assignment_link_without_variants_is_the_plain_exercise() {
 
 /// Follows each distinct link, which may also lead to a page, a text lesson or a challenge.
 fn follow_all(links: Vec<Link>) {
-    let addresses: BTreeSet<String> = links.iter().map(Link::address).collect();
+    let addresses: BTreeSet<String> = links.iter().map(Link::to_url_safe).collect();
     for link in addresses.iter().map(|address| Link::parse(address)) {
         if let Some(lesson) = text_lessons::named(&link.pattern) {
             assert_eq!(lesson.number_in(&link).err(), None, "{link}");

@@ -11,7 +11,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Storyboard};
 use lesson::telling::ToldPart;
-use lesson::{AnyLesson, Direction, SortedMap};
+use lesson::{AnyLesson, SceneOptions, SortedMap};
 use session::{Action, Guess, Session};
 use sim::NodeId;
 use support::Rules;
@@ -64,11 +64,12 @@ impl Problems {
             .into_iter()
             .flat_map(|room| (0..=trace.last()).map(move |event| (room, event)));
         for (room, event) in effort::sample(full * Room::ALL.len() as u64, moments) {
-            match stage::scene(&trace, event, room, &Direction::default()) {
+            match stage::scene(&trace, event, room, &SceneOptions::default()) {
                 Some(scene) => {
                     self.check(&scene, &trace, &format!("{link} at {event}"));
-                    let stage = trace.stage();
-                    for line in stage.setting_lines(&trace, event, &scene, &Direction::default()) {
+                    let stage = trace.state_queries();
+                    for line in stage.setting_lines(&trace, event, &scene, &SceneOptions::default())
+                    {
                         assert!(lesson.params().get(line.setting).is_some(), "{link}");
                     }
                 }
@@ -166,13 +167,13 @@ fn chapter_moments() -> Vec<Session> {
 fn the_highlights_and_lasting_cues_of_a_part_stay_as_long_as_its_text() {
     for session in chapter_moments() {
         let (part, direction) = (session.part().expect("a part"), session.direction());
-        assert_eq!(session.page().parts[0].name, part.id, "{}", session.link);
+        assert_eq!(session.panel_content().parts[0].name, part.id, "{}", session.link);
         assert_eq!(direction.focus, part.focus, "{}", session.link);
         let parts = &session.chapter().expect("a chapter").1.parts;
         let next = parts.iter().find(|next| next.event > session.cursor);
         for cue in part.cues {
             let is_shared = next.is_some_and(|next| next.cues.contains(cue));
-            let stays = part.event == session.cursor || part.is_lasting || is_shared;
+            let stays = part.event == session.cursor || part.has_lasting_cues || is_shared;
             assert!(!stays || direction.cues.contains(cue), "{cue} at {}", session.link);
         }
     }
@@ -184,7 +185,8 @@ fn a_panel_about_a_named_node_never_switches_to_an_unnamed_one() {
     for session in chapter_moments() {
         let (scene, named) =
             (session.scene(Room::Wide).expect("a scene"), session.direction().named);
-        let is_named = |node| named.iter().any(|code| session.trace.node(code) == Some(node));
+        let is_named =
+            |node| named.iter().any(|code| session.trace.node_by_code(code) == Some(node));
         let owners = scene.items.iter().filter_map(|item| match item.subject {
             Some(Subject::PartOf(node)) => Some((item.key.clone(), node)),
             _ => None,
@@ -244,8 +246,8 @@ fn every_poster_is_laid_out() {
 fn suggested_experiments_exist_and_none_repeats_a_chapter() {
     for (lesson, storyboard) in storyboards() {
         let name = lesson.about().name;
-        assert!(storyboard.suggested.len() == 3 || !is_complete(name), "{name}");
-        for id in storyboard.suggested {
+        assert!(storyboard.suggested_experiments.len() == 3 || !is_complete(name), "{name}");
+        for id in storyboard.suggested_experiments {
             let experiment = lesson.experiment(id).unwrap_or_else(|| panic!("no experiment {id}"));
             assert_eq!(
                 storyboard.chapter_of(&support::link(lesson, experiment.query)),
@@ -266,21 +268,21 @@ fn parts_are_short_and_their_words_and_runs_exist() {
         for chapter in storyboard.chapters {
             let trace = lesson.run(&chapter.link(lesson.about().name));
             assert_eq!(trace.complaints, []);
-            assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == trace.opening);
-            let placed = chapter.parts.iter().filter(|part| part.has_place());
+            assert!(chapter.parts.len() <= 10 && chapter.parts[0].event == trace.opening_event);
+            let placed = chapter.parts.iter().filter(|part| part.is_in_chapter_run());
             assert!(placed.is_sorted_by_key(|part| part.event));
             assert!(chapter.parts.last().is_some_and(|part| part.question.is_none()));
             for part in chapter.parts {
                 assert!(!ids.contains(&part.id), "{}", part.id);
                 ids.push(part.id);
-                assert!(part.event <= trace.last() || !part.has_place());
+                assert!(part.event <= trace.last() || !part.is_in_chapter_run());
                 assert!(part.title.chars().count() <= 45);
                 assert!(part.text.split(' ').count() <= 35, "{} is too long", part.id);
-                for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
+                for (word, _) in part.text_segments().filter(|(_, is_marked)| *is_marked) {
                     let node = storyboard.word(word).unwrap_or_else(|| panic!("{word}")).node;
-                    assert!(node.is_empty() || trace.node(node).is_some(), "{word}");
+                    assert!(node.is_empty() || trace.node_by_code(node).is_some(), "{word}");
                 }
-                for (_, query) in part.runs {
+                for (_, query) in part.run_buttons {
                     assert_eq!(lesson.run(&support::link(lesson, query)).complaints, []);
                 }
             }
@@ -298,9 +300,9 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
             for (number, (stop, part)) in (1..).zip(stops.iter().zip(chapter.parts)) {
                 assert_eq!(stop.part().map(|it| it.id), Some(part.id));
                 assert!(shows_picture(stop, &part.into()), "{}", stop.link);
-                let page = stop.page();
+                let page = stop.panel_content();
                 assert_eq!(
-                    (page.number, page.parts.len(), page.parts[0].name),
+                    (page.stop_number, page.parts.len(), page.parts[0].name),
                     (number, 1, part.id)
                 );
                 let reopened = open(Link::parse(&stop.share().to_string()));
@@ -308,16 +310,19 @@ fn next_shows_every_part_once_and_leads_through_the_chapters_to_the_closing_page
                 assert_eq!(reopened.complaints().count(), 0, "{}", stop.link);
                 if number > 1 {
                     let back = stop.update(&catalog, Action::Part(-1));
-                    assert_eq!(back.page().number, number - 1, "{}", stop.link);
+                    assert_eq!(back.panel_content().stop_number, number - 1, "{}", stop.link);
                 }
             }
             let after = stops[stops.len() - 1].update(&catalog, Action::NextPart);
             match storyboard.chapters.get(index + 1) {
                 Some(next) => {
                     assert_eq!(after.part().map(|part| part.id), Some(next.parts[0].id));
-                    assert!(after.previous.is_none() && after.until() == Some(next.parts[0].event));
+                    assert!(
+                        after.previous.is_none()
+                            && after.last_revealed_event() == Some(next.parts[0].event)
+                    );
                 }
-                None => assert!(after.is_closed()),
+                None => assert!(after.shows_closing_page()),
             }
         }
     }
@@ -335,14 +340,14 @@ fn a_question_hides_the_future_and_is_judged_in_the_next_part() {
                 right_answers.push(question.answer);
                 let seen_all = stop.update(&catalog, Action::End);
                 let back = seen_all.update(&catalog, Action::Go(stop.cursor));
-                assert_eq!(back.until(), Some(stop.cursor), "{}", part.id);
+                assert_eq!(back.last_revealed_event(), Some(stop.cursor), "{}", part.id);
                 for option in 0..question.options.len() {
                     let guessed =
                         stop.update(&catalog, Action::Guess(part.id, Guess::Chose(option)));
-                    assert!(guessed.page().judged.is_empty());
+                    assert!(guessed.panel_content().recent_answers.is_empty());
                     let next = guessed.update(&catalog, Action::Part(1));
-                    let judged = next.page().judged;
-                    assert_eq!(judged[0].question.verdict(), Some(option == question.answer));
+                    let judged = next.panel_content().recent_answers;
+                    assert_eq!(judged[0].question.is_correct(), Some(option == question.answer));
                     assert_eq!(judged[0].reason.as_deref(), Some(question.reason));
                 }
             }

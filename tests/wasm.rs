@@ -81,11 +81,11 @@ fn a_session_opens_steps_intervenes_and_is_drawn() {
         for cursor in 0..=crashed.trace.last() {
             let stage = topology(&crashed.trace, cursor, &TopologyOptions::default());
             let diagram = spacetime(&crashed.trace, cursor, &SpacetimeOptions::default());
-            assert!(stage.elements() > 0 && diagram.elements() > 0);
+            assert!(stage.element_count() > 0 && diagram.element_count() > 0);
         }
         let shared = Route::open(&catalog, Link::parse(&crashed.share().to_string()));
         let Route::Lesson(shared) = shared else { panic!("a shared link opens") };
-        assert_eq!(shared.shared, Some(DigestMatch::Yes));
+        assert_eq!(shared.digest_match, Some(DigestMatch::Same));
     }
 }
 

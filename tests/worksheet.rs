@@ -2,7 +2,7 @@
 //! oversized input is rejected.
 
 use course::exercise::assignment::reference_solution;
-use course::worksheet::limits::{FILE_MAX, ITEMS_MAX, TEXT_MAX};
+use course::worksheet::limits::{FILE_BYTES_MAX, ITEMS_MAX, TEXT_CHARS_MAX};
 use course::worksheet::{Answer, Item, Kind, Submission, Worksheet};
 use lesson::link::{Link, encode};
 use patternscope::guide::text_lessons::worksheet::shown_title;
@@ -65,7 +65,9 @@ fn submission() -> Submission {
         Answer::Choice(1),
         Answer::Text("R + W > N,\nso “they” overlap.".to_string()),
     ];
-    Submission { student: "s1".into(), name: "Zoë".into(), answers, ..Submission::new(&sheet()) }
+    Submission {
+        student_id: "s1".into(), name: "Zoë".into(), answers, ..Submission::new(&sheet())
+    }
 }
 
 #[test]
@@ -213,15 +215,15 @@ fn limits_are_inclusive_and_a_draft_over_them_is_kept() {
     };
     assert_eq!(reads(&with(ITEMS_MAX, "Why?".into())), [true; 2]);
     assert_eq!(reads(&with(ITEMS_MAX + 1, "Why?".into())), [false; 2]);
-    assert_eq!(reads(&with(1, "é".repeat(TEXT_MAX))), [true; 2]);
-    assert_eq!(reads(&with(ITEMS_MAX, "é".repeat(TEXT_MAX))), [false; 2]);
-    let long = with(1, "é".repeat(TEXT_MAX + 1));
+    assert_eq!(reads(&with(1, "é".repeat(TEXT_CHARS_MAX))), [true; 2]);
+    assert_eq!(reads(&with(ITEMS_MAX, "é".repeat(TEXT_CHARS_MAX))), [false; 2]);
+    let long = with(1, "é".repeat(TEXT_CHARS_MAX + 1));
     assert_eq!(reads(&long), [false; 2]);
     assert_eq!(Worksheet::from_draft(&long.to_file()).as_ref(), Ok(&long));
-    assert!(Worksheet::from_file(&format!("{FILE}{}", "\n".repeat(FILE_MAX))).is_err());
+    assert!(Worksheet::from_file(&format!("{FILE}{}", "\n".repeat(FILE_BYTES_MAX))).is_err());
 
     let mut work = submission();
-    work.answers[4] = Answer::Text("x".repeat(TEXT_MAX + 1));
+    work.answers[4] = Answer::Text("x".repeat(TEXT_CHARS_MAX + 1));
     assert_eq!(work.problems().iter().map(|it| it.item).collect::<Vec<_>>(), [Some(4)]);
     assert!(Submission::from_link(&work.to_link()).is_err());
     work.answers[4] = Answer::Text("é".repeat(1_000_000));
@@ -233,7 +235,7 @@ fn limits_are_inclusive_and_a_draft_over_them_is_kept() {
 fn unknown_patterns_and_exercises_are_reported() {
     let catalog = catalog_with_exercises();
     let is_known = |link: &str| {
-        Item::new("", Kind::of_link(Link::parse(link))).unknown_target(&catalog).is_none()
+        Item::new("", Kind::of_link(Link::parse(link))).unknown_target_error(&catalog).is_none()
     };
     assert!(is_known("dynamo") && is_known("quorum?exercise=stale-read.assigned"));
     assert!(!is_known("pbft?n=3") && !is_known("quorum?exercise=none") && !is_known("glossary"));
@@ -290,7 +292,7 @@ fn being_assessed_is_in_the_file_and_under_the_checksum_but_not_in_the_fingerpri
 
 #[test]
 fn the_introduction_does_not_decide_whether_a_sheet_is_assessed() {
-    for intro in ["", "This worksheet is assessed.\nGood luck.", &"x".repeat(TEXT_MAX)] {
+    for intro in ["", "This worksheet is assessed.\nGood luck.", &"x".repeat(TEXT_CHARS_MAX)] {
         for is_assessed in [false, true] {
             let sheet = Worksheet { intro: intro.to_string(), is_assessed, ..sheet() };
             assert_eq!(Worksheet::from_link(&sheet.to_link()), Ok(sheet.without_keys()));
@@ -336,7 +338,7 @@ fn an_exercise_opens_before_its_action_unless_a_request_at_its_end_solves_it() {
     let mut at_the_end = Vec::new();
     for listed in catalog.listed().iter().filter(|it| test_catalog::is_complete(it.about.name)) {
         let pattern = listed.about.name;
-        for exercise in course::exercise::declared(pattern, listed.exercises) {
+        for exercise in course::exercise::parse_all(pattern, listed.exercises) {
             for suffix in ["", ".1", ".id.ada"] {
                 let link = format!("{pattern}?exercise={}{suffix}", exercise.id);
                 let session = Session::open(&catalog, Link::parse(&link)).expect("a run");
@@ -399,7 +401,7 @@ fn only_a_solution_to_the_students_own_exercise_is_recorded() {
     let catalog = catalog_with_exercises();
     let solution = |student: &str| {
         let exercise = catalog.exercise(&sheet().items[2].link_for(student).expect("a link"));
-        reference_solution(&exercise.expect("a variant")).expect("a solution").address()
+        reference_solution(&exercise.expect("a variant")).expect("a solution").to_url_safe()
     };
     assert_eq!(visit("quorum?exercise=stale-read.id.s1"), Some((2, false)));
     assert_eq!(visit(&solution("s1")), Some((2, true)));
@@ -420,7 +422,7 @@ fn an_attempt_is_kept_until_a_solution_replaces_it() {
     };
     assert_eq!(attempt(""), None);
     let failed = attempt("&do=1ms.read.A").expect("an attempt");
-    let mut work = Submission { student: "s1".into(), ..Submission::new(&sheet) };
+    let mut work = Submission { student_id: "s1".into(), ..Submission::new(&sheet) };
     work.record(&sheet, 2, failed.clone());
     let mut work = Submission::from_link(&work.to_link()).expect("a valid hand-in");
     assert!(work.has_attempted(&sheet, 2) && !work.has_answered(&sheet, 2));

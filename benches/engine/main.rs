@@ -16,12 +16,12 @@ mod scale;
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::{AnyLesson, Check, Entry, Expected, Lesson, limits};
+use lesson::{AnyLesson, Check, Expected, Lesson, LessonAdapter, limits};
 use patternscope::patterns::quorum::Quorum;
 use patternscope::patterns::quorum::message::Command;
 use patternscope::patterns::state_machine_replication::Raft;
 use session::Session;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::simulation::Priority;
 use sim::{Intervention, NodeId, Simulation, Time};
 use std::fmt::Write;
@@ -148,7 +148,7 @@ fn link(operations: usize) -> String {
 
 /// Does all the work from parsing a link to a finished trace.
 fn derive(text: &str) -> Trace {
-    Entry::<Quorum>::new().run(&Link::parse(text))
+    LessonAdapter::<Quorum>::new().run(&Link::parse(text))
 }
 
 /// Tells chapter 2, with its card, after a clinic has crashed and restarted this often in all.
@@ -169,8 +169,8 @@ fn simulate(lesson: &Quorum, operations: usize) -> u32 {
     let mut simulation = Simulation::new(lesson, lesson.network(), 1, limits);
     for number in 0..operations {
         let (time, node, command) = operation(number);
-        simulation.post(
-            (time, Priority::Person),
+        simulation.schedule_intervention(
+            (time, Priority::User),
             Intervention::Command(node, command),
             number as u32,
             None,
@@ -201,7 +201,7 @@ fn simulate_steady(raft: &Raft) -> u32 {
 /// run.
 fn explore(lesson: &dyn AnyLesson) -> f64 {
     let holds = |check: &&Check| matches!(check.expected, Expected::Holds(_));
-    let count_states = |check| lesson.check(check).go(STATES).states;
+    let count_states = |check| lesson.check(check).advance(STATES).states;
     let (ms, states) =
         timed(|| lesson.checks().iter().filter(holds).map(count_states).sum::<u32>());
     f64::from(states) * 1e3 / ms
@@ -214,11 +214,12 @@ fn fixed_work() -> u64 {
 
 /// Seeks to random events. Returns the median and worst times, in milliseconds.
 fn seek(trace: &Trace) -> (f64, f64) {
-    let mut rng = Random::stream(1, Tag::Test, [0, 0, 0]);
+    let mut rng = Random::stream(1, StreamPurpose::Test, [0, 0, 0]);
     let mut all: Vec<f64> = Vec::new();
     for _ in 0..SEEK_TARGETS {
-        let at = below(&mut rng, u64::from(trace.last()) + 1) as u32;
-        let (ms, ()) = timed(|| (0..SEEKS).for_each(|_| drop(black_box(trace.stage().cards(at)))));
+        let at = uniform_below(&mut rng, u64::from(trace.last()) + 1) as u32;
+        let (ms, ()) =
+            timed(|| (0..SEEKS).for_each(|_| drop(black_box(trace.state_queries().cards(at)))));
         all.push(ms / f64::from(SEEKS));
     }
     all.sort_by(f64::total_cmp);
@@ -267,7 +268,7 @@ fn main() {}
 /// Returns the patterns whose model checks are run: only those that this build links anyway.
 #[cfg(target_arch = "wasm32")]
 fn checked_lessons() -> [&'static dyn AnyLesson; 2] {
-    [const { &Entry::<Quorum>::new() }, const { &Entry::<Raft>::new() }]
+    [const { &LessonAdapter::<Quorum>::new() }, const { &LessonAdapter::<Raft>::new() }]
 }
 
 #[cfg(target_arch = "wasm32")]

@@ -7,11 +7,11 @@ use course::exercise::assignment::{reference_solution, variant_id};
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
 use lesson::check::STATES_MAX;
 use lesson::link::Link;
-use lesson::{AnyLesson, Bounds, Check, CheckResult, Entry};
+use lesson::{AnyLesson, Bounds, Check, CheckResult, LessonAdapter};
 use measure::survey::{Survey, Tally};
 use patternscope::patterns::quorum::Quorum;
 
-const QUORUM: &dyn AnyLesson = &Entry::<Quorum>::new();
+const QUORUM: &dyn AnyLesson = &LessonAdapter::<Quorum>::new();
 /// The page stops at its state limit, but the native command does not.
 const STATES: u32 = if cfg!(target_arch = "wasm32") { STATES_MAX } else { 10 * STATES_MAX };
 const RUNS: u32 = 200_000;
@@ -39,19 +39,19 @@ fn growth(work: fn(u32) -> u32, size: u32) -> f64 {
 /// Runs the sweep over R and W with at least `runs` runs. Returns the actual number.
 pub fn survey(runs: u32) -> u32 {
     let sweep = QUORUM.sweeps().iter().find(|sweep| sweep.name == "fresh").expect("the curve");
-    let mut survey = Survey::declared(QUORUM, sweep);
-    survey.runs = runs.div_ceil(survey.rows().count() as u32);
+    let mut survey = Survey::from_sweep(QUORUM, sweep);
+    survey.runs_per_row = runs.div_ceil(survey.rows().count() as u32);
     for (row, link, seeds) in survey.batches(1) {
         survey.merge(row, Tally::of(QUORUM, &link, seeds, || true));
     }
-    survey.rows().map(|row| row.done).sum()
+    survey.rows().map(|row| row.completed_runs).sum()
 }
 
 /// Returns a model check with more states than the limit.
 fn large_check() -> Check {
     Check {
         commands: &["write.A.penicillin", "read.B", "read.C"],
-        bounds: Bounds { crashes: 1, restarts: 1, drops: 1, ..Bounds::CALM },
+        bounds: Bounds { crashes: 1, restarts: 1, drops: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
         ..QUORUM.checks()[0]
     }
 }
@@ -59,8 +59,8 @@ fn large_check() -> Check {
 /// Explores `states` states of the large check. Returns the actual number.
 fn explore(states: u32) -> u32 {
     let mut checking = QUORUM.check(&large_check());
-    checking.allow(states);
-    let checked = checking.go(u32::MAX);
+    checking.set_states_max(states);
+    let checked = checking.advance(u32::MAX);
     assert!(matches!(checked.found, Some(CheckResult::TooMany)), "the bound is said: {checked:?}");
     checked.states
 }
@@ -94,7 +94,10 @@ fn grading_growth() -> f64 {
         let variant = catalog.exercise(&Link { exercise: Some(id), ..Link::of("quorum") });
         let mut link = variant.as_ref().and_then(reference_solution).expect("a solution");
         link.interventions.push(format!("{}ms.read.A", 500 + student));
-        format!("Student {student},s{student},\"https://lab.example.edu/#{}\"\n", link.address())
+        format!(
+            "Student {student},s{student},\"https://lab.example.edu/#{}\"\n",
+            link.to_url_safe()
+        )
     };
     let grade = |size: u32| {
         let list = format!("Name,ID,Link\n{}", (0..size).map(row).collect::<String>());

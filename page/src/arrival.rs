@@ -55,7 +55,7 @@ pub fn Arrival(Props { session }: &Props) -> Html {
     // has left that moment before the text is spoken.
     let moment = (name.clone(), Rc::as_ptr(&session.trace), session.cursor);
     let tell = text.setter();
-    use_effect_with((!session.is_running()).then_some(moment), move |moment| {
+    use_effect_with((!session.can_pause()).then_some(moment), move |moment| {
         if moment.is_some() {
             tell.set(String::new());
         }
@@ -87,7 +87,7 @@ fn page_name(session: &Session) -> Option<String> {
         "Presenting"
     } else if session.live.is_some() {
         "Free play"
-    } else if session.is_closed() {
+    } else if session.shows_closing_page() {
         "Summary"
     } else {
         "Story"
@@ -97,12 +97,15 @@ fn page_name(session: &Session) -> Option<String> {
 
 /// Returns the number and the text of the part that is showing, after a space.
 fn current_part(session: &Session) -> String {
-    if session.live.is_some() || session.is_closed() || session.showing().is_some() {
+    if session.live.is_some()
+        || session.shows_closing_page()
+        || session.demonstration_spec().is_some()
+    {
         return String::new();
     }
-    let page = session.page();
+    let page = session.panel_content();
     let mut all = passages(session, &page);
-    if page.number > 0 && !session.hides_story() {
+    if page.stop_number > 0 && !session.hides_story() {
         // The name of the chapter comes first.
         let index = usize::from(session.chapter().is_some()).min(all.len());
         all.insert(index, crate::story::part_number(session, &page) + ".");

@@ -25,7 +25,7 @@ pub fn hash() -> String {
 
 /// Returns the `href` attribute for `link`.
 pub fn href(link: &Link) -> String {
-    format!("#{}", link.address())
+    format!("#{}", link.to_url_safe())
 }
 
 /// Returns a text from the tab's storage. It is empty if there is none, or if storage is blocked.

@@ -2,7 +2,7 @@
 //! what it knows of a live run's origin.
 
 use course::catalog::Catalog;
-use session::Authors;
+use session::AuthorBoundaries;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -18,7 +18,7 @@ pub struct AppContext {
 pub struct PlayContext {
     /// Whether the run opened paused, and has not played since.
     pub is_waiting: bool,
-    pub authors: Authors,
+    pub authors: AuthorBoundaries,
 }
 
 impl PartialEq for AppContext {

@@ -18,7 +18,7 @@ use yew::prelude::*;
 /// The layout for embedding in an iframe.
 pub fn embedded(props: &Props, part: Embed) -> Html {
     let (session, panel) = (&props.session, props.panel());
-    if session.showing().is_some() {
+    if session.demonstration_spec().is_some() {
         return html! { <div class="show-alone">{ trade_off(Part::ShowMe, &panel) }</div> };
     }
     let class = classes!("embedded", format!("part-{}", part.word()));
@@ -58,7 +58,7 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
                     Embed::Story => html! {
                         <div class={classes!("column", with_card)}>
                             { story_bar(&panel) }
-                            { story::current_part(&panel, &session.page()) }
+                            { story::current_part(&panel, &session.panel_content()) }
                             { what_if_card(&panel) }
                         </div>
                     },
@@ -73,13 +73,13 @@ pub fn embedded(props: &Props, part: Embed) -> Html {
 /// The number of the story's part, and the button that leads to the next.
 fn story_bar(panel: &Panel) -> Html {
     let session = &panel.session;
-    let page = session.page();
+    let page = session.panel_content();
     html! {
-        if session.follows() && page.of > 0 {
+        if session.follows_story() && page.total_stops > 0 {
             <div class="story-bar">
                 <p class="part-count">
                     <span data-test="beat-count">{ story::part_number(session, &page) }</span>
-                    if session.starts_over() {
+                    if session.has_just_switched_run() {
                         <span class="new-run" data-test="new-run">{ "A new run starts here" }</span>
                     }
                 </p>

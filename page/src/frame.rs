@@ -43,7 +43,7 @@ pub struct Regions {
 pub fn frame(run: &Run, drawer: &Drawer, regions: Regions) -> Html {
     let Regions { mut class, top, label, left, scene, playback } = regions;
     let (session, panel) = (&run.session, run.panel());
-    let is_showing = session.showing().is_some();
+    let is_showing = session.demonstration_spec().is_some();
     let place = shown_place(drawer, session).filter(|_| !is_showing);
     class.push("lab");
     class.push(is_showing.then_some("showing"));

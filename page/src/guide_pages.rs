@@ -54,7 +54,7 @@ pub fn view(context: &AppContext, link: &Link, complaint: Option<&Complaint>) ->
     if text_lessons::NAMES.contains(&link.pattern.as_str()) {
         let view = LazyView::Replay(context.clone(), link.clone());
         // The key keeps a reader's predictions from passing to another owner.
-        return html! { <Lazy key={tab().suffix()} {view} /> };
+        return html! { <Lazy key={tab().storage_key_suffix()} {view} /> };
     }
     // Only match the name here, because the pages and their texts are loaded lazily.
     let content = match Page::named(&link.pattern) {

@@ -84,7 +84,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
     let current = match modes.browsing {
         Some(ListKind::Exercises) => Mode::Exercises,
         Some(ListKind::Experiments) => Mode::FreePlay,
-        None if session.is_closed() => Mode::Summary,
+        None if session.shows_closing_page() => Mode::Summary,
         None if session.live.is_some() => Mode::FreePlay,
         None if session.exercise.is_some() => Mode::Exercises,
         None if session.original_experiment().is_some() => Mode::FreePlay,
@@ -106,7 +106,7 @@ fn ModeTabs(TabsProps { panel, modes }: &TabsProps) -> Html {
             close.emit(());
             show.emit((mode == Mode::Exercises).then_some(ListKind::Exercises));
             match mode {
-                Mode::Story if panel.session.is_closed() => leave_summary(&panel.session),
+                Mode::Story if panel.session.shows_closing_page() => leave_summary(&panel.session),
                 Mode::Story if !free && panel.session.original_experiment().is_some() => {
                     navigate(&panel.session.story_link());
                 }

@@ -92,7 +92,7 @@ pub fn Page(props: &Props) -> Html {
         Callback::from(move |()| states.iter().for_each(|state| state.set(false)))
     };
     let presenter = Presenter { leave, shows_diagram, hides_scene };
-    let is_showing = session.showing().is_some();
+    let is_showing = session.demonstration_spec().is_some();
     let is_live = session.live.is_some() && !(*presenting && is_showing);
     let send = if *presenting { uncovering(&panel) } else { props.send.clone() };
     if *presenting && !is_live {
@@ -110,7 +110,7 @@ pub fn Page(props: &Props) -> Html {
         let list = browsing.map(|list| list_of(list, &panel));
         let props = free_play::Props { run, top, list, presenter: None };
         html! { <Lazy view={LazyView::FreePlay(Rc::new(props))} /> }
-    } else if session.is_closed() && aside.is_none() && !is_showing {
+    } else if session.shows_closing_page() && aside.is_none() && !is_showing {
         html! { <div class="lab closed">{ top }{ lazy(LazyView::Summary, &panel) }</div> }
     } else {
         let left = match *aside {
@@ -130,7 +130,11 @@ pub fn Page(props: &Props) -> Html {
 /// Returns a value that changes when another view replaces the page.
 fn view_of(session: &Session) -> (String, Option<String>, [bool; 3]) {
     let exercise = session.exercise.as_ref().map(|it| it.id.clone());
-    let mode = [session.is_closed(), session.showing().is_some(), session.live.is_some()];
+    let mode = [
+        session.shows_closing_page(),
+        session.demonstration_spec().is_some(),
+        session.live.is_some(),
+    ];
     (session.link.pattern.clone(), exercise, mode)
 }
 
@@ -149,8 +153,11 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
         }
     });
     // The lists and the editor need the left column, which a demonstration turns off.
-    let close = (panel.session.showing().is_some() && aside.is_some()).then(|| panel.send.clone());
-    use_effect_with(close, |close| close.iter().for_each(|send| send.emit(Action::Show(None))));
+    let close = (panel.session.demonstration_spec().is_some() && aside.is_some())
+        .then(|| panel.send.clone());
+    use_effect_with(close, |close| {
+        close.iter().for_each(|send| send.emit(Action::ShowDemonstration(None)))
+    });
     aside
 }
 
@@ -158,7 +165,7 @@ fn use_aside(panel: &Panel) -> UseStateHandle<Option<Aside>> {
 #[hook]
 fn use_move_on(session: &Session, aside: Option<Aside>, drawer: &Drawer) {
     let mode = (session.trace.pattern, session.live.is_some(), session.link.exercise.clone());
-    let shown = (mode, aside, session.is_closed());
+    let shown = (mode, aside, session.shows_closing_page());
     let previous = use_mut_ref(|| shown.clone());
     // The keys for the previous and the next part do what Back and Next do.
     use_effect_with(drawer.dispatcher(), |drawer| {
@@ -190,7 +197,8 @@ fn recorded(
     // Both Prepare and **Requests and faults** list the recorded run's interventions.
     let run = Props { is_editing: is_preparing || drawer.shows_faults(), ..run };
     let (session, panel) = (&run.session, run.panel());
-    let has_bar = session.exercise.is_some() && !session.gestures().is_empty() && !is_preparing;
+    let has_bar =
+        session.exercise.is_some() && !session.gesture_hints().is_empty() && !is_preparing;
     let class = classes!(
         (session.part().is_some() && aside.is_none()).then_some("chaptered"),
         is_preparing.then_some("preparing"),
@@ -206,10 +214,10 @@ fn recorded(
                 { lazy(LazyView::ExerciseBar, &panel) }
             }
             <SubtitleAfterScene run={run.clone()} viewing={run.player.viewing()} />
-            <p class="stage-hint" data-test="tip">{ session.gestures().join(" ") }</p>
+            <p class="stage-hint" data-test="tip">{ session.gesture_hints().join(" ") }</p>
         </>
     };
-    let has_verdict = session.exercise.is_none() && session.showing().is_none();
+    let has_verdict = session.exercise.is_none() && session.demonstration_spec().is_none();
     let banner = Callback::from(|panel: Panel| html! { <VerdictBanner ..panel /> });
     let verdict = html! { <Deferred panel={panel.clone()} region={Region::Story} view={banner} /> };
     let left = html! { <>{ left } if has_verdict { { verdict } }</> };

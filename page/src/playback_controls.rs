@@ -39,7 +39,7 @@ pub fn playback_bar(panel: &Panel) -> Html {
 /// the story opens it, the last step was only the move to that run.
 fn offers_undo(session: &Session) -> bool {
     let is_offered = session.detour_origin().is_some() && !session.is_changed();
-    let is_written = session.is_prepared() || is_offered;
+    let is_written = session.is_unchanged_original() || is_offered;
     !session.has_changed_setting() && !session.has_what_if() && !is_written
 }
 
@@ -59,7 +59,7 @@ pub fn embedded_bar(panel: &Panel) -> Html {
 /// The button that plays and pauses.
 pub fn play_button(panel: &Panel) -> Html {
     let (label, name) =
-        if panel.session.is_running() { ("Pause", "pause") } else { ("Play", "play") };
+        if panel.session.can_pause() { ("Pause", "pause") } else { ("Play", "play") };
     html! {
         <button class="button play" aria-label={label} title={label} data-test="play"
             onclick={panel.on(Action::TogglePlay)}>{ icon(name) }<span>{ label }</span></button>
@@ -168,8 +168,8 @@ fn Marks(MarksProps { all, last }: &MarksProps) -> Html {
 /// teacher's notes.
 fn marks(session: &Session) -> Vec<(u32, &'static str)> {
     let trace = &session.trace;
-    let last_visible = session.until().unwrap_or(trace.last());
-    let notes: Vec<u32> = session.notes().iter().map(|note| note.at).collect();
+    let last_visible = session.last_revealed_event().unwrap_or(trace.last());
+    let notes: Vec<u32> = session.notes().iter().map(|note| note.event).collect();
     let kind = |at: u32| {
         let record = trace.record(at);
         if at <= last_visible && !record.breaks.is_empty() {

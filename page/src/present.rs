@@ -38,7 +38,7 @@ pub fn Present(props @ Props { run, presenter }: &Props) -> Html {
     add_styles();
     html! {
         <>
-            if run.session.showing().is_some() {
+            if run.session.demonstration_spec().is_some() {
                 <div class="show-alone projected" data-test="lecture">
                     { trade_off(Part::ShowMe, &run.panel()) }{ leave_button(&presenter.leave) }
                 </div>
@@ -60,18 +60,18 @@ pub fn leave_button(leave: &Callback<()>) -> Html {
 #[component]
 fn Lecture(Props { run, presenter }: &Props) -> Html {
     let (session, panel) = (&run.session, run.panel());
-    let page = session.page();
+    let page = session.panel_content();
     let is_over = session.cursor == session.trace.last() && !session.playing;
     // Whether there is a Next button. A story always has one. Other runs have none at the last
     // event, because nothing follows it.
-    let has_next = session.follows() || !is_over;
+    let has_next = session.follows_story() || !is_over;
     let story_area = use_node_ref();
     use_size(&story_area);
     {
         let story_area = story_area.clone();
         use_effect(move || fit_text(&story_area));
     }
-    use_effect_with((page.number, page.judged.len()), |(_, verdicts)| {
+    use_effect_with((page.stop_number, page.recent_answers.len()), |(_, verdicts)| {
         scroll_into_view(".speech .telling > :first-child", (0.0, 0.0));
         if *verdicts > 0 {
             scroll_into_view(".speech .verdict", (0.0, 12.0));
@@ -80,7 +80,7 @@ fn Lecture(Props { run, presenter }: &Props) -> Html {
     let leave_button = leave_button(&presenter.leave);
     let shows_diagram = *presenter.shows_diagram;
     let ((view, switch_label), presenter) = (presenter.view(), presenter.clone());
-    if session.is_closed() {
+    if session.shows_closing_page() {
         return html! {
             <div class="lecture over" data-test="lecture">
                 <h1 class="hidden">{ session.declared.about.title }</h1>

@@ -121,12 +121,12 @@ impl Props {
         let (Run { session, send, .. }, presenter) = (&self.run, &self.presenter);
         // A story has a Next button even at its last event.
         let is_over = session.cursor == session.trace.last() && !session.playing;
-        let has_next = session.live.is_some() || session.follows() || !is_over;
+        let has_next = session.live.is_some() || session.follows_story() || !is_over;
         let has_parts = session.live.is_none() && session.exercise.is_none();
         match key {
             // A demonstration has its own keys.
-            _ if session.showing().is_some() => return false,
-            "Escape" if session.selected.is_some() || session.shown_values.is_some() => {
+            _ if session.demonstration_spec().is_some() => return false,
+            "Escape" if session.selected.is_some() || session.all_values_setting.is_some() => {
                 send.emit(Action::Escape);
             }
             "Escape" => presenter.leave.emit(()),
@@ -137,7 +137,7 @@ impl Props {
             "Shift ArrowRight" => send.emit(Action::Step(1)),
             "Shift ArrowLeft" => send.emit(Action::Step(-1)),
             " " | "PageDown" | "ArrowRight" => send.emit(Action::NextPart),
-            "PageUp" | "ArrowLeft" => match session.before_chapter() {
+            "PageUp" | "ArrowLeft" => match session.previous_chapter_link() {
                 Some(link) => navigate(&link),
                 None if session.is_branch() && session.previous_stop().is_none() => {
                     send.emit(Action::BackToStory);

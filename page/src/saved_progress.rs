@@ -47,7 +47,7 @@ fn bookmark(pattern: &str) -> Option<Link> {
 
 /// Whether the learner has ever completed the task of free play with this id.
 pub fn has_completed(pattern: &'static str, id: &'static str) -> bool {
-    TASKS.with_borrow(|tasks| tasks.contains(&(tab().suffix(), pattern, id)))
+    TASKS.with_borrow(|tasks| tasks.contains(&(tab().storage_key_suffix(), pattern, id)))
         || tab().progress_text().is_some_and(|text| Progress::lists_task(&text, pattern, id))
 }
 
@@ -66,17 +66,24 @@ pub struct Props {
 #[component]
 pub fn SaveProgress(Props { session }: &Props) -> Html {
     let session = use_after_scene(session);
-    let position = (session.link.experiment(), session.page().number, session.is_closed());
-    let first = use_context::<PlayContext>().and_then(|context| context.authors.learner);
+    let position = (
+        session.link.run_inputs(),
+        session.panel_content().stop_number,
+        session.shows_closing_page(),
+    );
+    let first =
+        use_context::<PlayContext>().and_then(|context| context.authors.first_learner_action);
     let (session, played) = (session.clone(), session.clone());
     use_effect_with((session.completed_tasks(), first), move |_| {
         let pattern = played.trace.pattern;
         for task in first.map_or_else(Vec::new, |first| played.tasks_completed_from(first)) {
-            TASKS.with_borrow_mut(|tasks| tasks.push((tab().suffix(), pattern, task.id)));
+            TASKS.with_borrow_mut(|tasks| {
+                tasks.push((tab().storage_key_suffix(), pattern, task.id))
+            });
             tab().change_progress(|it| it.record_task(pattern, task.id));
         }
     });
-    use_effect_with((position, session.follows(), session.playing), move |_| {
+    use_effect_with((position, session.follows_story(), session.playing), move |_| {
         tab().change_progress(|progress| {
             session.record_position(progress);
             progress.visit(session.declared.about.name);

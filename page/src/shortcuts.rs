@@ -20,7 +20,7 @@ use crate::browser::{
     focus, is_dialog_open, is_present, read_preference, window, write_preference,
 };
 use gloo_timers::callback::Timeout;
-use session::{Action, Kind};
+use session::{Action, SelectionKind};
 use std::cell::Cell;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -175,7 +175,7 @@ pub fn listen(send: Callback<Action>, go_history: Callback<i32>) -> Listener {
             unclaimed_key(&event).and_then(|key| action_for(&key, event.shift_key()))
         {
             event.prevent_default();
-            let selects = matches!(action, Action::Next(_));
+            let selects = matches!(action, Action::SelectNext(_));
             if selects {
                 crate::focus::expect_menu();
             }
@@ -277,8 +277,8 @@ fn action_for(key: &str, shift: bool) -> Option<Action> {
         ("ArrowLeft", true) => Some(Action::Part(-1)),
         ("Home", _) => Some(Action::Home),
         ("End", _) => Some(Action::End),
-        ("n" | "N", _) => Some(Action::Next(Kind::Node)),
-        ("m" | "M", _) => Some(Action::Next(Kind::Message)),
+        ("n" | "N", _) => Some(Action::SelectNext(SelectionKind::Node)),
+        ("m" | "M", _) => Some(Action::SelectNext(SelectionKind::Message)),
         ("e" | "E", _) => Some(Action::SelectHere),
         ("c" | "C", _) => Some(Action::CompareHere),
         ("l" | "L", _) => Some(Action::ToggleClocks),

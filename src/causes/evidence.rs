@@ -14,7 +14,7 @@ use course::exercise::Goal;
 use course::exercise::goal::verdict;
 use lesson::live::AnyIntervention;
 use lesson::run::Trace;
-use lesson::run::trace::{PlannedIntervention, Source, VerdictStatus};
+use lesson::run::trace::{InterventionSource, PlannedIntervention, VerdictStatus};
 use lesson::{Arg, sort_by_key};
 use session::Session;
 use session::evidence::{Evidence, of_run};
@@ -35,8 +35,8 @@ pub(super) fn collect(session: &Session, missed: &[&Goal]) -> Vec<Evidence> {
 fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
     let named = |prefix: &str, name: &str| Evidence::new(format!("{prefix}.{name}"), String::new());
     match goal {
-        Goal::Least(name, _) => vec![named("under", name)],
-        Goal::Most(name, _) => vec![named("over", name)],
+        Goal::MetricAtLeast(name, _) => vec![named("under", name)],
+        Goal::MetricAtMost(name, _) => vec![named("over", name)],
         Goal::Keep(name) => {
             let Some(verdict) = verdict(trace, name) else { return Vec::new() };
             let is_broken = matches!(verdict.status, VerdictStatus::Broken(..));
@@ -51,10 +51,10 @@ fn of_goal(trace: &Trace, goal: &Goal) -> Vec<Evidence> {
 fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<Evidence> {
     let trace = &session.trace;
     let (owner, text) = match planned.source {
-        Source::Link(index) if planned.no_effect.is_none() => {
+        InterventionSource::Link(index) if planned.no_effect.is_none() => {
             ("my", session.link.interventions.get(index as usize)?)
         }
-        Source::Given(index) => ("given", session.link.given.get(index as usize)?),
+        InterventionSource::Given(index) => ("given", session.link.given.get(index as usize)?),
         _ => return None,
     };
     let (_, intervention) =
@@ -65,7 +65,7 @@ fn of_intervention(session: &Session, planned: &PlannedIntervention) -> Option<E
             let Some(message) = trace.messages.iter().find(|it| it.name == *name) else {
                 let unsent =
                     Evidence { receiver: Some(name.to), ..Evidence::at("unsent", 0, name.from) };
-                return matches!(planned.source, Source::Link(_)).then_some(unsent);
+                return matches!(planned.source, InterventionSource::Link(_)).then_some(unsent);
             };
             return Some(Evidence::message(trace, &kind, message.sent_by, message));
         }

@@ -29,11 +29,12 @@ pub struct Cause {
 pub fn cause(session: &Session) -> Option<Cause> {
     let exercise = session.exercise.as_ref()?;
     let trace = &session.trace;
-    let outcome = Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
+    let outcome =
+        Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end_reason };
     let missed: Vec<_> =
-        exercise.goals.iter().filter(|it| it.missing(&outcome).is_some()).collect();
+        exercise.goals.iter().filter(|it| it.unmet_reason(&outcome).is_some()).collect();
     let attempt = session.attempt()?;
-    let is_valid = trace.complaints.is_empty() && attempt.spent.refused.is_empty();
+    let is_valid = trace.complaints.is_empty() && attempt.budget_used.violations.is_empty();
     if attempt.is_solved() || !is_valid {
         return None;
     }

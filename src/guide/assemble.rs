@@ -46,8 +46,8 @@ const PATH: [&Profile; COUNT] = learning_path();
 
 pub(super) const HOME: &str = joined!(home(&PATH));
 pub(super) const WHICH: &str = joined!(which(PROFILES));
-pub(super) const CLOSINGS: &[(&str, &str)] = &by_name!(closing);
-pub(super) const RECAPS: &[(&str, &str)] = &by_name!(recap);
+pub(super) const CLOSINGS: &[(&str, &str)] = &by_name!(closing_page);
+pub(super) const RECAPS: &[(&str, &str)] = &by_name!(recap_cards);
 /// The number of chapters of each pattern, in the order of the learning path.
 pub(super) const CHAPTER_COUNTS: [u8; COUNT] = chapter_counts();
 pub(super) const TAGLINE: &str = joined!(tagline(COUNT));
@@ -71,7 +71,7 @@ const fn learning_path() -> [&'static Profile; COUNT] {
 const fn chapter_counts() -> [u8; COUNT] {
     let (mut counts, mut at) = ([1; COUNT], 0);
     while at < COUNT {
-        let (mut rest, mut cards) = (PATH[at].recap, 0);
+        let (mut rest, mut cards) = (PATH[at].recap_cards, 0);
         while !rest.is_empty() {
             let line;
             (line, rest) = split_line(rest);
@@ -90,7 +90,7 @@ const fn chapter_counts() -> [u8; COUNT] {
 const fn home(path: &[&Profile]) -> Pieces {
     let (mut pieces, mut previous, mut at) = (Pieces::EMPTY, "", 0);
     while at < path.len() {
-        let (question, card) = split_line(path[at].home);
+        let (question, card) = split_line(path[at].home_card);
         if !question.eq_ignore_ascii_case(previous) {
             pieces.push(if at == 0 { "" } else { "\n" });
             pieces.push(question);
@@ -108,7 +108,7 @@ const fn which(profiles: &[Profile]) -> Pieces {
     let (mut pieces, mut at) = (Pieces::EMPTY, 0);
     pieces.push("# which\n");
     while at < profiles.len() {
-        let (mut rest, mut rank) = (profiles[at].which, None);
+        let (mut rest, mut rank) = (profiles[at].which_pattern_rows, None);
         while !rest.is_empty() {
             let line;
             (line, rest) = split_line(rest);
@@ -208,8 +208,8 @@ impl Pieces {
 mod tests {
     use super::*;
 
-    const fn profile(home: &'static str, which: &'static str) -> Profile {
-        Profile { which, ..Profile::new("", home) }
+    const fn profile(home: &'static str, which_pattern_rows: &'static str) -> Profile {
+        Profile { which_pattern_rows, ..Profile::new("", home) }
     }
 
     const THREE: [Profile; 3] = [

@@ -3,7 +3,7 @@
 
 use super::Page;
 use super::write::UrlContext;
-use challenges::texts::{CARDS, Card, GROUPS};
+use challenges::texts::{CARDS, Card, GROUP_HEADINGS};
 use maud::{Markup, html};
 use saved_work::progress::Progress;
 
@@ -80,7 +80,7 @@ pub fn of_lesson(pattern: &str) -> impl Iterator<Item = &'static Card> {
 
 /// Returns each heading of the ladder with its challenges.
 pub fn groups() -> impl Iterator<Item = (&'static str, &'static [Card])> {
-    GROUPS.into_iter().zip(CARDS.chunks(CARDS.len() / GROUPS.len()))
+    GROUP_HEADINGS.into_iter().zip(CARDS.chunks(CARDS.len() / GROUP_HEADINGS.len()))
 }
 
 /// A message's type, and two statements that handle it.

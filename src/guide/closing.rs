@@ -26,7 +26,7 @@ pub fn key_moments(pattern: &str) -> Vec<(KeyMoment, &'static str)> {
     let items = all.iter().filter(|section| section.kind == "seen").flat_map(|it| &it.items);
     let moment = |item: &Item<'static>| {
         let link = lesson::link::Link::parse(item.shown.first()?.link);
-        let at = link.at?.parse().ok()?;
+        let at = link.cursor_event?.parse().ok()?;
         let [title, text] = [0, 1].map(|part| item.part(part).to_string());
         Some((KeyMoment { title, text, at }, item.part(2)))
     };

@@ -17,7 +17,7 @@ use super::text_lessons::{self, TextLesson, markup::poster};
 use super::{pictures, search};
 use cards::Card;
 use course::catalog::Catalog;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::link::Link;
 use lesson::run::Trace;
 use maud::{Markup, PreEscaped, html};
@@ -47,7 +47,7 @@ pub enum StoryProgress {
 /// The home page does not call this function. Its cards show each pattern's
 /// [poster](pictures::poster) instead.
 pub fn picture(_entry: &Entry, trace: &Trace) -> Markup {
-    pictures::still(trace, trace.last(), &Direction::default())
+    pictures::still(trace, trace.last(), &SceneOptions::default())
 }
 
 /// Returns the home page.

@@ -60,7 +60,7 @@ pub fn grading(session: &Session) -> Link {
         let link = if student_of(&open.id).is_some() {
             exercise(&session.link.pattern, &assignment_id(&open.id))
         } else {
-            Link { interventions: Vec::new(), ..session.hand_in() }
+            Link { interventions: Vec::new(), ..session.hand_in_link() }
         };
         link.to_string().trim_start_matches('/').to_string()
     });

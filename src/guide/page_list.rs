@@ -47,13 +47,13 @@ impl Page {
     /// Returns the page's name in links.
     pub fn name(self) -> &'static str {
         match self {
-            Page::Which => page_names::WHICH,
+            Page::Which => page_names::WHICH_PATTERN,
             Page::Interview => page_names::INTERVIEW,
             Page::Exercises => page_names::EXERCISES,
-            Page::Mark => page_names::MARK,
-            Page::Log => lesson::run::imported::NAME,
+            Page::Mark => page_names::MARK_HAND_INS,
+            Page::Log => lesson::run::imported::IMPORTED_PATTERN_NAME,
             Page::Glossary => page_names::GLOSSARY,
-            Page::Worksheet => course::worksheet::NAME,
+            Page::Worksheet => course::worksheet::PAGE_NAME,
             Page::Challenges => page_names::CHALLENGES,
             Page::Comparison(id) => id,
         }

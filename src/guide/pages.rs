@@ -10,7 +10,7 @@ use super::read::{Item, sections};
 use super::write::{UrlContext, question, run_links, see_links, sources, strip_citations};
 use super::{COMPARISONS, Page, WHICH, challenges, closing, designs, reasons, text_lessons};
 use course::catalog::Catalog;
-use course::exercise::declared;
+use course::exercise::parse_all;
 use maud::{Markup, html};
 use session::page_names::COMPARISON_IDS;
 
@@ -100,7 +100,7 @@ fn exercises(catalog: &Catalog, context: UrlContext) -> Markup {
             @if let Some(listed) = found.filter(|listed| !listed.exercises.is_empty()) {
                 section.card.questions {
                     h2 { a href=(context.pattern(entry.pattern)) { (listed.about.title) } }
-                    @for one in declared(entry.pattern, listed.exercises) {
+                    @for one in parse_all(entry.pattern, listed.exercises) {
                         @let link = format!("{}?exercise={}", entry.pattern, one.id);
                         h3 { a href=(context.run(&link)) { (one.title) } }
                         p { (one.task) }

@@ -3,10 +3,10 @@
 
 use lesson::draw::{Item, POSTER, Rect, Room, Shape};
 use lesson::run::Trace;
-use lesson::{AnyLesson, Direction};
+use lesson::{AnyLesson, SceneOptions};
 use maud::{Markup, PreEscaped, html};
 use view::stage::{self, code_attributes, element, opacity_attribute};
-use view::{Sheet, number, svg, thumbnail};
+use view::{DrawingKind, number, svg, thumbnail};
 
 /// The width and height of the row of node cards that is drawn for a run without a scene.
 const CARDS: (f64, f64) = (360.0, 130.0);
@@ -20,10 +20,10 @@ pub fn poster(lesson: &dyn AnyLesson) -> Markup {
 
 /// Returns the scene after `event` in the narrow layout, or a row of node cards if the run has no
 /// scene.
-pub fn still(trace: &Trace, event: u32, direction: &Direction) -> Markup {
+pub fn still(trace: &Trace, event: u32, direction: &SceneOptions) -> Markup {
     match stage::scene(trace, event, Room::Narrow, direction) {
         Some(scene) => canvas(scene.room.area().grown(MARGIN), "", &items(&scene.layers())),
-        None => PreEscaped(svg(&thumbnail(trace, event, &[], CARDS), Sheet::Stage, "")),
+        None => PreEscaped(svg(&thumbnail(trace, event, &[], CARDS), DrawingKind::Stage, "")),
     }
 }
 

@@ -11,7 +11,7 @@ use super::interview::{Place, questions_of, title};
 use super::read::{Item, sections};
 use super::{Page, text_lessons};
 use course::catalog::Catalog;
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::link::Link;
 use saved_work::progress::Progress;
 
@@ -74,7 +74,7 @@ fn page(name: &str) -> Option<Task> {
 fn exercise(catalog: &Catalog, progress: &Progress, name: &str) -> Option<Task> {
     let (pattern, id) = name.split_once('.')?;
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern)?;
-    let title = declared(pattern, listed.exercises).into_iter().find(|it| it.id == id)?.title;
+    let title = parse_all(pattern, listed.exercises).into_iter().find(|it| it.id == id)?.title;
     let link = Link { exercise: Some(id.to_string()), ..Link::of(pattern) };
     Some(Task { kind: "exercise", title, link, is_done: Some(progress.exercise(name).is_some()) })
 }

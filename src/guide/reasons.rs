@@ -6,7 +6,7 @@ use super::read::{Item, sections};
 use super::write::strip_citations;
 use super::{GLOSSARY, Page, WHICH, text_lessons};
 use lesson::link::Link;
-use session::Reason;
+use session::GuideReference;
 
 /// The address of the log viewer with a small diagram, whose events show their logical clocks.
 pub(super) const CLOCK_EXAMPLE: &str = "your-log?example=clocks";
@@ -63,8 +63,9 @@ impl Explanation {
 /// Returns a link that plays `run` from its start to its event `at=`, with the reason `id`.
 pub fn explained_run(id: &str, run: &str) -> String {
     let mut link = Link::parse(run);
-    let event = link.at.take().and_then(|at| at.split('.').next()?.parse().ok()).unwrap_or(0);
-    link.notes.push(Reason { id, event }.typed());
+    let event =
+        link.cursor_event.take().and_then(|at| at.split('.').next()?.parse().ok()).unwrap_or(0);
+    link.notes.push(GuideReference { id, event }.to_note_value());
     link.to_string()
 }
 
@@ -122,7 +123,7 @@ mod tests {
         let all: Vec<_> = terms().into_iter().chain(problems()).collect();
         for entry in &all {
             assert_eq!(all.iter().filter(|it| it.id == entry.id).count(), 1, "{}", entry.id);
-            let address = Link::parse(&explained_run(&entry.id, "quorum?at=3")).address();
+            let address = Link::parse(&explained_run(&entry.id, "quorum?at=3")).to_url_safe();
             assert_eq!(Link::parse(&address).notes, [format!("why.{}.3", entry.id)]);
         }
     }
@@ -136,11 +137,14 @@ mod tests {
         assert_eq!(session.update(&catalog, Action::NextPart).cursor, 14);
         let session = testing::page::play_out(&catalog, session);
         assert_eq!(session.cursor, 14);
-        assert_eq!(open(&session.share().address()).guide_reason(), opened.guide_reason());
+        assert_eq!(
+            open(&session.share().to_url_safe()).guide_reference(),
+            opened.guide_reference()
+        );
 
         let closed = session.update(&catalog, Action::Notes(Vec::new()));
-        assert_eq!((closed.guide_reason(), closed.cursor), (None, 14));
-        assert!(closed.follows());
+        assert_eq!((closed.guide_reference(), closed.cursor), (None, 14));
+        assert!(closed.follows_story());
     }
 
     #[test]
@@ -157,6 +161,6 @@ mod tests {
     fn a_damaged_reason_is_reported_or_limited_to_the_run() {
         assert_eq!(open("quorum?note=why.stale").complaints().count(), 1);
         let late = open("quorum?note=why.stale.9999");
-        assert_eq!(late.guide_reason().map(|it| it.event), Some(late.trace.last()));
+        assert_eq!(late.guide_reference().map(|it| it.event), Some(late.trace.last()));
     }
 }

@@ -58,7 +58,7 @@ fn recap(pattern: &str, chapter: &Chapter, line: Option<&Item<'static>>) -> Opti
     let part = &parts[index];
     let (title, text) = match line {
         Some(line) => (line.part(1), line.part(2).to_string()),
-        None => (part.title, part.pieces().map(|(piece, _)| piece).collect()),
+        None => (part.title, part.text_segments().map(|(piece, _)| piece).collect()),
     };
     Some(Recap { link: part_link(pattern, chapter, index), chapter: chapter.title, title, text })
 }

@@ -32,7 +32,7 @@ use super::write::strip_citations;
 use super::{COMPARISONS, Page, closing, designs};
 use challenges::texts::{CARDS, Card, task};
 use course::catalog::{Catalog, CatalogEntry};
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::storyboard::{Chapter, Part};
@@ -75,7 +75,7 @@ struct Entry {
 
 impl Entry {
     fn new(kind: &'static str, title: &str, link: &str) -> Entry {
-        let link = Link::parse(link).address();
+        let link = Link::parse(link).to_url_safe();
         Entry { kind, title: title.to_string(), link, ..Entry::default() }
     }
 
@@ -258,12 +258,12 @@ fn challenge(card: &Card) -> Entry {
 }
 
 fn text_of(part: &Part) -> String {
-    part.pieces().map(|(piece, _)| piece).collect()
+    part.text_segments().map(|(piece, _)| piece).collect()
 }
 
 fn pattern(listed: &CatalogEntry, card: &super::home::Entry) -> Entry {
     let passages = vec![card.hook.to_string(), listed.about.idea.to_string()];
-    let aliases = listed.also.iter().map(|(alias, _)| *alias).chain([card.pattern]);
+    let aliases = listed.aliases.iter().map(|(alias, _)| *alias).chain([card.pattern]);
     let entry = Entry::new("pattern", listed.about.title, &card.start().to_string());
     let mut topics = phrases("topics", card.pattern);
     topics.push(listed.about.scenario.to_string());
@@ -311,7 +311,7 @@ fn code(lesson: &dyn AnyLesson) -> Vec<Entry> {
     let name = |name: pseudocode::Name| Entry {
         place: about.title.to_string(),
         passages: vec![name.lines.join(" · ")],
-        ..Entry::new("code", &name.text, &name.link.address()).in_tab("algorithm")
+        ..Entry::new("code", &name.text, &name.link.to_url_safe()).in_tab("algorithm")
     };
     let title = format!("Pseudocode: {}", about.title);
     let listing = Entry {
@@ -342,7 +342,7 @@ fn parts(listed: &CatalogEntry, chapters: &[Chapter]) -> Vec<Entry> {
             ..Entry::new(
                 "part",
                 part.title,
-                &part_link(listed.about.name, chapter, index).address(),
+                &part_link(listed.about.name, chapter, index).to_url_safe(),
             )
         }));
     }
@@ -374,7 +374,7 @@ fn experiments(lesson: &dyn AnyLesson) -> impl Iterator<Item = Entry> {
                 ..Entry::new(
                     "experiment",
                     experiment.title,
-                    &session::experiment_link(lesson, experiment).address(),
+                    &session::experiment_link(lesson, experiment).to_url_safe(),
                 )
             }
         },
@@ -385,14 +385,15 @@ fn label(listed: &CatalogEntry, label: labels::Label) -> Entry {
     Entry {
         place: listed.about.title.to_string(),
         passages: vec![label.moment.to_string()],
-        ..Entry::new("scene", &label.text, &label.link.address())
+        ..Entry::new("scene", &label.text, &label.link.to_url_safe())
     }
 }
 
 fn exercises(listed: &CatalogEntry) -> impl Iterator<Item = Entry> {
     let name = listed.about.name;
-    declared(name, listed.exercises).into_iter().map(move |exercise| {
-        let known = (!exercise.known.is_empty()).then(|| format!("Known as: {}.", exercise.known));
+    parse_all(name, listed.exercises).into_iter().map(move |exercise| {
+        let known = (!exercise.standard_term.is_empty())
+            .then(|| format!("Known as: {}.", exercise.standard_term));
         Entry {
             place: listed.about.title.to_string(),
             passages: vec![exercise.task, known.unwrap_or_default()],

@@ -17,7 +17,7 @@ pub enum UrlContext {
 impl UrlContext {
     /// Returns the URL of a run.
     pub fn run(self, link: &str) -> String {
-        let link = lesson::link::Link::parse(link).address();
+        let link = lesson::link::Link::parse(link).to_url_safe();
         match self {
             UrlContext::Lab => format!("#{link}"),
             UrlContext::Document => format!("{LAB}#{link}"),

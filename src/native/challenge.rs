@@ -8,10 +8,10 @@ use challenges::check::{Test, Verdict};
 use challenges::texts::task;
 use challenges::{Challenge, PATTERN, challenge_of, opening_link, source_of, with_code};
 pub(super) use engine::{Build, install_chosen, install_engine};
-use lesson::encoding::text_of;
+use lesson::encoding::decode_text;
 use lesson::link::Link;
 use script::limits::SOURCE_BYTES;
-use session::code_grading::{cost_sentence, sentences, without_test};
+use session::code_grading::{cost_sentence, verdict_line, without_test};
 use std::fs::File;
 use std::io::{self, Read, Write};
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
@@ -31,19 +31,19 @@ pub(super) fn challenge(name: &str, file: &str, out: &mut impl Write) -> Result<
     let verdict = finish_on_all_cores(Test::new(challenge, &source));
     let details: Vec<String> = match &verdict {
         Verdict::Passed { costs, .. } => {
-            let explanation = task(challenge.name()).map(|it| it.explanation.to_string());
+            let explanation = task(challenge.name()).map(|it| it.passed_explanation.to_string());
             // In a class list, a leading slash would be read as the end of the student's name.
-            let link = opening_link(challenge, &source).address();
+            let link = opening_link(challenge, &source).to_url_safe();
             let hand_in = ["To hand in:", link.trim_start_matches('/')].map(str::to_string);
             costs.iter().map(cost_sentence).chain(explanation).chain(hand_in).collect()
         }
         Verdict::Failed(failed) => {
             let warnings = challenges::protocol::warnings_of(&failed.link).into_iter();
             let warnings = warnings.map(|it| format!("Warning for line {}: {}", it.line, it.text));
-            std::iter::once(failed.link.address()).chain(warnings).collect()
+            std::iter::once(failed.link.to_url_safe()).chain(warnings).collect()
         }
     };
-    let mut lines = std::iter::once(sentences(&verdict)).chain(details);
+    let mut lines = std::iter::once(verdict_line(&verdict)).chain(details);
     let written = lines.try_for_each(|line| writeln!(out, "{line}")).and_then(|()| out.flush());
     written.map_err(|why| why.to_string())?;
     match verdict {
@@ -58,7 +58,7 @@ fn read_source(file: &str) -> io::Result<String> {
     let mut bytes = Vec::new();
     // UTF-16 needs at most twice the bytes of UTF-8, and two for its byte order mark.
     File::open(file)?.take(2 * SOURCE_BYTES as u64 + 4).read_to_end(&mut bytes)?;
-    let text = text_of(&bytes);
+    let text = decode_text(&bytes);
     if text.len() > SOURCE_BYTES {
         return Err(io::Error::other("the code is longer than 16 KB"));
     }
@@ -75,7 +75,7 @@ pub(super) fn runnable(link: Link) -> Result<Link, String> {
         .map_err(|why| format!("the link's code needs the JavaScript engine: {why}"))?;
     let link = without_test(link);
     Ok(match task(challenge_of(&link).name()).filter(|_| source_of(&link).is_none()) {
-        Some(task) => with_code(link, task.starter),
+        Some(task) => with_code(link, task.starter_code),
         None => link,
     })
 }

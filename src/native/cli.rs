@@ -225,7 +225,8 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
 }
 
 fn extra_seeds(text: &str) -> Result<RangeInclusive<u32>, String> {
-    let range = seeds(text).ok().filter(|range| range.start > challenges::check::RUNS.into());
+    let range =
+        seeds(text).ok().filter(|range| range.start > challenges::check::RUNS_WITH_FAULTS.into());
     let narrow = |it: Range<u64>| Some(it.start.try_into().ok()?..=u32::try_from(it.end).ok()? - 1);
     range.and_then(narrow).ok_or_else(|| {
         format!("--extra-seeds needs a range above 1000, such as 5000..6000{}", rejected(text))

@@ -9,7 +9,7 @@ mod files;
 use super::challenge::{Build, install_chosen, install_engine};
 use super::cli::Grading;
 use course::catalog::Catalog;
-use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Targets};
+use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, TargetColumns};
 use files::read_text;
 use std::fs;
 use std::io::Write;
@@ -55,9 +55,11 @@ pub(super) fn grade(
 
 /// Returns the CSV that `options` ask for.
 fn table(grader: &Grader, book: &Gradebook, options: &Grading) -> Result<String, String> {
-    let targets =
-        Targets { total: options.total_column.clone(), feedback: options.feedback_column.clone() };
-    if targets == Targets::default() {
+    let targets = TargetColumns {
+        total: options.total_column.clone(),
+        feedback: options.feedback_column.clone(),
+    };
+    if targets == TargetColumns::default() {
         if let Some(warning) = book.missing_work_warning() {
             eprintln!("patternscope: {warning}");
         }

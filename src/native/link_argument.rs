@@ -36,7 +36,7 @@ fn advice(lesson: &TextLesson, link: &Link) -> String {
         "“{}” is a lesson that compares runs of several patterns. To read it, run \
          `patternscope --serve` and open #{}. These commands print part {} of {}, “{}”:{}",
         lesson.name,
-        link.address(),
+        link.to_url_safe(),
         part.number,
         lesson.parts.len(),
         part.title,
@@ -64,7 +64,7 @@ pub(super) fn warn_of_unused_settings(
     let own = if typed.run.is_none() { &typed.params[..] } else { &[] };
     let params = lesson.params();
     let (values, _) = params.resolve(&[&full.params[..], changes].concat());
-    for notice in params.without_effect(&[own, changes].concat(), &values) {
+    for notice in params.no_effect_complaints(&[own, changes].concat(), &values) {
         eprintln!("patternscope: {notice}");
     }
 }

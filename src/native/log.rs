@@ -7,13 +7,13 @@ use super::print::DRAWING_CSS;
 use ::export::mermaid::{mermaid, size_warning};
 use lesson::link::Link;
 use lesson::pluralize;
-use logs::{BYTES_MAX, Execution, Expressions, Log, LogReader, Meaning, Source, export};
+use logs::{BYTES_MAX, Execution, Expressions, Log, LogFile, LogReader, Meaning, export};
 use sim::sorted::sort_by_key;
 use std::fmt::Write as _;
 use std::fs::{self, File};
 use std::io::{self, Read, Write};
 use std::path::{Path, PathBuf};
-use view::{Axis, Sheet, SpacetimeOptions, spacetime, svg};
+use view::{Axis, DrawingKind, SpacetimeOptions, spacetime, svg};
 
 /// The width that each event takes in the SVG, in pixels.
 const EVENT_WIDTH: f64 = 28.0;
@@ -26,7 +26,7 @@ pub(super) fn print(cli: &Cli, out: &mut impl Write) -> Result<(), String> {
     let sources = sources(&files(&cli.log)?)?;
     let typed = Expressions {
         event: cli.expression.clone().unwrap_or_default(),
-        between: cli.separator.clone().unwrap_or_default(),
+        execution_separator: cli.separator.clone().unwrap_or_default(),
     };
     let log = LogReader::new(sources, typed, None).finish()?;
     let number = cli.execution.map_or(1, usize::from);
@@ -91,7 +91,7 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>, String> {
 }
 
 /// Reads the files, and stops as soon as they exceed the size limit.
-fn sources(files: &[PathBuf]) -> Result<Vec<Source>, String> {
+fn sources(files: &[PathBuf]) -> Result<Vec<LogFile>, String> {
     let mut sources = Vec::new();
     let mut total = 0;
     for path in files {
@@ -106,7 +106,7 @@ fn sources(files: &[PathBuf]) -> Result<Vec<Source>, String> {
                 "{subject} is larger than {limit} MB; cut out the part that matters"
             ));
         }
-        sources.push(Source::new(name, bytes));
+        sources.push(LogFile::new(name, bytes));
     }
     Ok(sources)
 }
@@ -139,7 +139,7 @@ fn report(log: &Log, execution: &Execution) {
     }
     for note in &execution.notes {
         let line = if note.line > 0 { format!("line {}: ", note.line) } else { String::new() };
-        let kind = if note.is_wrong { "contradiction: " } else { "" };
+        let kind = if note.is_contradiction { "contradiction: " } else { "" };
         warn(&format!("{kind}{line}{}", note.text));
     }
 }
@@ -148,7 +148,7 @@ fn diagram(execution: &Execution) -> String {
     let trace = &execution.trace;
     let width = (trace.records.len() as f64 * EVENT_WIDTH).clamp(WIDTHS.0, WIDTHS.1);
     let options = SpacetimeOptions { axis: Axis::Steps, width, ..SpacetimeOptions::default() };
-    svg(&spacetime(trace, trace.last(), &options), Sheet::Diagram, DRAWING_CSS)
+    svg(&spacetime(trace, trace.last(), &options), DrawingKind::Diagram, DRAWING_CSS)
 }
 
 /// Lists the events in order, each with the events that sent it a message.
@@ -156,7 +156,7 @@ fn listing(execution: &Execution) -> String {
     let trace = &execution.trace;
     let mut senders = vec![Vec::new(); trace.records.len()];
     for message in &trace.messages {
-        if let lesson::run::trace::Ending::Arrived(event) = message.ending {
+        if let lesson::run::trace::MessageOutcome::Arrived(event) = message.outcome {
             senders[event as usize].push(message.sent_by);
         }
     }
@@ -166,7 +166,7 @@ fn listing(execution: &Execution) -> String {
         format!("{hosts}, {events}, {}\n", pluralize(trace.messages.len() as u64, "arrow"));
     for (at, record) in trace.records.iter().enumerate().skip(1) {
         let host = record.node.map_or("all", |node| trace.name(node));
-        let when = &execution.told[at].when;
+        let when = &execution.event_details[at].when;
         let gap = if when.is_empty() { "" } else { "  " };
         let mut line = format!("{at:>5}  {when}{gap}{host}: {}", record.text);
         // Writing to a String cannot fail.

@@ -4,7 +4,7 @@
 
 use super::cli::rejected;
 use super::threads::in_given_order;
-use lesson::check::parallel::{run_on_threads, run_with_spare};
+use lesson::check::parallel::{run_on_idle_cores, run_on_threads};
 use lesson::kit::words::pluralize;
 use lesson::{
     AnyLesson, Check, CheckResult, Checked, Counterexample, Expected, format_number, sort_by_key,
@@ -56,7 +56,7 @@ pub fn run_all_checks(
     let work = |(lesson, check): (&dyn AnyLesson, &Check)| {
         let checked = match threads.get() {
             1 => run_on_threads(lesson, check, STATES_MAX, threads),
-            _ => run_with_spare(lesson, check, STATES_MAX, &spare),
+            _ => run_on_idle_cores(lesson, check, STATES_MAX, &spare),
         };
         // If no check is left for this thread to start, offer its core to the running checks.
         if unfinished.fetch_sub(1, Relaxed) <= threads.get() {
@@ -91,7 +91,7 @@ fn report(lesson: &dyn AnyLesson, check: &Check, checked: Checked) -> String {
     let states = format_number(Some(f64::from(checked.states)));
     let mut lines = vec![check.title.to_string()];
     lines.extend(lesson.asked(check).into_iter().map(|line| format!("  {line}")));
-    if let given @ 1.. = check.bounds.opening.len() {
+    if let given @ 1.. = check.bounds.opening_moves.len() {
         lines.push(format!(
             "  The search starts after {} fixed in advance.",
             pluralize(given as u64, "move")

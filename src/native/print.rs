@@ -23,7 +23,7 @@ use std::fmt::Display;
 use std::io::{self, Write};
 use std::num::NonZeroUsize;
 use std::ops::Range;
-use view::{Sheet, SpacetimeOptions, diagram_with_charts, svg};
+use view::{DrawingKind, SpacetimeOptions, diagram_with_charts, svg};
 
 /// The style sheet for drawings, shared with the page.
 pub(super) const DRAWING_CSS: &str = include_str!("../../static/drawing.css");
@@ -142,11 +142,11 @@ pub(super) fn print(
         OutputFormat::Sweep(name) => {
             let sweep = lesson.sweeps().iter().find(|sweep| sweep.name == name);
             let sweep = sweep.ok_or_else(|| io::Error::other(unknown_sweep(lesson, &name)))?;
-            if !link.same_experiment(&Link::of(&link.pattern)) {
+            if !link.same_run(&Link::of(&link.pattern)) {
                 let why = "a sweep uses its own settings; give only the name of the pattern";
                 return Err(io::Error::other(why));
             }
-            let mut survey = Survey::declared(lesson, sweep);
+            let mut survey = Survey::from_sweep(lesson, sweep);
             threads::measure(lesson, &mut survey);
             write!(out, "{}", survey.table(sweep))
         }
@@ -156,7 +156,7 @@ pub(super) fn print(
             break_it(lesson, &Link { params, ..link.clone() }, out)
         }
         OutputFormat::Check(name, threads) => {
-            if !link.same_experiment(&Link::of(&link.pattern)) {
+            if !link.same_run(&Link::of(&link.pattern)) {
                 warn(["a check uses its own settings, so the rest of the link is ignored"]);
             }
             model_check::run_check(lesson, &name, threads, out)
@@ -207,7 +207,7 @@ fn canonical_link(lesson: &dyn AnyLesson, link: &Link, trace: &Trace) -> Link {
 
 fn unknown_parameter(lesson: &dyn AnyLesson, link: &Link, name: &str) -> String {
     let params = lesson.params();
-    let known = Variants::choices(&params, &params.resolve(&link.params).0).join(", ");
+    let known = Variants::comparable_params(&params, &params.resolve(&link.params).0).join(", ");
     let rejected = rejected(name);
     format!(
         "--variants needs a parameter with more than one value{rejected}; choose one of: {known}"
@@ -223,12 +223,13 @@ fn unknown_sweep(lesson: &dyn AnyLesson, name: &str) -> String {
 /// Renders the space-time diagram of the whole run, with the playhead at the link's event or at the
 /// end.
 fn diagram_svg(link: &Link, trace: &Trace) -> String {
-    let cursor = link.at.as_deref().and_then(|at| at.parse().ok()).unwrap_or(u32::MAX);
-    let clocks = link.clocks.as_deref() == Some("1");
-    let options = SpacetimeOptions { width: 1200.0, clocks, ..SpacetimeOptions::default() };
+    let cursor = link.cursor_event.as_deref().and_then(|at| at.parse().ok()).unwrap_or(u32::MAX);
+    let shows_logical_clocks = link.show_clocks.as_deref() == Some("1");
+    let options =
+        SpacetimeOptions { width: 1200.0, shows_logical_clocks, ..SpacetimeOptions::default() };
     svg(
         &diagram_with_charts(trace, cursor.min(trace.last()), &options),
-        Sheet::Diagram,
+        DrawingKind::Diagram,
         DRAWING_CSS,
     )
 }

@@ -27,7 +27,7 @@ pub(super) fn open(link: &Link, changes: &[Change]) -> Result<(Session, Vec<Stri
         param.nearest(value, values).map_err(|why| format!("--set {name}={value}: {why}"))?;
         session = session.update(&catalog, Action::SetParam(param.name, Some(value.clone())));
         warnings.extend(session.setting_note().map(String::from));
-        warnings.extend(session.refused.clone());
+        warnings.extend(session.refusal_reason.clone());
     }
     Ok((session, warnings))
 }

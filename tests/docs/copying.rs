@@ -11,11 +11,11 @@ use crate::docs::reference::table;
 use class::{Grader, Variant};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{is_practice_only, variant_count};
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::link::Link;
 use patternscope::guide::home::entries;
 use patternscope::patterns::catalog;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use std::sync::LazyLock;
 
 /// Solutions that students would pass around because they fit as many variants as possible: very
@@ -64,7 +64,7 @@ static MEASUREMENTS: LazyLock<Vec<Measurement>> = LazyLock::new(|| {
     let mut all = Vec::new();
     for entry in entries().iter() {
         let text = catalog_entry(&catalog(), entry.pattern).exercises;
-        let mut exercises = declared(entry.pattern, text);
+        let mut exercises = parse_all(entry.pattern, text);
         exercises.retain(|exercise| variant_count(text, &exercise.id) > 0);
         all.extend(exercises.into_iter().map(|exercise| (entry.pattern, exercise.id)));
     }
@@ -104,12 +104,13 @@ fn measure(catalog: &Catalog, listed: &CatalogEntry, name: String) -> Measuremen
     let mut grader = Grader::new(catalog, listed.about.name, &name);
     let class: Vec<Variant> = links.iter().map(|link| Variant::new(catalog, link)).collect();
     let students = class.len();
-    let mut random = Random::stream(1, Tag::Test, [0; 3]);
+    let mut random = Random::stream(1, StreamPurpose::Test, [0; 3]);
     let solutions: Vec<Link> = class.iter().map(Variant::solution).collect();
     let mut copies = 0;
     for _ in 0..pairs {
         // Both students may have the same variant, as in a real class.
-        let [author, copier] = [(); 2].map(|()| below(&mut random, students as u64) as usize);
+        let [author, copier] =
+            [(); 2].map(|()| uniform_below(&mut random, students as u64) as usize);
         copies += usize::from(grader.grade(catalog, &class[copier], &solutions[author]).solved);
     }
     let mut solved_by = |line: &str| {

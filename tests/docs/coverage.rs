@@ -3,7 +3,7 @@
 
 use crate::docs::assert_no_problems;
 use crate::docs::manual::Page;
-use course::exercise::hand_in::HEAD;
+use course::exercise::hand_in::CSV_HEADER;
 use export::json::Document;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
@@ -71,5 +71,5 @@ fn every_field_of_the_json_document_is_documented() {
 
 #[test]
 fn every_grading_column_is_documented() {
-    assert_documented("docs/grading.md", HEAD.split(',').map(str::to_owned));
+    assert_documented("docs/grading.md", CSV_HEADER.split(',').map(str::to_owned));
 }

@@ -7,7 +7,7 @@ use course::catalog::Catalog;
 use course::exercise::Goal;
 use lesson::link::Link;
 use lesson::run::digest::DigestMatch;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use patternscope::guide::text_lessons;
 use patternscope::patterns::catalog;
 use regex::Regex;
@@ -34,13 +34,13 @@ fn problems_of(catalog: &Catalog, text: &str) -> Vec<String> {
         Route::Lesson(session) => session,
     };
     let mut problems: Vec<String> = session.complaints().map(ToString::to_string).collect();
-    let shared = session.shared.filter(|shared| *shared != DigestMatch::Yes);
+    let shared = session.digest_match.filter(|shared| *shared != DigestMatch::Same);
     problems.extend(shared.map(|shared| format!("the digest does not match: {shared:?}")));
     let own = session
         .trace
         .interventions
         .iter()
-        .filter(|intervention| !matches!(intervention.source, Source::Script(_)));
+        .filter(|intervention| !matches!(intervention.source, InterventionSource::Script(_)));
     problems.extend(own.filter_map(|intervention| {
         Some(format!("{} has no effect: {}", intervention.text, intervention.no_effect?))
     }));
@@ -53,13 +53,16 @@ fn exercise_problems(session: &Session) -> Vec<String> {
     let trace = &session.trace;
     let is_known = |goal: &&Goal| match goal {
         Goal::Break(id) | Goal::Keep(id) => trace.verdicts.iter().any(|it| it.id == Some(id)),
-        Goal::Least(name, _) | Goal::Most(name, _) => {
+        Goal::MetricAtLeast(name, _) | Goal::MetricAtMost(name, _) => {
             trace.metrics.iter().any(|it| it.name == name)
         }
     };
     // The goals of built-in exercises are checked by tests/exercises.
     let unknown = exercise.goals.iter().filter(|goal| exercise.is_custom() && !is_known(goal));
-    unknown.map(|goal| format!("unknown goal {goal}")).chain(exercise.wrong.clone()).collect()
+    unknown
+        .map(|goal| format!("unknown goal {goal}"))
+        .chain(exercise.definition_errors.clone())
+        .collect()
 }
 
 #[test]

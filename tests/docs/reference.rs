@@ -32,7 +32,7 @@ pub fn all_patterns(catalog: &Catalog) -> String {
     // A reader's copy of the tutorial's example is not part of the manual.
     let listed = catalog.listed().iter().filter(|it| it.about.name != test_catalog::EXAMPLE);
     let lessons = listed.clone().filter_map(|it| catalog.get(it.about.name));
-    let index = listed.map(|CatalogEntry { about, also, .. }| {
+    let index = listed.map(|CatalogEntry { about, aliases, .. }| {
         let alias = |(word, settings): &(&str, &str)| match *settings {
             "" => format!("`{word}`"),
             settings => format!("`{word}` (sets `{settings}`)"),
@@ -40,7 +40,7 @@ pub fn all_patterns(catalog: &Catalog) -> String {
         [
             format!("[{}](#{})", about.title, anchor(about.title)),
             format!("`{}`", about.name),
-            also.iter().map(alias).collect::<Vec<_>>().join(", "),
+            aliases.iter().map(alias).collect::<Vec<_>>().join(", "),
         ]
     });
     let common = Params::new(Vec::new());
@@ -73,7 +73,11 @@ fn setting(param: &Param, values: &Values) -> Row<4> {
     let mut allowed = match param.kind {
         Kind::Number { .. } | Kind::Span => {
             let (least, most) = param.range_for(values);
-            format!("{} to {}", param.text(param.of(least)), param.text(param.of(most)))
+            format!(
+                "{} to {}",
+                param.text(param.value_from_amount(least)),
+                param.text(param.value_from_amount(most))
+            )
         }
         Kind::Choice(words) => {
             if !words.iter().all(|(word, _)| ["on", "off"].contains(word)) {
@@ -85,7 +89,7 @@ fn setting(param: &Param, values: &Values) -> Row<4> {
             }
             code_list(words.iter().map(|(word, _)| *word))
         }
-        Kind::Several(_) => "rules, joined by `~`".to_owned(),
+        Kind::Subset(_) => "rules, joined by `~`".to_owned(),
     };
     if param.can_be_off {
         allowed.push_str(", `off`");
@@ -142,7 +146,7 @@ impl<'l> Pattern<'l> {
         let (defaults, values) = (self.params.resolve(&[]).0, self.params.resolve(base).0);
         let is_varied = |param: &&Param| base.is_empty() || !param.applies(&defaults);
         let mut all = Vec::new();
-        for param in self.params.applying(&values).filter(is_varied) {
+        for param in self.params.applicable(&values).filter(is_varied) {
             let Kind::Choice(words) = param.kind else { continue };
             let words = words.iter().map(|(word, _)| *word);
             for word in words.filter(|word| param.offers(&values, Value::Choice(word))) {
@@ -230,7 +234,7 @@ impl<'l> Pattern<'l> {
             });
             rows.collect()
         });
-        if let Some(Kind::Several(declared)) = self.params.get("off").map(|param| param.kind) {
+        if let Some(Kind::Subset(declared)) = self.params.get("off").map(|param| param.kind) {
             self.assert_complete(&rows, declared.iter().map(|(name, _)| *name));
         }
         rows

@@ -6,7 +6,7 @@ use course::exercise::assignment::{
     ID_LENGTH_MAX, assignment_id, base_name, is_assignment, normalize_id, student_of,
     variant_count, variant_id, variant_index,
 };
-use course::exercise::{Exercise, declared, has_practice_variants, named};
+use course::exercise::{Exercise, has_practice_variants, named, parse_all};
 use lesson::link::Link;
 use saved_work::progress::Progress;
 use session::{Action, Session};
@@ -25,7 +25,7 @@ fn is_solved(session: &Session) -> bool {
 fn every_variant_is_solved_by_its_solution_and_not_by_doing_nothing() {
     let catalog = catalog();
     for listed in catalog.listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises) {
             let links = variants(listed, &exercise.id);
             if is_complete(listed.about.name) {
                 assert!(links.len() >= 24, "{} has {} variants", exercise.id, links.len());
@@ -44,7 +44,7 @@ fn every_variant_is_solved_by_its_solution_and_not_by_doing_nothing() {
             }
             // The page judges a full trace, using a different code path from the grader.
             let solution = Variant::new(&catalog, &links[0]).solution();
-            assert!(is_solved(&open(&solution.address())), "{solution}");
+            assert!(is_solved(&open(&solution.to_url_safe())), "{solution}");
         }
     }
 }
@@ -57,14 +57,15 @@ fn students_keep_their_variants() {
     let mut lines = String::new();
     for listed in catalog.listed() {
         let (pattern, text) = (listed.about.name, listed.exercises);
-        for exercise in declared(pattern, text).iter().filter(|it| variant_count(text, &it.id) > 0)
+        for exercise in parse_all(pattern, text).iter().filter(|it| variant_count(text, &it.id) > 0)
         {
             for student in ["s1234567", "ada@example.edu"] {
                 let id = variant_id(&exercise.id, student);
-                let Exercise { start, goals, may, .. } = named(pattern, text, &id).expect(&id);
+                let Exercise { start, goals, budget, .. } = named(pattern, text, &id).expect(&id);
                 let goals: Vec<String> = goals.iter().map(ToString::to_string).collect();
-                let may: Vec<_> = may.iter().map(|it| (&it.verb, it.most, &it.only)).collect();
-                lines += &format!("{id} {start} {goals:?} {may:?}\n");
+                let budget: Vec<_> =
+                    budget.iter().map(|it| (&it.verb, it.max_uses, &it.allowed_targets)).collect();
+                lines += &format!("{id} {start} {goals:?} {budget:?}\n");
             }
         }
     }
@@ -81,7 +82,7 @@ fn every_number_and_name_in_a_title_is_true_of_each_variant() {
     };
     for listed in catalog().listed() {
         let (pattern, text) = (listed.about.name, listed.exercises);
-        for exercise in declared(pattern, text) {
+        for exercise in parse_all(pattern, text) {
             let mut facts = words(&exercise.title).split_off(1);
             facts.retain(|it| it.contains(|c: char| c.is_numeric() || c.is_uppercase()));
             facts.retain(|it| words(&exercise.task).contains(it));
@@ -127,7 +128,7 @@ fn an_invalid_id_is_rejected_and_its_link_says_why() {
     for typed in ["", "  ", "...", "<b>ada</b>", "=1", "ada,ben", &"7".repeat(ID_LENGTH_MAX + 1)] {
         let why = normalize_id(typed).expect_err(typed);
         let link = Link { exercise: Some(variant_id("stale-read", typed)), ..Link::of("quorum") };
-        let session = open(&link.address());
+        let session = open(&link.to_url_safe());
         assert!(session.exercise.is_none(), "{typed}");
         assert!(session.complaints().any(|complaint| complaint.why == why), "{typed}");
     }
@@ -139,8 +140,10 @@ fn a_hand_in_carries_the_id_through_a_link() {
     {
         let id = variant_id("stale-read.assigned", typed);
         let link = Link { exercise: Some(id), ..Link::of("quorum") };
-        let session = open(&link.address()).update(&catalog(), Action::Insert("9ms.read.A".into()));
-        let sent = format!("Here: <https://lab.example.edu/#{}>.", session.hand_in().address());
+        let session =
+            open(&link.to_url_safe()).update(&catalog(), Action::Insert("9ms.read.A".into()));
+        let sent =
+            format!("Here: <https://lab.example.edu/#{}>.", session.hand_in_link().to_url_safe());
         let id = Link::parse(&sent).exercise.expect("an exercise");
         assert_eq!(student_of(&id), normalize_id(typed).ok().as_deref());
         assert_eq!((base_name(&id), is_assignment(&id)), ("stale-read", false));
@@ -162,7 +165,7 @@ fn solving_a_variant_is_progress_for_its_exercise() {
     let link = Link::parse("quorum?exercise=stale-read.id.ada");
     let read = Variant::new(&catalog, &link).solution().interventions.remove(0);
     let mut progress = Progress::default();
-    open(&link.address()).update(&catalog, Action::Insert(read)).record_solution(&mut progress);
+    open(&link.to_url_safe()).update(&catalog, Action::Insert(read)).record_solution(&mut progress);
     assert_eq!(progress.exercises.len(), 1);
     assert_eq!(progress.exercise("quorum.stale-read"), Some(1));
 }
@@ -187,8 +190,8 @@ fn templates_are_expanded() {
         ("{members:and} {drug:and}", "M9 and M10 latex"),
     ] {
         let exercise = with_lines(&format!("{values}\nassign task {template}"));
-        assert_eq!((exercise.task.as_str(), exercise.wrong), (text, Vec::new()));
-        assert_eq!((exercise.hints, exercise.least), (vec!["Kept".to_string()], None));
+        assert_eq!((exercise.task.as_str(), exercise.definition_errors), (text, Vec::new()));
+        assert_eq!((exercise.hints, exercise.par), (vec!["Kept".to_string()], None));
     }
 }
 
@@ -198,7 +201,7 @@ fn an_invalid_template_makes_the_exercise_wrong() {
     let lines = tasks.map(|task| format!("assign task {task}"));
     let others = ["vary a b = 1", "vary a", "let a", "let a = {i} for i in 1"].map(String::from);
     for line in lines.iter().chain(&others) {
-        assert_eq!(with_lines(&format!("vary n = 4\n{line}")).wrong.len(), 1, "{line}");
+        assert_eq!(with_lines(&format!("vary n = 4\n{line}")).definition_errors.len(), 1, "{line}");
     }
 }
 

@@ -32,7 +32,7 @@ pub struct Variant {
 impl Variant {
     pub fn new(catalog: &Catalog, link: &Link) -> Variant {
         let exercise = catalog.exercise(link).unwrap_or_else(|| panic!("{link} is no exercise"));
-        assert!(exercise.wrong.is_empty(), "{link}: {:?}", exercise.wrong);
+        assert!(exercise.definition_errors.is_empty(), "{link}: {:?}", exercise.definition_errors);
         Variant { link: link.clone(), exercise }
     }
 
@@ -62,6 +62,6 @@ impl Grader {
             interventions: work.interventions.clone(),
             ..variant.link.clone()
         };
-        self.0.mark(catalog, 1, &format!("#{}", hand_in.address())).expect("a hand-in")
+        self.0.mark(catalog, 1, &format!("#{}", hand_in.to_url_safe())).expect("a hand-in")
     }
 }

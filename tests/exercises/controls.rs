@@ -2,12 +2,12 @@
 
 use super::{HAND_INS, count_like_lines};
 use course::exercise::assignment::{reference_solution, variant_id};
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Target as Aim};
 use lesson::run::trace::FaultIntervalKind;
 use lesson::{Arg, ArgKind, Value};
-use session::controls::{self, Control, Filter, Pick, WAITS_MS, slider_stops};
+use session::controls::{self, Control, ControlChoice, MessageFilter, WAITS_MS, slider_stops};
 use session::{Action, Session};
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Time};
@@ -27,8 +27,8 @@ fn insert(session: &Session, text: &str) -> Session {
     apply(session, Action::Insert(text.to_string()))
 }
 
-fn picks(session: &Session, control: Control) -> Vec<Pick> {
-    controls::picks(session, control, Filter::default())
+fn picks(session: &Session, control: Control) -> Vec<ControlChoice> {
+    controls::choices(session, control, MessageFilter::default())
 }
 
 fn is_solved(session: &Session) -> bool {
@@ -47,14 +47,14 @@ fn plan(solved: &Session) -> Vec<(Time, AnyIntervention)> {
             AnyIntervention::parse(&solved.declared.commands, &trace.cast, text).expect(text);
         let effect = match &intervention {
             AnyIntervention::Message(name, _) => {
-                trace.messages.iter().find(|it| it.name == *name).map(|it| it.sent)
+                trace.messages.iter().find(|it| it.name == *name).map(|it| it.sent_at)
             }
             AnyIntervention::CrashAfter(Aim::Node(node), _) => {
                 let crash = trace
                     .fault_intervals
                     .iter()
                     .find(|it| it.kind == FaultIntervalKind::Down(*node));
-                crash.map(|it| trace.record(it.from).time)
+                crash.map(|it| trace.record(it.start_event).time)
             }
             _ => None,
         };
@@ -72,21 +72,23 @@ fn offered(
     time: Time,
     intervention: &AnyIntervention,
 ) -> Option<(Time, AnyIntervention)> {
-    let allowed = controls::allowed(session);
+    let allowed = controls::allowed_controls(session);
     let own = allowed.iter().find(|it| it.verb() == Some(intervention.verb()));
     let control = *own.or(allowed.iter().find(|it| **it == Control::Repair))?;
     let filter = match intervention {
-        AnyIntervention::Message(name, _) => Filter { from: Some(name.from), to: Some(name.to) },
-        _ => Filter::default(),
+        AnyIntervention::Message(name, _) => {
+            MessageFilter { from: Some(name.from), to: Some(name.to) }
+        }
+        _ => MessageFilter::default(),
     };
-    let all = controls::picks(session, control, filter);
+    let all = controls::choices(session, control, filter);
     let now = session.intervention_time();
     if let Some((at, intervention)) =
         all.iter().filter_map(|it| it.intervention.clone()).find(|it| it.1 == *intervention)
     {
         let mut later = WAITS_MS.iter().map(|ms| at.after(Span(ms * 1_000)));
         return Some((
-            later.rfind(|it| control.can_wait() && *it <= time).unwrap_or(at),
+            later.rfind(|it| control.can_be_postponed() && *it <= time).unwrap_or(at),
             intervention,
         ));
     }
@@ -95,10 +97,10 @@ fn offered(
     let has_all = |side: &[Aim]| nodes(side).into_iter().all(|it| has(Target::Node(it)));
     let made = match (control, intervention) {
         (_, AnyIntervention::Split(sides)) if has_all(&sides[0]) => {
-            controls::split(session, &nodes(&sides[0]))?
+            controls::allowed_split(session, &nodes(&sides[0]))?
         }
         (_, AnyIntervention::Cut(from, to)) if has_all(from) => {
-            controls::cut(session, &nodes(from), &nodes(to))?
+            controls::allowed_cut(session, &nodes(from), &nodes(to))?
         }
         (_, AnyIntervention::Clock(Aim::Node(node), ..)) if has(Target::Node(*node)) => {
             intervention.clone()
@@ -115,7 +117,7 @@ fn offered(
             let ms = nearest(controls::delay_stops(), span.0 as i64 / 1_000);
             let delay =
                 AnyIntervention::Message(*name, MessageFault::Delay(Span(ms as u64 * 1_000)));
-            return has(Target::Message(id)).then_some((message.sent, delay));
+            return has(Target::Message(id)).then_some((message.sent_at, delay));
         }
         _ => return None,
     };
@@ -174,7 +176,7 @@ fn enter(exercise: &str, solution: &Link) -> Result<(), String> {
         }
         session = insert(&session, &made.text_at(at, &start.trace.cast));
     }
-    if is_solved(&session) { Ok(()) } else { Err(format!("{} fails", session.hand_in())) }
+    if is_solved(&session) { Ok(()) } else { Err(format!("{} fails", session.hand_in_link())) }
 }
 
 #[test]
@@ -193,7 +195,7 @@ fn the_solutions_of_variants_can_be_entered() {
     let catalog = catalog();
     let mut wrong = Vec::new();
     for listed in catalog.listed() {
-        for original in declared(listed.about.name, listed.exercises) {
+        for original in parse_all(listed.about.name, listed.exercises) {
             let practice = 1..=count_like_lines(listed.exercises, &original.id);
             let practice = practice.map(|number| format!("{}.{number}", original.id));
             for id in practice.chain([variant_id(&original.id, "s1001")]) {
@@ -227,7 +229,10 @@ fn an_intervention_without_effect_costs_nothing() {
     ] {
         let before = open(link);
         let after = insert(&before, intervention);
-        assert!(after.refused.is_some() && after.link == before.link, "{link}: {intervention}");
+        assert!(
+            after.refusal_reason.is_some() && after.link == before.link,
+            "{link}: {intervention}"
+        );
     }
 }
 

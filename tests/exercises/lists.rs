@@ -1,7 +1,7 @@
 //! Tests parsing lists of hand-ins in the formats that spreadsheets and learning platforms export.
 
 use course::exercise::hand_in::{ExerciseGrader, Row, csv};
-use lesson::encoding::text_of;
+use lesson::encoding::decode_text;
 use lesson::link::Link;
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -23,13 +23,13 @@ fn link(interventions: &str) -> String {
 fn rows_of(exercise: &str, list: &str) -> Vec<Row> {
     let catalog = catalog();
     let mut grader = ExerciseGrader::new(&catalog, &Link::parse(exercise)).expect(exercise);
-    let hand_ins = grader.read(&text_of(list.as_bytes()));
+    let hand_ins = grader.read(&decode_text(list.as_bytes()));
     hand_ins.iter().map(|hand_in| grader.mark_hand_in(&catalog, hand_in)).collect()
 }
 
 /// Returns the line, name and verdict of each row.
 fn verdicts(list: &str) -> Vec<String> {
-    let unbroken = crate::exercises::attempt(EXERCISE).missing.expect("an unmet goal");
+    let unbroken = crate::exercises::attempt(EXERCISE).unsolved_reason.expect("an unmet goal");
     let verdict = |row: &Row| match row.reason.as_str() {
         "" => "yes".to_string(),
         reason if reason == unbroken => "not broken".to_string(),

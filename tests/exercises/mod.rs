@@ -10,9 +10,9 @@ mod proofs;
 
 use course::exercise::hand_in::{ExerciseGrader, Row, csv};
 use course::exercise::solver::Solver;
-use course::exercise::{Attempt, declared, has_practice_variants, named};
+use course::exercise::{Attempt, has_practice_variants, named, parse_all};
 use lesson::AnyLesson;
-use lesson::encoding::text_of;
+use lesson::encoding::decode_text;
 use lesson::link::Link;
 use session::Session;
 use std::sync::LazyLock;
@@ -23,7 +23,7 @@ use test_catalog::{catalog, complete, is_complete};
 static HAND_INS: LazyLock<String> = LazyLock::new(|| crate::pattern_data("hand_ins.txt"));
 
 fn count_exercises(lesson: &dyn AnyLesson) -> usize {
-    declared(lesson.about().name, lesson.exercises()).len()
+    parse_all(lesson.about().name, lesson.exercises()).len()
 }
 
 #[test]
@@ -104,7 +104,7 @@ fn hand_ins_are_graded_as_people_paste_them() {
     let row = |line: u32, name: &str, solved: bool, used: Option<u32>, reason: &str, same| {
         (line, name.to_string(), solved, used, reason.to_string(), same)
     };
-    let unbroken = attempt("quorum?exercise=lost-write").missing.expect("an unmet goal");
+    let unbroken = attempt("quorum?exercise=lost-write").unsolved_reason.expect("an unmet goal");
     assert_eq!(
         rows.iter().map(short).collect::<Vec<_>>(),
         [
@@ -150,7 +150,7 @@ fn hostile_hand_ins_get_their_row() {
     };
     let latin = text.chars().map(|c| u8::try_from(u32::from(c)).expect("a Latin letter"));
     for bytes in [wide(&[0xff, 0xfe]), wide(&[]), latin.collect(), text.as_bytes().to_vec()] {
-        assert_eq!(text_of(&bytes), text);
+        assert_eq!(decode_text(&bytes), text);
     }
 }
 
@@ -160,9 +160,9 @@ fn a_clock_may_be_set_back() {
     let custom = "lease?goal=least.accepted.99&may=clock.1.B";
     for (node, refusals) in [("B", 0), ("A", 1)] {
         let link = format!("{custom}&do=0.clock.{node}.-2s,100%25");
-        let Attempt { spent, missing } = attempt(&link);
-        assert_eq!(spent.refused.len(), refusals, "{link}: {:?}", spent.refused);
-        let reason = spent.refused.first().or(missing.as_ref());
+        let Attempt { budget_used, unsolved_reason } = attempt(&link);
+        assert_eq!(budget_used.violations.len(), refusals, "{link}: {:?}", budget_used.violations);
+        let reason = budget_used.violations.first().or(unsolved_reason.as_ref());
         assert_eq!(Some(&grade_lines(custom, &link)[0].reason), reason, "{link}");
     }
 }
@@ -174,7 +174,7 @@ fn an_exercise_may_be_all_in_its_link() {
         &task=Find+a+stale+read.+50%25+do!";
     let link = Link::parse(custom);
     assert_eq!(link.task.as_deref(), Some("Find a stale read. 50% do!"));
-    assert_eq!(Link::parse(&link.address()), link);
+    assert_eq!(Link::parse(&link.to_url_safe()), link);
     let rows = grade_lines(
         custom,
         &format!("A {custom}&do=40ms.read.A\nB {custom}&do=40ms.read.B\nC {custom}&w=3"),
@@ -191,7 +191,7 @@ fn variants_can_be_solved() {
     for listed in catalog.listed() {
         let (pattern, text) = (listed.about.name, listed.exercises);
         let lesson = catalog.get(pattern).expect("a pattern");
-        for original in declared(pattern, text) {
+        for original in parse_all(pattern, text) {
             let has_variants = has_practice_variants(text, &original.id);
             assert!(has_variants || !is_complete(pattern), "{pattern}: {}", original.id);
             for number in effort::thin(1, 1..=count_like_lines(text, &original.id)) {
@@ -200,8 +200,9 @@ fn variants_can_be_solved() {
                 assert_ne!(exercise.start, original.start, "{id}");
                 let mut solver = Solver::new(lesson, exercise);
                 assert!(!solver.is_solved_already(lesson), "{id}");
-                while solver.found.is_none() && solver.advance(lesson) {}
-                let (_, solution) = solver.found.unwrap_or_else(|| panic!("{id} has no solution"));
+                while solver.best_solution.is_none() && solver.advance(lesson) {}
+                let (_, solution) =
+                    solver.best_solution.unwrap_or_else(|| panic!("{id} has no solution"));
                 let rows = grade_lines(&format!("{pattern}?exercise={id}"), &solution.to_string());
                 assert!(rows[0].solved, "{id}: {rows:?}");
             }
@@ -224,7 +225,7 @@ fn the_declared_par_is_that_of_the_best_hand_in() {
         let name = block.lines().next().expect("an exercise");
         let exercise = catalog.exercise(&Link::parse(name)).expect(name);
         let used = |line: &str| line.strip_prefix("yes ")?.split(' ').next()?.parse::<u32>().ok();
-        if let Some(least) = exercise.least {
+        if let Some(least) = exercise.par {
             assert_eq!(block.lines().filter_map(used).min(), Some(least.count), "{name}");
         }
     }
@@ -249,8 +250,8 @@ fn a_verdict_is_not_reused_for_another_order_of_interventions() {
 fn only_a_held_message_is_delivered_for_free() {
     let held = "quorum?goal=least.writes.1&may=hold.1&do=0.hold.A-B.2";
     for (message, expected) in [("A-B.2", (1, 0)), ("A-B.1", (2, 1))] {
-        let spent = attempt(&format!("{held}~7ms.deliver.{message}")).spent;
-        assert_eq!((spent.count, spent.refused.len()), expected, "{message}");
+        let spent = attempt(&format!("{held}~7ms.deliver.{message}")).budget_used;
+        assert_eq!((spent.count, spent.violations.len()), expected, "{message}");
     }
 }
 
@@ -265,5 +266,5 @@ fn the_solver_does_not_undo_a_fault_of_the_exercise() {
     let lesson = catalog.get("quorum").expect("a pattern");
     let mut solver = Solver::new(lesson, catalog.exercise(&link).expect("an exercise"));
     while solver.advance(lesson) {}
-    assert_eq!(solver.found, None);
+    assert_eq!(solver.best_solution, None);
 }

@@ -63,13 +63,13 @@ fn every_near_miss_of_a_goal_has_a_cause() {
         let session = Session::open(&catalog(), link).expect("a run");
         let trace = &session.trace;
         let outcome =
-            Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end };
+            Outcome { metrics: &trace.metrics, verdicts: &trace.verdicts, end: trace.end_reason };
         let mut goals = session.exercise.iter().flat_map(|it| &it.goals);
-        let is_allowed = session.attempt().is_some_and(|it| it.spent.refused.is_empty());
-        let needs_cause = is_allowed && goals.any(|it| it.missing(&outcome).is_some());
+        let is_allowed = session.attempt().is_some_and(|it| it.budget_used.violations.is_empty());
+        let needs_cause = is_allowed && goals.any(|it| it.unmet_reason(&outcome).is_some());
         if needs_cause != cause(&session).is_some_and(|it| !it.text.contains("too long: the vote"))
         {
-            wrong.push(session.hand_in().to_string());
+            wrong.push(session.hand_in_link().to_string());
         }
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

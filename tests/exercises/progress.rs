@@ -1,7 +1,7 @@
 //! Tests that only the learner's own solutions count as progress, and that forms do not reveal
 //! answers.
 
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::ArgKind;
 use lesson::link::Link;
 use saved_work::progress::Progress;
@@ -43,7 +43,7 @@ fn a_solution_from_a_link_is_not_progress() {
     let solution = format!("{UNFINISHED}~{READ}");
     for (link, actions) in [
         (solution.as_str(), vec![]),
-        (&solution, vec![Action::End, Action::Explore, Action::BackToStory]),
+        (&solution, vec![Action::End, Action::LeaveStory, Action::BackToStory]),
         (&solution, vec![insert("90ms.read.A")]),
         (&solution, vec![Action::RemoveIntervention(5), insert(READ)]),
         (&solution, vec![Action::Reset, visit(&solution)]),
@@ -98,8 +98,8 @@ fn a_setting_is_reset_to_the_start_of_its_exercise() {
     let catalog = catalog();
     let mut count = 0;
     for listed in catalog.listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
-            for (name, _) in exercise.may.iter().flat_map(|allowed| allowed.settings()) {
+        for exercise in parse_all(listed.about.name, listed.exercises) {
+            for (name, _) in exercise.budget.iter().flat_map(|allowed| allowed.settings()) {
                 let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
                 let param = start.declared.params.get(name).expect(name);
                 let changed = start.update(&catalog, Action::SetParam(param.name, None));
@@ -132,7 +132,7 @@ fn the_suggested_pause_does_not_solve_its_exercise() {
 fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
     let mut claimed = 0;
     for listed in catalog().listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises) {
             let claims = [&exercise.title, &exercise.task].iter().any(|it| it.contains("as few"));
             assert_eq!(exercise.asks_for_fewest(), claims, "{}", exercise.id);
             claimed += usize::from(claims);
@@ -144,10 +144,11 @@ fn only_a_task_that_asks_for_the_fewest_hides_their_number() {
 #[test]
 fn every_exercise_opens_unsolved_with_a_statement_of_its_own() {
     for listed in catalog().listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
+        for exercise in parse_all(listed.about.name, listed.exercises) {
             let start = open(&format!("{}?exercise={}", listed.about.name, exercise.id));
-            assert!(start.link.same_experiment(&exercise.start), "{} is untouched", exercise.id);
-            let missing = start.attempt().and_then(|attempt| attempt.missing).expect(&exercise.id);
+            assert!(start.link.same_run(&exercise.start), "{} is untouched", exercise.id);
+            let missing =
+                start.attempt().and_then(|attempt| attempt.unsolved_reason).expect(&exercise.id);
             assert!(!missing.contains('“'), "{} quotes a title or label: {missing}", exercise.id);
         }
     }

@@ -1,6 +1,6 @@
 //! Tests the proofs that an exercise cannot be solved with fewer interventions.
 
-use course::exercise::{Exercise, Par, declared, proof};
+use course::exercise::{Exercise, Par, parse_all, proof};
 use lesson::CheckResult;
 use lesson::link::Link;
 use test_catalog::catalog;
@@ -9,14 +9,14 @@ use test_catalog::catalog;
 fn prove(exercise: &Exercise, count: u32) -> Option<CheckResult> {
     let lesson = catalog().get(&exercise.start.pattern).expect("a pattern");
     let mut checking = proof::begin(lesson, exercise, count)?;
-    std::iter::repeat_with(|| checking.go(10_000).found).flatten().next()
+    std::iter::repeat_with(|| checking.advance(10_000).found).flatten().next()
 }
 
 /// Like `prove`, but stops a long proof early at the quick level. Returns `Err` in that case.
 fn try_to_prove(exercise: &Exercise, count: u32) -> Result<Option<CheckResult>, ()> {
     let lesson = catalog().get(&exercise.start.pattern).expect("a pattern");
     let Some(mut checking) = proof::begin(lesson, exercise, count) else { return Ok(None) };
-    let slices = std::iter::repeat_with(|| checking.go(10_000).found);
+    let slices = std::iter::repeat_with(|| checking.advance(10_000).found);
     slices.take(effort::by_level(3, usize::MAX, usize::MAX)).flatten().next().map(Some).ok_or(())
 }
 
@@ -29,8 +29,8 @@ fn custom(link: &str) -> Exercise {
 #[test]
 fn a_par_is_declared_proved_exactly_if_its_proof_holds() {
     for listed in catalog().listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
-            let Some(Par { count, proved }) = exercise.least else { continue };
+        for exercise in parse_all(listed.about.name, listed.exercises) {
+            let Some(Par { count, proved }) = exercise.par else { continue };
             let found = if count > 1 { try_to_prove(&exercise, count - 1) } else { Ok(None) };
             let Ok(found) = found else { continue };
             assert_eq!(
@@ -47,8 +47,8 @@ fn a_par_is_declared_proved_exactly_if_its_proof_holds() {
 #[test]
 fn no_proof_rules_out_the_par() {
     for listed in catalog().listed() {
-        for exercise in declared(listed.about.name, listed.exercises) {
-            let found = exercise.least.map(|least| try_to_prove(&exercise, least.count));
+        for exercise in parse_all(listed.about.name, listed.exercises) {
+            let found = exercise.par.map(|least| try_to_prove(&exercise, least.count));
             assert!(!matches!(found, Some(Ok(Some(CheckResult::Holds)))), "{}", exercise.id);
         }
     }

@@ -1,14 +1,14 @@
 //! What a pattern outside the crate declares over time is sampled from the state of its runs.
 
 use super::Ring;
-use patternscope::lesson::{AnyLesson, Distribution, Dot, Entry, Lesson};
+use patternscope::lesson::{AnyLesson, CurveSample, Distribution, Lesson, LessonAdapter};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::run::trace::RecordKind;
 use patternscope::sim::{NodeId, Time, World};
 use patternscope::view::{
-    Axis, ChartOptions, Drawing, Group, Shape, Sheet, SpacetimeOptions, YAxis, chart, sides,
-    spacetime, svg,
+    Axis, ChartOptions, Drawing, DrawingKind, Group, Shape, SpacetimeOptions, YAxis, chart,
+    spacetime, svg, window_edges,
 };
 
 /// How long a station has waited each time, and how long it waits now.
@@ -20,18 +20,18 @@ pub(super) fn waits(ring: &Ring, line: usize, world: &World<Ring>, now: Time) ->
     Distribution {
         title: "How long it waited".to_string(),
         unit: "ms",
-        axis: (0.0, 50.0),
-        fit: (0..=50).map(|x| density(f64::from(x))).collect(),
+        x_range: (0.0, 50.0),
+        fitted_density: (0..=50).map(|x| density(f64::from(x))).collect(),
         samples,
-        tail: ring.sample("waited", line, world, now),
-        words: String::new(),
+        tail_start: ring.sample("waited", line, world, now),
+        tail_caption: String::new(),
     }
 }
 
 /// A chart is sampled from the state: it moves between events, and falls when the token comes.
 #[test]
 fn what_has_a_value_at_every_moment_is_a_curve() {
-    let trace = Entry::<Ring>::new().run(&Link::parse("token-ring?nodes=2&rounds=3"));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse("token-ring?nodes=2&rounds=3"));
     let (end, steps) = (trace.record(trace.last()).time, 100);
     let grid: Vec<Time> = (0..=steps).map(|k| Time(end.0 * k / steps)).collect();
     let curves = trace.curves(0, &grid);
@@ -43,41 +43,50 @@ fn what_has_a_value_at_every_moment_is_a_curve() {
         (0..=trace.last()).filter(mine).collect()
     };
     for (node, curve) in (0..).zip(&curves) {
-        assert_eq!(curve.ticks, got(node, RecordKind::Deliver), "the token came");
-        assert_eq!(curve.ticks.len(), if node == 0 { 2 } else { 3 });
+        assert_eq!(curve.tick_events, got(node, RecordKind::Deliver), "the token came");
+        assert_eq!(curve.tick_events.len(), if node == 0 { 2 } else { 3 });
         let first = got(node, if node == 0 { RecordKind::Command } else { RecordKind::Deliver })[0];
         let mut since = trace.record(first).time;
-        let mut jumps = curve.ticks.iter().skip_while(|at| **at == first);
+        let mut jumps = curve.tick_events.iter().skip_while(|at| **at == first);
         let mut next = jumps.next();
-        for dot in &curve.dots {
-            if Some(&dot.after) == next {
-                since = trace.record(dot.after).time;
+        for dot in &curve.samples {
+            if Some(&dot.after_event) == next {
+                since = trace.record(dot.after_event).time;
                 next = jumps.next();
             }
-            let value = (dot.after >= first).then(|| dot.time.since(since).as_ms());
+            let value = (dot.after_event >= first).then(|| dot.time.since(since).as_ms());
             assert_eq!(dot.value, value, "station {node} at {}", dot.time);
         }
         assert_eq!(next, None, "every fall is drawn");
-        let places = curve.dots.windows(2);
-        assert!({ places }.all(|two| (two[0].time, two[0].after) <= (two[1].time, two[1].after)));
+        let places = curve.samples.windows(2);
+        assert!(
+            { places }
+                .all(|two| (two[0].time, two[0].after_event) <= (two[1].time, two[1].after_event))
+        );
     }
-    let values: Vec<_> = curves.iter().map(|curve| curve.dots.last().unwrap().value).collect();
-    assert_eq!(trace.values(0, end), values);
-    assert_eq!(trace.values_at(0, trace.last()), values);
+    let values: Vec<_> = curves.iter().map(|curve| curve.samples.last().unwrap().value).collect();
+    assert_eq!(trace.chart_values_at_time(0, end), values);
+    assert_eq!(trace.chart_values_at_event(0, trace.last()), values);
     assert_eq!(trace.curves(1, &grid), []);
     assert_eq!(trace.curves(0, &[]), []);
-    assert!(trace.distribution(0, 1, 0).is_some_and(|it| it.fit.is_empty()), "no mean yet");
+    assert!(
+        trace.distribution(0, 1, 0).is_some_and(|it| it.fitted_density.is_empty()),
+        "no mean yet"
+    );
     let waits = trace.distribution(0, 1, trace.last()).expect("there is one");
-    let ticks: Vec<Time> = curves[1].ticks.iter().map(|at| trace.record(*at).time).collect();
+    let ticks: Vec<Time> = curves[1].tick_events.iter().map(|at| trace.record(*at).time).collect();
     let gaps: Vec<f64> = ticks.windows(2).map(|two| two[1].since(two[0]).as_ms()).collect();
-    assert_eq!((waits.samples, waits.fit.len(), waits.tail), (gaps, 51, values[1]));
+    assert_eq!(
+        (waits.samples, waits.fitted_density.len(), waits.tail_start),
+        (gaps, 51, values[1])
+    );
 }
 
 /// A stretch of a run is the same whoever asks for it: from its own key frame or from the start.
 #[test]
 fn a_stretch_of_a_curve_is_the_stretch_of_the_whole() {
     let query = "token-ring?nodes=6&rounds=50&do=700ms.crash.C~900ms.restart.C~1s.begin.D";
-    let trace = Entry::<Ring>::new().run(&Link::parse(query));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse(query));
     assert_eq!(trace.complaints, []);
     let grid: Vec<Time> =
         (0..=trace.record(trace.last()).time.0 / 500).map(|k| Time(k * 500)).collect();
@@ -85,16 +94,16 @@ fn a_stretch_of_a_curve_is_the_stretch_of_the_whole() {
     for (from, to) in [(0, 10), (700, 790), (1_390, 1_410), (grid.len() - 100, grid.len())] {
         let (first, last) = (grid[from], grid[to - 1]);
         for (one, all) in trace.curves(0, &grid[from..to]).iter().zip(&whole) {
-            let inside = |dot: &&Dot| (first..=last).contains(&dot.time);
-            let mut all: Vec<Dot> = all.dots.iter().filter(inside).copied().collect();
-            all.drain(..all.iter().position(|dot| *dot == one.dots[0]).expect("its first"));
-            assert_eq!(one.dots, all);
+            let inside = |dot: &&CurveSample| (first..=last).contains(&dot.time);
+            let mut all: Vec<CurveSample> = all.samples.iter().filter(inside).copied().collect();
+            all.drain(..all.iter().position(|dot| *dot == one.samples[0]).expect("its first"));
+            assert_eq!(one.samples, all);
         }
     }
 }
 
 fn drawn(trace: &Trace, cursor: u32, options: &SpacetimeOptions, view: &ChartOptions) -> Drawing {
-    let curves = trace.curves(view.chart, &chart::grid(trace, options));
+    let curves = trace.curves(view.chart_index, &chart::sample_times(trace, options));
     chart::chart(trace, cursor, options, view, &curves)
 }
 
@@ -143,7 +152,7 @@ pub fn groups<'s>(scene: &'s Drawing, class: &str) -> Vec<&'s Group> {
 #[test]
 fn a_chart_is_drawn_in_every_window_on_both_axes() {
     let query = "token-ring?nodes=6&rounds=20&do=70ms.crash.C~90ms.restart.C~95ms.begin.D";
-    let trace = Entry::<Ring>::new().run(&Link::parse(query));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse(query));
     assert_eq!(trace.complaints, []);
     let sizes = [(390.0, 150.0), (760.0, 190.0), (0.0, 10.0), (f64::NAN, 300.0)];
     for axis in [Axis::Time, Axis::Steps] {
@@ -151,10 +160,15 @@ fn a_chart_is_drawn_in_every_window_on_both_axes() {
             for (width, height) in sizes {
                 for cursor in [0, 31, trace.last()] {
                     let options = SpacetimeOptions { axis, from, to, width, ..Default::default() };
-                    let chosen = (cursor > 0).then_some(2);
-                    let view = ChartOptions { chart: 0, height, chosen, top: None };
+                    let highlighted_line = (cursor > 0).then_some(2);
+                    let view = ChartOptions {
+                        chart_index: 0,
+                        height,
+                        highlighted_line,
+                        fixed_y_max: None,
+                    };
                     let scene = drawn(&trace, cursor, &options, &view);
-                    assert!(scene.elements() < 120, "{}", scene.elements());
+                    assert!(scene.element_count() < 120, "{}", scene.element_count());
                     assert!(scene.label.contains("Station B "), "{}", scene.label);
                     let places = numbers(&scene.shapes);
                     let sane = |place: &&f64| !(-1_000.0..=2_000.0).contains(*place);
@@ -168,7 +182,7 @@ fn a_chart_is_drawn_in_every_window_on_both_axes() {
 /// The horizontal is that of the diagram: a tick is below the arrival it stands for.
 #[test]
 fn what_is_in_the_chart_is_below_the_same_in_the_diagram() {
-    let trace = Entry::<Ring>::new().run(&Link::parse("token-ring?rounds=3"));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse("token-ring?rounds=3"));
     for axis in [Axis::Time, Axis::Steps] {
         let options = SpacetimeOptions { axis, from: 0.2, to: 0.9, ..Default::default() };
         let view = ChartOptions { height: 180.0, ..ChartOptions::default() };
@@ -199,7 +213,7 @@ fn what_is_in_the_chart_is_below_the_same_in_the_diagram() {
 /// A level leads to the value of its parameter, and what lasts is shaded below its line.
 #[test]
 fn levels_and_shades_are_where_they_belong() {
-    let trace = Entry::<Ring>::new().run(&Link::parse("token-ring?rounds=2&work=4ms"));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse("token-ring?rounds=2&work=4ms"));
     let (options, view) =
         (SpacetimeOptions::default(), ChartOptions { height: 200.0, ..ChartOptions::default() });
     let scene = drawn(&trace, trace.last(), &options, &view);
@@ -217,7 +231,7 @@ fn levels_and_shades_are_where_they_belong() {
     for shade in shades {
         let Shape::Rect { width, .. } = shade.shapes[1] else { panic!("no row") };
         let whole = 4_000.0 / trace.record(trace.last()).time.0 as f64;
-        let (left, right) = sides(&trace, &options);
+        let (left, right) = window_edges(&trace, &options);
         assert!((width - whole * (right - left)).abs() < 0.2, "{width}");
     }
     // What is to come is covered while a question is open, and no name tells where a line will be.
@@ -232,20 +246,20 @@ fn levels_and_shades_are_where_they_belong() {
 /// Every stay of the token is a bar, from its arrival to the end of the work.
 #[test]
 fn what_lasts_is_told_and_drawn() {
-    let trace = Entry::<Ring>::new().run(&Link::parse("token-ring?rounds=1"));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse("token-ring?rounds=1"));
     let bars: Vec<(u16, &str, bool)> = trace
         .state_intervals
         .iter()
-        .map(|bar| (bar.node.0, bar.what.words.as_str(), bar.to.is_some()))
+        .map(|bar| (bar.node.0, bar.state.words.as_str(), bar.end_event.is_some()))
         .collect();
     assert_eq!(bars, [(0, "token 1", true), (1, "token 2", true), (2, "token 3", true)]);
     for bar in &trace.state_intervals {
-        assert_eq!(trace.record(bar.from).node, Some(bar.node));
-        assert!(bar.to.is_none_or(|to| trace.record(to).node == Some(bar.node)));
+        assert_eq!(trace.record(bar.start_event).node, Some(bar.node));
+        assert!(bar.end_event.is_none_or(|to| trace.record(to).node == Some(bar.node)));
     }
     let drawn = |at, hides_future| {
         let options = SpacetimeOptions { hides_future, ..SpacetimeOptions::default() };
-        svg(&spacetime(&trace, at, &options), Sheet::Diagram, "").matches("bar-text").count()
+        svg(&spacetime(&trace, at, &options), DrawingKind::Diagram, "").matches("bar-text").count()
     };
     assert!(
         drawn(0, false) > drawn(0, true),

@@ -2,7 +2,7 @@
 
 use super::Ring;
 use super::charts::{groups, numbers};
-use patternscope::lesson::{AnyLesson, Entry};
+use patternscope::lesson::{AnyLesson, LessonAdapter};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::NodeId;
@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 fn crowd() -> Trace {
     let query = "token-ring?nodes=200&rounds=10&do=30ms.begin.S100~50ms.crash.S150~60ms.cut.A-B";
-    let trace = Entry::<Ring>::new().run(&Link::parse(query));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse(query));
     assert_eq!(trace.complaints, []);
     trace
 }
@@ -65,7 +65,7 @@ fn the_stage_tells_of_one_and_names_what_is_looked_at() {
             }
             let focus = groups(&scene, "focus");
             assert_eq!(focus.len(), 1, "its card stands in the middle: {width} {height}");
-            assert!(scene.elements() < 700, "{}", scene.elements());
+            assert!(scene.element_count() < 700, "{}", scene.element_count());
             let outside = |place: &&f64| !(-1_000.0..=1_000.0).contains(*place);
             assert_eq!(numbers(&scene.shapes).iter().find(outside), None);
         }
@@ -99,8 +99,9 @@ fn the_rest_is_a_band() {
     };
     let crash = at(150, "crashes");
     let drawn = |cursor: u32, chosen: Option<&[u16]>| {
-        let lanes = chosen.map(|ids| ids.iter().copied().map(NodeId).collect::<Rc<[_]>>());
-        spacetime(&trace, cursor, &SpacetimeOptions { lanes, ..Default::default() })
+        let nodes_with_lane =
+            chosen.map(|ids| ids.iter().copied().map(NodeId).collect::<Rc<[_]>>());
+        spacetime(&trace, cursor, &SpacetimeOptions { nodes_with_lane, ..Default::default() })
     };
     let few = drawn(0, Some(&[3, 4, 5]));
     assert_eq!(groups(&few, "lane").len(), 3);
@@ -124,7 +125,7 @@ fn the_rest_is_a_band() {
     for cursor in [0, 20, crash, trace.last()] {
         for scene in [drawn(cursor, None), drawn(cursor, Some(&[])), drawn(cursor, Some(&[0, 199]))]
         {
-            assert!(scene.elements() < ELEMENTS_MAX);
+            assert!(scene.element_count() < ELEMENTS_MAX);
             let low = |place: &&f64| !place.is_finite() || **place > scene.height.max(1_300.0);
             assert_eq!(numbers(&scene.shapes).iter().find(low), None);
         }

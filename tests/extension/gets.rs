@@ -16,7 +16,7 @@ fn badges(query: &str) -> Vec<String> {
     let lesson = catalog.get("token-ring").expect("it is listed");
     let trace = lesson.run(&Link::parse(query));
     assert_eq!(trace.complaints, [], "{query}");
-    trace.stage().cards(trace.last()).into_iter().map(|card| card.badge).collect()
+    trace.state_queries().cards(trace.last()).into_iter().map(|card| card.badge).collect()
 }
 
 #[test]
@@ -48,8 +48,10 @@ fn it_is_opened_changed_drawn_and_shared() {
     assert_eq!(session.trace.cast.len(), 6);
     assert!(session.share().to_string().starts_with("/token-ring?nodes=6&do="));
     for cursor in 0..=session.trace.last() {
-        assert!(topology(&session.trace, cursor, &TopologyOptions::default()).elements() > 6);
-        assert!(spacetime(&session.trace, cursor, &SpacetimeOptions::default()).elements() > 6);
+        assert!(topology(&session.trace, cursor, &TopologyOptions::default()).element_count() > 6);
+        assert!(
+            spacetime(&session.trace, cursor, &SpacetimeOptions::default()).element_count() > 6
+        );
     }
 }
 

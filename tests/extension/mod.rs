@@ -15,14 +15,14 @@ mod sweeps;
 mod trees;
 
 use patternscope::lesson::{
-    About, Arg, Beat, Card, Chart, CommandSpec, Cue, Detail, Distribution, Experiment, Group,
-    Lesson, Level, Line, MessageRole, Metric, Moment, NodeState, Param, Params, Row, Run, Shade,
-    Sweep, Theory, Tone, Tree, Value, Values, choice,
+    About, Arg, Beat, Card, Chart, ChartSeries, ChartThreshold, CommandSpec, Cue, Distribution,
+    Experiment, Group, Lesson, MessageRole, Metric, Moment, NodeState, OperatorDetail, Param,
+    Params, Row, Run, ShadedState, Sweep, TheoreticalMean, Tone, Tree, Value, Values, choice,
 };
-use patternscope::sim::protocol::{judged, promised};
+use patternscope::sim::protocol::{always_promised, no_check_limit};
 use patternscope::sim::{
-    Context, Delay, Event, GuaranteeCheck, Input, Intervention, LocalTime, Network, NodeId,
-    Protocol, Role, Scope, Span, Time, When, World,
+    Context, Delay, Event, GuaranteeCheck, GuaranteeScope, Input, Intervention, LocalTime, Network,
+    NodeId, Protocol, Role, Span, Time, When, World,
 };
 use std::fmt;
 
@@ -125,8 +125,8 @@ impl Protocol for Ring {
             name: "At most one station holds the token",
             about: "Mutual exclusion, as long as the network does not double messages.",
             when: When::Always,
-            scope: Scope::World,
-            promised,
+            scope: GuaranteeScope::World,
+            check_promised: always_promised,
             holds: |_, world: &World<Ring>| match world
                 .nodes()
                 .filter(|(_, node)| node.holds.is_some())
@@ -135,7 +135,7 @@ impl Protocol for Ring {
                 0 | 1 => Ok(()),
                 many => Err(format!("{many} stations hold it")),
             },
-            judged,
+            check_limit: no_check_limit,
         }]
     }
 }
@@ -220,7 +220,7 @@ impl Lesson for Ring {
         vec![Beat {
             title: "The token moves",
             when: |moment: &Moment<'_, Ring>| moment.arrived().map(|(.., token)| token.to_string()),
-            absent: "The token never moved.",
+            text_if_absent: "The token never moved.",
         }]
     }
 
@@ -248,7 +248,7 @@ impl Lesson for Ring {
 
     /// What has a value at every moment is drawn over time, under the diagram.
     fn charts(&self) -> Vec<Chart> {
-        let work = Level {
+        let work = ChartThreshold {
             label: "work",
             value: self.work.as_ms(),
             param: Some("work"),
@@ -256,15 +256,19 @@ impl Lesson for Ring {
         };
         let line = |id: u16| {
             let (name, node) = (self.cast()[usize::from(id)].name.clone(), NodeId(id));
-            let words = format!("token {}", id + 1);
-            Line { name, node: Some(node), shades: vec![Shade { node, words }] }
+            let state_label = format!("token {}", id + 1);
+            ChartSeries {
+                name,
+                node: Some(node),
+                shaded_states: vec![ShadedState { node, state_label }],
+            }
         };
         vec![Chart {
             name: "waited",
             title: "Since a station last got the token",
             unit: "ms",
-            lines: (0..self.nodes).map(line).collect(),
-            levels: vec![work],
+            series: (0..self.nodes).map(line).collect(),
+            thresholds: vec![work],
             ..Chart::default()
         }]
     }
@@ -300,7 +304,7 @@ impl Lesson for Ring {
         trees::tree(self, world)
     }
 
-    fn operator(&self, at: usize, world: &World<Ring>, _: Time) -> Detail {
+    fn operator(&self, at: usize, world: &World<Ring>, _: Time) -> OperatorDetail {
         trees::operator(at, world)
     }
 
@@ -333,7 +337,7 @@ impl Lesson for Ring {
     }
 
     /// What is expected of the metrics is drawn beside what many runs measure.
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         sweeps::theory(self)
     }
 }

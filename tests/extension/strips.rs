@@ -3,11 +3,13 @@
 use super::Ring;
 use super::charts::{groups, numbers};
 use super::gets::catalog;
-use patternscope::lesson::{AnyLesson, Cell, Durability, Entry, Mark};
+use patternscope::lesson::{AnyLesson, Cell, Durability, LessonAdapter, Mark};
 use patternscope::link::Link;
 use patternscope::run::Trace;
 use patternscope::sim::{NodeId, Protocol, Time, World};
-use patternscope::view::{Drawing, Group, Shape, Sheet, Target, TopologyOptions, svg, topology};
+use patternscope::view::{
+    Drawing, DrawingKind, Group, Shape, Target, TopologyOptions, svg, topology,
+};
 use session::{Action, Route, Session};
 
 impl Ring {
@@ -40,7 +42,7 @@ impl Ring {
 }
 
 fn run(query: &str) -> Trace {
-    let trace = Entry::<Ring>::new().run(&Link::parse(query));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse(query));
     assert_eq!(trace.complaints, []);
     trace
 }
@@ -136,7 +138,7 @@ fn a_long_log_is_folded() {
                 let Shape::Rect { width, .. } = cell.shapes[0] else { panic!("no box") };
                 assert!(cell.at.x >= -half && cell.at.x + width <= half, "{cell:?}");
             }
-            assert!(scene.elements() < 70 * (nodes + 1), "{}", scene.elements());
+            assert!(scene.element_count() < 70 * (nodes + 1), "{}", scene.element_count());
             assert!(numbers(&scene.shapes).iter().all(|place| place.abs() < 1_000.0));
         }
     }
@@ -156,7 +158,7 @@ fn what_is_left_of_a_wait_is_a_dial() {
     let trace = run("token-ring?nodes=2&rounds=1&work=4ms");
     let first = trace.countdown(NodeId(0), 1).expect("it works");
     assert_eq!((first.start, first.due), (Time(1_000), Time(5_000)));
-    assert_eq!((first.left(Time(1_000)), first.left(Time(4_000))), (1.0, 0.25));
+    assert_eq!((first.fraction_left(Time(1_000)), first.fraction_left(Time(4_000))), (1.0, 0.25));
     assert_eq!(first.describe(Time(4_000)), "1\u{a0}ms of 4\u{a0}ms left, then: the work is done");
     assert_eq!(trace.countdown(NodeId(0), 2), None, "it is done");
     assert_eq!(trace.countdown(NodeId(1), 1), None);
@@ -171,7 +173,7 @@ fn what_is_left_of_a_wait_is_a_dial() {
             (0.0, half)
         );
         assert_eq!(dial.elapsed_length(Time(9_000)), dial.length());
-        assert!(svg(&scene, Sheet::Stage, "").contains("stroke-dashoffset=\"0\""));
+        assert!(svg(&scene, DrawingKind::Stage, "").contains("stroke-dashoffset=\"0\""));
     }
     // A clock that runs at half the rate takes twice as long: the dial knows.
     let slow = run("token-ring?nodes=2&rounds=1&work=4ms&do=3ms.clock.A.0ms,50%");
@@ -191,7 +193,7 @@ fn an_entry_leads_to_the_event_that_wrote_it() {
     let session: Session = (*session).clone();
     let last = session.update(&catalog(), Action::Step(session.trace.last() as i32));
     let wrote = |entry: &str| {
-        let at = last.origin(NodeId(1), "log", entry).expect("it was written");
+        let at = last.last_cell_change(NodeId(1), "log", entry).expect("it was written");
         last.trace.record(at).text.clone()
     };
     assert!(wrote("1").contains("TOKEN 2"), "{}", wrote("1"));

@@ -3,7 +3,9 @@
 
 use super::Ring;
 use measure::survey::Survey;
-use patternscope::lesson::{AnyLesson, Entry, Metric, Plot, Run, Setting, Spacing, Sweep, Theory};
+use patternscope::lesson::{
+    AnyLesson, AxisScale, LessonAdapter, Metric, Plot, Run, Setting, Sweep, TheoreticalMean,
+};
 use patternscope::sim::{Protocol, Time};
 use patternscope::view::chart::sweep::{Graph, GraphLine, graph};
 
@@ -14,12 +16,12 @@ pub(super) const ALL: &[Sweep] = &[Sweep {
     name: "pace",
     title: "How long a piece of work takes in a larger ring",
     watch: "A piece is the work itself, and the way of the token to the next station.",
-    claim: 1,
-    base: "rounds=2",
+    claim_number: 1,
+    base_query: "rounds=2",
     over: "nodes",
     values: &["2", "4", "8", "16"],
-    spacing: Spacing::Log,
-    lines: &[
+    x_scale: AxisScale::Log,
+    declared_series: &[
         Setting { name: "2 ms of work", link: "" },
         Setting { name: "8 ms of work", link: "work=8ms" },
     ],
@@ -38,25 +40,25 @@ pub(super) fn metrics(run: &Run<'_, Ring>) -> Vec<Metric> {
 }
 
 /// The work, and the mean of 3 to 7 ms from each piece to the next: there is no way after the last.
-pub(super) fn theory(ring: &Ring) -> Vec<Theory> {
+pub(super) fn theory(ring: &Ring) -> Vec<TheoreticalMean> {
     let pieces = f64::from(ring.rounds) * ring.cast().len() as f64;
     let mean = ring.work.as_ms() + 5.0 * (pieces - 1.0) / pieces;
-    vec![Theory { metric: "piece_ms", mean, source: "work + mean delay" }]
+    vec![TheoreticalMean { metric: "piece_ms", mean, source: "work + mean delay" }]
 }
 
 #[test]
 fn what_is_declared_is_measured_beside_theory() {
-    let (lesson, sweep) = (Entry::<Ring>::new(), &ALL[0]);
-    let mut survey = Survey::declared(&lesson, sweep);
+    let (lesson, sweep) = (LessonAdapter::<Ring>::new(), &ALL[0]);
+    let mut survey = Survey::from_sweep(&lesson, sweep);
     let runs = std::iter::from_fn(|| survey.advance(&lesson).then_some(())).count();
     assert_eq!(runs, 2 * 4 * 40);
     let plot = &sweep.plots[0];
     for row in survey.rows() {
         let seen = row.summary(plot).expect("measured");
-        let theory = row.expected("piece_ms").expect("it has a theory").mean;
+        let theory = row.prediction_for("piece_ms").expect("it has a theory").mean;
         assert!(seen.contains(theory, seen.margin()), "{}: {seen:?}, theory {theory}", row.value);
         assert!(seen.margin() > 0.0 && seen.margin() < 0.5, "{seen:?}");
-        let typical = row.typical(plot).expect("a run");
+        let typical = row.typical_run(plot).expect("a run");
         assert_eq!(lesson.run(&typical).complaints, []);
     }
     let table = survey.table(sweep);
@@ -67,31 +69,35 @@ fn what_is_declared_is_measured_beside_theory() {
 /// From the survey to a drawing: as the page does it.
 #[test]
 fn what_is_measured_is_drawn() {
-    let (lesson, sweep) = (Entry::<Ring>::new(), &ALL[0]);
-    let mut survey = Survey::declared(&lesson, &Sweep { seeds: 5, ..*sweep });
+    let (lesson, sweep) = (LessonAdapter::<Ring>::new(), &ALL[0]);
+    let mut survey = Survey::from_sweep(&lesson, &Sweep { seeds: 5, ..*sweep });
     while survey.advance(&lesson) {}
     let plot = &sweep.plots[0];
     let lines = survey.lines.iter().map(|line| GraphLine {
         name: line.name.to_string(),
-        dots: line
+        data_points: line
             .rows
             .iter()
-            .map(|row| (row.summary(plot), row.expected(plot.metric).map(|it| it.mean)))
+            .map(|row| (row.summary(plot), row.prediction_for(plot.metric).map(|it| it.mean)))
             .collect(),
     });
     let rows = &survey.lines[0].rows;
-    let values = rows.iter().map(|row| (row.value.clone(), row.amount.map(|it| it as f64)));
+    let values = rows.iter().map(|row| (row.value.clone(), row.numeric_value.map(|it| it as f64)));
     let drawn = Graph {
         title: survey.label(plot.metric).to_string(),
-        values: values.collect(),
-        across: sweep.spacing,
+        x_values: values.collect(),
+        x_spacing: sweep.x_scale,
         lines: lines.collect(),
         ..Graph::default()
     };
     let plotted = graph(&drawn, 280.0, 160.0);
-    assert_eq!(plotted.marks.len(), 8);
-    assert!(plotted.scene.label.starts_with("For a piece of work, ms"), "{}", plotted.scene.label);
-    let xs: Vec<f64> = plotted.marks[..4].iter().map(|(.., at)| at.x).collect();
+    assert_eq!(plotted.marker_positions.len(), 8);
+    assert!(
+        plotted.drawing.label.starts_with("For a piece of work, ms"),
+        "{}",
+        plotted.drawing.label
+    );
+    let xs: Vec<f64> = plotted.marker_positions[..4].iter().map(|(.., at)| at.x).collect();
     let steps: Vec<f64> = xs.windows(2).map(|pair| pair[1] - pair[0]).collect();
     assert!(steps.iter().all(|step| (step - steps[0]).abs() < 1e-9), "doubling: {xs:?}");
 }

@@ -9,7 +9,8 @@
 use super::{NodeId, Ring, World};
 use measure::alternatives;
 use patternscope::lesson::{
-    Alternative, AnyLesson, Detail, Entry, Operator, Progress, Reading, Table, Tree,
+    Alternative, AnyLesson, LessonAdapter, Operator, OperatorDetail, OperatorState,
+    OperatorStatistic, Table, Tree,
 };
 use patternscope::link::Link;
 use patternscope::run::Trace;
@@ -19,19 +20,22 @@ use patternscope::view::{Shape, tree::rows};
 pub fn tree(ring: &Ring, world: &World<Ring>) -> Tree {
     let all = ring.rounds * u32::from(ring.nodes);
     let total: u32 = world.nodes().map(|(_, node)| node.worked).sum();
-    let mut tree =
-        Tree { title: format!("{all} pieces of work"), columns: vec!["pieces"], ..Tree::default() };
+    let mut tree = Tree {
+        title: format!("{all} pieces of work"),
+        statistic_names: vec!["pieces"],
+        ..Tree::default()
+    };
     let progress = |worked: u32, all: u32| match worked {
-        0 => Progress::Waiting,
-        some if some == all => Progress::Done,
-        _ => Progress::Running,
+        0 => OperatorState::Waiting,
+        some if some == all => OperatorState::Done,
+        _ => OperatorState::Running,
     };
     let of = |label: String, depth: u16, worked: u32, all: u32| Operator {
         label,
         depth,
-        progress: progress(worked, all),
-        readings: vec![Reading::new(worked)],
-        weight: u64::from(worked),
+        state: progress(worked, all),
+        statistics: vec![OperatorStatistic::new(worked)],
+        output_volume: u64::from(worked),
         ..Operator::default()
     };
     tree.operators.push(of("all the work".to_string(), 0, total, all));
@@ -41,7 +45,7 @@ pub fn tree(ring: &Ring, world: &World<Ring>) -> Tree {
     }
     let other = |work: &str, chosen| Alternative {
         label: format!("work for {work}"),
-        estimates: vec![Reading::new(all)],
+        estimates: vec![OperatorStatistic::new(all)],
         chosen,
         params: format!("work={work}"),
     };
@@ -49,19 +53,22 @@ pub fn tree(ring: &Ring, world: &World<Ring>) -> Tree {
     tree
 }
 
-pub fn operator(at: usize, world: &World<Ring>) -> Detail {
+pub fn operator(at: usize, world: &World<Ring>) -> OperatorDetail {
     let Some(id) = at.checked_sub(1).and_then(|at| u16::try_from(at).ok()) else {
-        return Detail { code: "sum of what is below".to_string(), ..Detail::default() };
+        return OperatorDetail {
+            code: "sum of what is below".to_string(),
+            ..OperatorDetail::default()
+        };
     };
     let waits = &world.node(NodeId(id)).waits;
     let rows = waits.iter().take(2).map(|wait| vec![wait.to_string()]).collect();
-    let more = waits.len().saturating_sub(2) as u64;
-    let table = Table { head: vec!["waited".to_string()], rows, more };
-    Detail { table, ..Detail::default() }
+    let omitted_rows = waits.len().saturating_sub(2) as u64;
+    let output = Table { column_names: vec!["waited".to_string()], rows, omitted_rows };
+    OperatorDetail { output, ..OperatorDetail::default() }
 }
 
 fn run(query: &str) -> Trace {
-    let trace = Entry::<Ring>::new().run(&Link::parse(query));
+    let trace = LessonAdapter::<Ring>::new().run(&Link::parse(query));
     assert_eq!(trace.complaints, [], "{query}");
     trace
 }
@@ -69,36 +76,36 @@ fn run(query: &str) -> Trace {
 #[test]
 fn a_tree_is_the_one_at_the_cursor() {
     let trace = run("token-ring?nodes=3&rounds=2");
-    assert_eq!(trace.tree, Some("Work"));
-    let states = |at: u32| -> Vec<Progress> {
-        trace.tree(at).operators.iter().map(|it| it.progress).collect()
+    assert_eq!(trace.tree_name, Some("Work"));
+    let states = |at: u32| -> Vec<OperatorState> {
+        trace.tree(at).operators.iter().map(|it| it.state).collect()
     };
-    assert_eq!(states(0), [Progress::Waiting; 4]);
-    assert_eq!(states(trace.last()), [Progress::Done; 4]);
+    assert_eq!(states(0), [OperatorState::Waiting; 4]);
+    assert_eq!(states(trace.last()), [OperatorState::Done; 4]);
     let mut seen = 0;
     for at in 0..=trace.last() {
         let tree = trace.tree(at);
-        let pieces: Vec<u64> = tree.operators.iter().map(|it| it.weight).collect();
+        let pieces: Vec<u64> = tree.operators.iter().map(|it| it.output_volume).collect();
         assert_eq!(pieces[0], pieces[1..].iter().sum::<u64>(), "event {at}");
         assert!(pieces[0] >= seen, "it fills in");
         seen = pieces[0];
-        let cards = trace.stage().cards(at);
+        let cards = trace.state_queries().cards(at);
         for (operator, card) in tree.operators[1..].iter().zip(&cards) {
-            assert_eq!(operator.readings[0].text, card.badge, "as the cards say");
+            assert_eq!(operator.statistics[0].text, card.badge, "as the cards say");
         }
     }
     // Back again it is as it was.
-    assert_eq!(states(0), [Progress::Waiting; 4]);
+    assert_eq!(states(0), [OperatorState::Waiting; 4]);
     assert_eq!(trace.tree(trace.last() + 9), trace.tree(trace.last()), "past the end is the end");
 }
 
 #[test]
 fn an_operator_is_read() {
     let trace = run("token-ring?nodes=2&rounds=4");
-    assert_eq!(trace.operator(trace.last(), 0).code, "sum of what is below");
-    let table = trace.operator(trace.last(), 1).table;
-    assert_eq!((table.rows.len(), table.more), (2, 2));
-    assert_eq!(trace.operator(0, 1).table.rows, [[""; 0]; 0]);
+    assert_eq!(trace.operator_detail(trace.last(), 0).code, "sum of what is below");
+    let table = trace.operator_detail(trace.last(), 1).output;
+    assert_eq!((table.rows.len(), table.omitted_rows), (2, 2));
+    assert_eq!(trace.operator_detail(0, 1).output.rows, [[""; 0]; 0]);
 }
 
 #[test]
@@ -109,9 +116,13 @@ fn what_is_drawn_is_said_too() {
         let rows = rows(&tree);
         assert_eq!(rows.len(), 20);
         for (row, operator) in rows.iter().zip(&tree.operators) {
-            assert!(row.said.contains(operator.progress.word()), "{}", row.said);
-            assert_eq!(row.guide.label, operator.progress.word());
-            assert!(row.guide.elements() <= 3);
+            assert!(
+                row.accessible_label.contains(operator.state.word()),
+                "{}",
+                row.accessible_label
+            );
+            assert_eq!(row.guide.label, operator.state.word());
+            assert!(row.guide.element_count() <= 3);
             let edge = |shape: &&Shape| matches!(shape, Shape::Line { .. });
             let edges = row.guide.shapes.iter().filter(edge).count();
             assert_eq!(edges, usize::from(operator.depth > 0), "an edge leads up from all but one");
@@ -123,15 +134,15 @@ fn what_is_drawn_is_said_too() {
 #[test]
 fn alternatives_share_the_luck() {
     let link = Link::parse("token-ring?nodes=4&rounds=1&seed=5&do=12ms.crash.C");
-    let entry = Entry::<Ring>::new();
+    let entry = LessonAdapter::<Ring>::new();
     let trace = entry.run(&link);
     let tree = trace.tree(trace.last());
     let other = &tree.alternatives[1];
-    let experiment = alternatives::experiment(&link, other);
+    let experiment = alternatives::link_with_alternative(&link, other);
     let query = "token-ring?nodes=4&rounds=1&seed=5&do=12ms.crash.C&work=9ms";
-    assert!(experiment.same_experiment(&Link::parse(query)), "{experiment}");
+    assert!(experiment.same_run(&Link::parse(query)), "{experiment}");
     assert_eq!(alternatives::names(&trace), ["Pieces of work"]);
-    let measured = alternatives::measure(&entry, &link, other);
+    let measured = alternatives::run_for_metrics(&entry, &link, other);
     let run = entry.run(&Link::parse(query));
     assert_eq!(measured, alternatives::measured(&run));
     assert_ne!(measured, alternatives::measured(&trace), "C crashes with the token in its hands");
@@ -143,5 +154,5 @@ fn without_a_tree_there_is_none() {
     let catalog = patternscope::patterns::catalog();
     let lesson = catalog.iter().next().expect("there is one");
     let trace = lesson.run(&Link::of(lesson.about().name));
-    assert_eq!((trace.tree, trace.tree(0)), (None, Tree::default()));
+    assert_eq!((trace.tree_name, trace.tree(0)), (None, Tree::default()));
 }

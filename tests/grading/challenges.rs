@@ -52,10 +52,10 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
     let work = Submission::from_link(OLD_HAND_IN).unwrap();
     assert_eq!(Worksheet::from_link(OLD_LINK).unwrap(), old);
     assert_eq!([old.to_file(), old.to_link(), work.to_link()], [OLD_FILE, OLD_LINK, OLD_HAND_IN]);
-    assert!(old.items[0].has_first_test() && work.is_for(&old));
+    assert!(old.items[0].uses_legacy_test() && work.is_for(&old));
 
     let new = Worksheet { items: vec![old.items[0].clone().with_latest_test()], ..old.clone() };
-    assert!(!new.items[0].has_first_test() && !work.is_for(&new));
+    assert!(!new.items[0].uses_legacy_test() && !work.is_for(&new));
     assert_eq!(Worksheet::from_link(&new.to_link()).unwrap(), new);
     assert_eq!(Worksheet::from_file(&new.to_file()).unwrap(), new);
 
@@ -63,7 +63,7 @@ fn a_worksheet_keeps_its_test_in_every_stored_form() {
     assert!(work.is_for(&with_test("test=1").unwrap()));
     assert!(with_test("test=3").unwrap_err().contains("1 or 2"));
     let pasted = Item::from_link(&catalog(), Link::parse("write?challenge=gossip&test=1"));
-    assert!(pasted.unwrap().with_latest_test().has_first_test());
+    assert!(pasted.unwrap().with_latest_test().uses_legacy_test());
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_worksheet_is_graded_with_its_own_test_in_quickjs() {
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn only_the_lecturers_link_chooses_the_test_in_quickjs() {
     let code = link("order-numbers", "on('take', (m) => reply(m, { number: m.id }));");
-    let list = format!("Ada #{}", code.with_param("test", Some("1")).address());
+    let list = format!("Ada #{}", code.with_param("test", Some("1")).to_url_safe());
     let tasks = ["write?challenge=order-numbers", "write?challenge=order-numbers&test=2"];
     let (points, log) = points("both-tests", &tasks, &list);
     assert_eq!(points, ["1", "0"]);
@@ -143,7 +143,7 @@ fn a_worksheet_drops_the_teachers_code_and_has_each_program_tested_once() {
 
     let hand_in = |(student, name, source): (&str, &str, &str)| {
         let answers = vec![Answer::Solution(Box::new(link(name, source)))];
-        let work = Submission { student: student.into(), answers, ..Submission::new(&sheet) };
+        let work = Submission { student_id: student.into(), answers, ..Submission::new(&sheet) };
         format!("{student} https://lab.example/#{}\n", work.to_link())
     };
     let class = [
@@ -167,7 +167,8 @@ fn a_worksheet_drops_the_teachers_code_and_has_each_program_tested_once() {
     }
     assert_eq!(tests, 3);
     let students = grader.gradebook(Repeats::Best).students;
-    let results: Vec<_> = students.iter().map(|it| (it.grades[0].status, it.flags.len())).collect();
+    let results: Vec<_> =
+        students.iter().map(|it| (it.grades[0].status, it.cheating_flags.len())).collect();
     let wrong = (Status::Wrong, 0);
     assert_eq!(results, [(Status::Right, 0), (Status::Right, 1), wrong, wrong, wrong]);
 }
@@ -183,7 +184,7 @@ fn the_grader_and_the_command_give_the_same_verdict_and_link_in_quickjs() {
 
     let source = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).unwrap();
     let list = Path::new(env!("CARGO_TARGET_TMPDIR")).join("challenge-hand-ins.txt");
-    let own = link("order-numbers", &source).address();
+    let own = link("order-numbers", &source).to_url_safe();
     fs::write(&list, format!("Ada #{own}\nBob #/write?challenge=order-numbers&code=1cut\n"))
         .unwrap();
     let task = "write?challenge=order-numbers&test=2";
@@ -204,7 +205,7 @@ fn a_passing_file_exits_with_status_0_and_gets_a_link_to_hand_in_in_quickjs() {
     let file = format!("{SOLUTIONS}/reference.js");
     let (output, text) = command(&["--challenge", "order-numbers", &file]);
     assert!(output.status.success() && text.starts_with("Passed 1,000 runs"), "{text}");
-    assert!(text.contains(challenges::texts::task("order-numbers").unwrap().explanation));
+    assert!(text.contains(challenges::texts::task("order-numbers").unwrap().passed_explanation));
 
     let catalog = catalog();
     let plan = Plan::parse("write?challenge=order-numbers&test=2").unwrap();

@@ -31,7 +31,10 @@ fn link(name: &str, source: &str) -> Link {
 /// Returns the indexes of the flagged programs, each of which is another student's.
 fn copies<S: AsRef<str>>(name: &str, programs: &[S]) -> Vec<usize> {
     let row = |(at, it): (usize, &S)| {
-        format!("s{at}@example.edu https://lab.example/#{}\n", link(name, it.as_ref()).address())
+        format!(
+            "s{at}@example.edu https://lab.example/#{}\n",
+            link(name, it.as_ref()).to_url_safe()
+        )
     };
     let list: String = programs.iter().enumerate().map(row).collect();
     let book = book(&format!("write?challenge={name}"), &list);
@@ -49,7 +52,7 @@ fn the_natural_fix_of_a_starter_is_no_copy() {
     let book = book("write?challenge=order-numbers", include_str!("lists/natural-fix.csv"));
     assert_eq!((book.students.len(), flagged(&book)), (6, vec![]));
     for name in Challenge::ALL.iter().map(|it| it.name()) {
-        let starter = challenges::texts::task(name).unwrap().starter;
+        let starter = challenges::texts::task(name).unwrap().starter_code;
         let fixed =
             starter.replacen("memory", "disk", 3) + "every(100, () => send(peers, 'all', disk));";
         assert_eq!(copies(name, &[&fixed, &fixed]), [0; 0], "{name}");
@@ -68,7 +71,7 @@ fn only_solutions_that_depart_far_from_their_starter_can_be_copies() {
 fn a_renamed_copy_is_flagged_in_a_class_of_any_size() {
     let book = book("write?challenge=election", include_str!("lists/renamed.csv"));
     assert_eq!(flagged(&book), [1]);
-    assert!(book.students[1].flags[0].ends_with("that of Student A (line 2)."));
+    assert!(book.students[1].cheating_flags[0].ends_with("that of Student A (line 2)."));
 
     let [own, other] = ["reference", "400-800"].map(|file| solution("election", file));
     let edited = own.replace("250", "260").replace("votes", "yes") + "const unused = [1, 2];";
@@ -102,13 +105,13 @@ fn copies_are_found_in_worksheets_but_not_among_one_students_hand_ins() {
     let (sheet, own) = (Worksheet::from_file(file).unwrap(), solution("register", "reference"));
     let row = |(student, source): (&str, &str)| {
         let answers = vec![Answer::Solution(Box::new(link("register", source)))];
-        let work = Submission { student: student.into(), answers, ..Submission::new(&sheet) };
+        let work = Submission { student_id: student.into(), answers, ..Submission::new(&sheet) };
         format!("{student} https://lab.example/#{}\n", work.to_link())
     };
     let copy = own.replace("job", "task").replace("copy", "cell").replace("store", "keep");
     let book = book(file, &[("ada", &*own), ("ben", &*copy), ("ada", &*own)].map(row).concat());
     assert_eq!(flagged(&book), [1]);
-    assert!(book.students[1].flags[0].starts_with("Item 1: "));
+    assert!(book.students[1].cheating_flags[0].starts_with("Item 1: "));
 }
 
 #[test]

@@ -5,7 +5,7 @@ use course::exercise::hand_in::ExerciseGrader;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use rand_pcg::Pcg32;
-use sim::random::below;
+use sim::random::uniform_below;
 
 const LOST_WRITE: &str = "quorum?exercise=lost-write";
 const SOLUTION: &str =
@@ -86,7 +86,7 @@ struct Class {
 
 impl Class {
     fn roll(&mut self, sides: u64) -> u64 {
-        below(&mut self.random, sides)
+        uniform_below(&mut self.random, sides)
     }
 
     fn link(&self, interventions: &[Intervention]) -> String {

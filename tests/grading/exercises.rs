@@ -1,7 +1,7 @@
 //! Tests grading lists of links to exercises and their variants.
 
 use crate::grading::{LAB, STALE, book, flagged, graded, records, solution, totals};
-use course::exercise::Altered;
+use course::exercise::AlteredParts;
 use course::exercise::gradebook::{Ids, Repeats, Status};
 use course::exercise::hand_in::ExerciseGrader;
 use lesson::link::Link;
@@ -13,7 +13,7 @@ const CUSTOM: &str = "quorum?n=3&r=1&w=1&latency=constant&skip=all\
     &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1";
 
 fn solution_cell(student: &str) -> String {
-    format!("\"{LAB}{}\"", solution("lost-write", student).address())
+    format!("\"{LAB}{}\"", solution("lost-write", student).to_url_safe())
 }
 
 #[test]
@@ -80,7 +80,9 @@ fn a_variant_is_derived_from_the_id_in_the_list() {
     assert_eq!(totals(&book), [1.0, 0.0, 0.0, 1.0, 0.0]);
     assert_eq!(flagged(&book), [1, 4]);
     let (copier, reason) = (&book.students[1], &book.students[1].grades[0].reason);
-    assert!(reason.contains("s1") && reason.contains("s2") && copier.flags[0].contains("Ada"));
+    assert!(
+        reason.contains("s1") && reason.contains("s2") && copier.cheating_flags[0].contains("Ada")
+    );
     assert_eq!(totals(&crate::grading::book("quorum?exercise=lost-write", &list)), [1.0; 5]);
 }
 
@@ -94,7 +96,11 @@ fn a_hand_in_that_solves_only_a_classmates_variant_is_flagged() {
             format!("Name,Student ID,Link\nBo,s2,{copy}\nAda,s1,{original}\nCy,s3,{failure}");
         let book = book(ASSIGNED, &list);
         assert_eq!((totals(&book)[0], flagged(&book)), (0.0, vec![0]), "{list}");
-        assert!(book.students[0].flags[0].contains("Ada (line 3)"), "{:?}", book.students[0]);
+        assert!(
+            book.students[0].cheating_flags[0].contains("Ada (line 3)"),
+            "{:?}",
+            book.students[0]
+        );
     }
 }
 
@@ -149,8 +155,12 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
         assert!(grade.status == Status::Wrong && grade.reason.contains(part), "{link}: {grade:?}");
         assert_eq!(flagged(&book), [0]);
         let opened = Session::open(&catalog(), Link::parse(&grade.link)).expect("a pattern");
-        assert_eq!(Altered::recorded(&opened.link).parts().as_deref(), Some(part), "{link}");
-        assert!(opened.attempt().is_some_and(|it| !it.is_solved() && it.spent.refused.is_empty()));
+        assert_eq!(AlteredParts::recorded(&opened.link).parts().as_deref(), Some(part), "{link}");
+        assert!(
+            opened
+                .attempt()
+                .is_some_and(|it| !it.is_solved() && it.budget_used.violations.is_empty())
+        );
     }
 }
 
@@ -158,13 +168,13 @@ fn an_altered_exercise_is_judged_and_opened_as_the_original() {
 fn the_lab_keeps_the_record_of_an_alteration_until_the_exercise_restarts() {
     let catalog = catalog();
     let open = |link: Link| Session::open(&catalog, catalog.normalize(link)).expect("a pattern");
-    let is_altered = |session: &Session| Altered::recorded(&session.link).parts().is_some();
+    let is_altered = |session: &Session| AlteredParts::recorded(&session.link).parts().is_some();
     let forged = open(Link::parse(&format!("{STALE}&given=1ms.crash.B&do=40ms.read.A")));
     assert!(is_altered(&forged) && is_altered(&open(forged.address())));
     assert!(!is_altered(&forged.update(&catalog, Action::Reset)));
     for honest in [STALE, CUSTOM] {
         let session = open(Link::parse(&format!("{honest}&do=40ms.read.B")));
-        let book = book(honest, &format!("Ada \"{}\"", session.hand_in().address()));
+        let book = book(honest, &format!("Ada \"{}\"", session.hand_in_link().to_url_safe()));
         assert!(!is_altered(&session) && flagged(&book).is_empty() && totals(&book) == [1.0]);
     }
 }

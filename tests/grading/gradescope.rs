@@ -67,7 +67,7 @@ fn challenge_sheet(code: Link) -> (String, String) {
         points 3\n\nchoice How many of 5?\noption 2\nright 3\n";
     let empty = Submission::new(&Worksheet::from_file(file).expect("a worksheet"));
     let answers = vec![Answer::Solution(Box::new(code)), Answer::Choice(1)];
-    let work = Submission { student: EMAIL.to_string(), answers, ..empty };
+    let work = Submission { student_id: EMAIL.to_string(), answers, ..empty };
     (file.to_string(), format!("{LAB}{}", work.to_link()))
 }
 

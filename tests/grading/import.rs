@@ -5,7 +5,7 @@ use crate::grading::downloads::{ADA, BO, CANVAS, MOODLE};
 use crate::grading::uploads::{BAD, GOOD, NUMBERS, graded};
 use crate::grading::worksheets::{hand_in, sheet};
 use crate::grading::{RIGHT, STALE, WRONG, records};
-use course::exercise::gradebook::{Filled, Ids, Repeats, Targets};
+use course::exercise::gradebook::{FilledClassList, Ids, Repeats, TargetColumns};
 
 pub const GRADEBOOK: &str = "Student,ID,SIS User ID,SIS Login ID,Section,Essay (5),Lab (6),Score\n\
     ,,,,,Manual Posting,Manual Posting,\n    Points Possible,,,,,20.00,10.00,(read only)\n\
@@ -16,21 +16,28 @@ pub const WORKSHEET_HEAD: &str = "Identifier,Full name,Status,Grade,Maximum Grad
 const FEEDBACK: &str = "R+W<N & W>=2\nGood";
 
 /// Fills in the total and the feedback under `headings`. An empty heading stands for no column.
-pub fn fill(tasks: &str, list: &str, files: &[(&str, &str)], headings: [&str; 2]) -> Filled {
+pub fn fill(
+    tasks: &str,
+    list: &str,
+    files: &[(&str, &str)],
+    headings: [&str; 2],
+) -> FilledClassList {
     let grader = graded(tasks, Ids::Detect, &[&[("class.csv", list)], files].concat());
     let [total, feedback] = headings.map(|it| (!it.is_empty()).then(|| it.to_string()));
     let book = grader.gradebook(Repeats::Best);
-    grader.filled_list(&book, &Targets { total, feedback }, &|_| FEEDBACK.into()).expect("a list")
+    grader
+        .filled_list(&book, &TargetColumns { total, feedback }, &|_| FEEDBACK.into())
+        .expect("a list")
 }
 
-pub fn column(filled: &Filled, heading: &str) -> Vec<String> {
+pub fn column(filled: &FilledClassList, heading: &str) -> Vec<String> {
     let rows = records(&filled.csv);
     let at = rows[0].iter().position(|it| it == heading).expect(heading);
     rows[1..].iter().map(|row| row[at].clone()).collect()
 }
 
 /// Whether one warning has all `facts`.
-pub fn warns(filled: &Filled, facts: &[&str]) -> bool {
+pub fn warns(filled: &FilledClassList, facts: &[&str]) -> bool {
     filled.warnings.iter().any(|warning| facts.iter().all(|it| warning.contains(it)))
 }
 
@@ -39,7 +46,7 @@ fn moodles_worksheet_gets_totals_and_feedback_and_keeps_its_other_cells() {
     let grader = graded(NUMBERS, Ids::Detect, &[("class.csv", MOODLE), (ADA, GOOD), (BO, BAD)]);
     let feedback = |_| "Très bien.\n- mention atomicity\n=1+1\n".to_string();
     let book = grader.gradebook(Repeats::Best);
-    let filled = grader.filled_list(&book, &grader.usual_targets(), &feedback).expect("a list");
+    let filled = grader.filled_list(&book, &grader.moodle_targets(), &feedback).expect("a list");
     let mut expected = records(MOODLE);
     for (row, total) in expected[1..].iter_mut().zip(["1", "0"]) {
         (row[4], row[7]) = (total.into(), "Très bien.<br>- mention atomicity<br>=1+1".into());

@@ -5,7 +5,7 @@ use crate::grading::uploads::graded;
 use crate::grading::{RIGHT, STALE, warns_of};
 use course::exercise::gradebook::{Ids, Repeats};
 use rand_pcg::Pcg32;
-use sim::random::below;
+use sim::random::uniform_below;
 
 /// Names as a list has them, and as a download may. Some belong to two students.
 const NAMES: [(&str, &str); 12] = [
@@ -34,7 +34,7 @@ struct Dice(Pcg32);
 
 impl Dice {
     fn below(&mut self, bound: usize) -> usize {
-        below(&mut self.0, bound as u64) as usize
+        uniform_below(&mut self.0, bound as u64) as usize
     }
 
     fn shuffle<T>(&mut self, items: &mut [T]) {
@@ -106,13 +106,15 @@ fn no_point_goes_to_the_wrong_student_and_no_file_vanishes() {
             let grade = &result.grades[0];
             match grade.points {
                 Some(0.0) => assert!(own.is_empty(), "{row} gets 0: {context}"),
-                Some(_) => assert!(own.contains(&&grader.place(grade.line)), "{row}: {context}"),
+                Some(_) => {
+                    assert!(own.contains(&&grader.hand_in_location(grade.line)), "{row}: {context}")
+                }
                 None => assert!(!is_intact && warns_of(&book, "ungraded"), "{row}: {context}"),
             }
             credited.extend(grade.points.map(|_| student));
         }
         let lines = rows.len() + 2..rows.len() + 2 + files.len();
-        let graded: Vec<String> = lines.map(|line| grader.place(line as u32)).collect();
+        let graded: Vec<String> = lines.map(|line| grader.hand_in_location(line as u32)).collect();
         for (path, student) in &files {
             let is_credited = graded.contains(path) && credited.contains(student);
             assert!(is_credited || warns_of(&book, path), "{path} vanishes: {context}");

@@ -4,7 +4,9 @@
 use crate::grading::uploads::{self, BAD, GOOD, NUMBERS};
 use crate::grading::worksheets::sheet;
 use crate::grading::{RIGHT, STALE, WRONG, graded, records, totals};
-use course::exercise::gradebook::marking::{Attachment, Desk, Kept, Marked, Marking, Marks, Store};
+use course::exercise::gradebook::marking::{
+    Attachment, MarkedGradebook, Marking, MarkingSession, Marks, SaveStatus, Store,
+};
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Upload};
 use course::worksheet::{Answer, Kind, Submission, Worksheet};
 use lesson::link::Link;
@@ -38,7 +40,7 @@ impl Store for Memory {
 }
 
 fn row(sheet: &Worksheet, name: &str, id: &str, text: &str) -> String {
-    let mut submission = Submission { student: id.to_string(), ..Submission::new(sheet) };
+    let mut submission = Submission { student_id: id.to_string(), ..Submission::new(sheet) };
     (submission.answers[2], submission.answers[4]) = (Answer::Choice(0), Answer::Text(text.into()));
     format!("{name},{id},#{}\n", submission.to_link())
 }
@@ -48,7 +50,7 @@ fn class(sheet: &Worksheet, students: &[(&str, &str, &str)]) -> Marking {
     let rows: String = students.iter().map(|(name, id, text)| row(sheet, name, id, text)).collect();
     let mut marking = Marking::default();
     marking.inputs.tasks = sheet.to_file();
-    marking.inputs.pasted = format!("Name,Student ID,Link\n{rows}").into();
+    marking.inputs.pasted_hand_ins = format!("Name,Student ID,Link\n{rows}").into();
     marking
 }
 
@@ -57,10 +59,10 @@ fn two() -> Marking {
 }
 
 fn grader(Marking { inputs, .. }: &Marking) -> Grader {
-    graded(&inputs.tasks, &inputs.pasted, inputs.ids.clone()).expect("a valid list")
+    graded(&inputs.tasks, &inputs.pasted_hand_ins, inputs.id_source.clone()).expect("a valid list")
 }
 
-fn marked(marking: &mut Marking) -> Marked {
+fn marked(marking: &mut Marking) -> MarkedGradebook {
     let grader = grader(marking);
     marking.marks.apply(&grader, marking.inputs.repeats)
 }
@@ -89,9 +91,9 @@ fn marks_follow_their_answers_through_late_hand_ins_a_new_order_and_corrected_ke
     let mut later = Marking { marks: first.marks, ..class(&corrected, &students) };
     assert_eq!(comments(&mut later), ["", "Why?", "Good"]);
     let result = marked(&mut later);
-    assert_eq!((totals(&result.book), result.unused), (vec![1.0, 1.5, 2.5], 0));
+    assert_eq!((totals(&result.book), result.unmatched_marks), (vec![1.0, 1.5, 2.5], 0));
     give(&mut later, (1, WHY), "", "");
-    later.inputs.ids = Ids::Column("Name".to_string());
+    later.inputs.id_source = Ids::Column("Name".to_string());
     assert_eq!(comments(&mut later), ["", "", "Good"]);
 }
 
@@ -102,11 +104,14 @@ fn a_mark_is_reported_and_not_applied_to_another_answer_or_worksheet() {
     let mut changed =
         Marking { marks: first.marks, ..class(&sheet(), &[("Ada", "s1", "No idea")]) };
     let result = marked(&mut changed);
-    assert_eq!((result.book.students[0].grades[WHY].points, result.unused), (None, 1));
+    assert_eq!((result.book.students[0].grades[WHY].points, result.unmatched_marks), (None, 1));
     assert_eq!(result.outdated(0, WHY).map(|mark| mark.comment.as_str()), Some("Good"));
     let other = Worksheet { title: "Week 2".to_string(), ..sheet() };
     changed.inputs = class(&other, &[("Ada", "s1", "Overlap")]).inputs;
-    assert_eq!((comments(&mut changed), marked(&mut changed).unused), (vec![String::new()], 1));
+    assert_eq!(
+        (comments(&mut changed), marked(&mut changed).unmatched_marks),
+        (vec![String::new()], 1)
+    );
     changed.inputs = first.inputs;
     assert_eq!(comments(&mut changed), ["Good", ""]);
 }
@@ -115,7 +120,7 @@ fn a_mark_is_reported_and_not_applied_to_another_answer_or_worksheet() {
 fn comments_on(marks: &mut Marks, files: &[(&str, &str)]) -> (Vec<String>, usize) {
     let marked = marks.apply(&uploads::graded(NUMBERS, Ids::Detect, files), Repeats::Best);
     let all = (0..marked.book.students.len()).map(|at| marked.comments(marks, at).concat());
-    (all.collect(), marked.unused)
+    (all.collect(), marked.unmatched_marks)
 }
 
 /// Comments on each student's code. Returns those marks, and the same as version 0.5.0 saved them.
@@ -202,11 +207,11 @@ fn a_mark_for_no_answer_stays_when_that_is_left_ungraded() {
 #[test]
 fn anonymous_rows_keep_their_own_marks() {
     let mut marking = Marking::default();
-    (marking.inputs.tasks, marking.inputs.pasted) =
+    (marking.inputs.tasks, marking.inputs.pasted_hand_ins) =
         (STALE.to_string(), format!("{WRONG}\n{WRONG}\n{RIGHT}\n").into());
     give(&mut marking, (0, 0), "", "first");
     give(&mut marking, (2, 0), "", "right");
-    marking.inputs.pasted = format!("{RIGHT}\n{WRONG}\n{WRONG}\n").into();
+    marking.inputs.pasted_hand_ins = format!("{RIGHT}\n{WRONG}\n{WRONG}\n").into();
     assert_eq!(comments(&mut marking), ["right", "first", ""]);
 }
 
@@ -223,7 +228,7 @@ fn comments_reach_the_csv_the_results_and_the_feedback() {
     }
     let comments = result.comments(&marking.marks, 1);
     let json: Value =
-        serde_json::from_str(&result.book.gradescope_with(1, &comments)).expect("JSON");
+        serde_json::from_str(&result.book.gradescope_with_comments(1, &comments)).expect("JSON");
     assert!(json["tests"][WHY]["output"].as_str().is_some_and(|it| it.ends_with("See me")));
     let feedback = result.book.feedback(1, &comments, "Quorums", "");
     assert!(["Ben", "0.5 of 2", "Luck", "See me"].iter().all(|it| feedback.contains(it)));
@@ -231,7 +236,7 @@ fn comments_reach_the_csv_the_results_and_the_feedback() {
     let table =
         records(&result.book.feedback_csv(&[None; 2], &|at| format!("={at}\n\"Good\", Ben\n")));
     assert_eq!(table[0], ["Name", "Student ID", "total", "possible", "feedback"]);
-    let [total, possible] = [result.book.students[1].total(), result.book.possible().into()];
+    let [total, possible] = [result.book.students[1].total(), result.book.max_points().into()];
     let (total, possible) = (total.to_string(), possible.to_string());
     assert_eq!(table[2], ["Ben", "s2", &total, &possible, "'=1\n\"Good\", Ben"]);
 }
@@ -241,15 +246,15 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
     let (catalog, sheet) = (patternscope::patterns::catalog(), sheet());
     let text = "Any two majorities of the same five replicas have at least one member in common";
     let own = |name: &str| {
-        let student = format!("{name}@uni.edu");
-        let mut own = Submission { student, name: name.into(), ..Submission::new(&sheet) };
+        let student_id = format!("{name}@uni.edu");
+        let mut own = Submission { student_id, name: name.into(), ..Submission::new(&sheet) };
         own.answers[4] = Answer::Text(text.into());
         (format!("hand-in-{name}.txt"), format!("https://lab.example.edu/#{}", own.to_link()))
     };
     let grade = |pasted: &str, files: &[(String, String)]| {
         let plan = Plan::parse(&sheet.to_file()).expect("a worksheet");
         let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
-        grader.word_for_page();
+        grader.use_page_wording();
         grader.load(pasted.to_string());
         let upload = |(path, text)| Upload { path, text: Ok(text) };
         let uploads: Vec<Upload> = files.iter().cloned().map(upload).collect();
@@ -258,13 +263,19 @@ fn the_page_names_the_file_or_the_list_that_a_hand_in_came_from() {
         (grader.gradebook(Repeats::Best), grader)
     };
     let (book, _) = grade("", &[own("ada"), own("ben")]);
-    assert!(book.students[1].flags[0].ends_with("that of ada (hand-in-ada.txt)."), "{book:?}");
+    assert!(
+        book.students[1].cheating_flags[0].ends_with("that of ada (hand-in-ada.txt)."),
+        "{book:?}"
+    );
     assert!(book.warnings.iter().any(|it| it.starts_with("The names and IDs are")), "{book:?}");
     assert_eq!(book.students[0].feedback_file(), "feedback-ada@uni.edu.txt");
 
-    let list = class(&sheet, &[("Cy", "s3", ""), ("Di", "s4", "")]).inputs.pasted.to_string();
-    let (book, grader) = grade(&two().inputs.pasted, &[("late.csv".into(), list), own("ada")]);
-    let places: Vec<String> = book.students.iter().map(|it| grader.place(it.line)).collect();
+    let list =
+        class(&sheet, &[("Cy", "s3", ""), ("Di", "s4", "")]).inputs.pasted_hand_ins.to_string();
+    let (book, grader) =
+        grade(&two().inputs.pasted_hand_ins, &[("late.csv".into(), list), own("ada")]);
+    let places: Vec<String> =
+        book.students.iter().map(|it| grader.hand_in_location(it.line)).collect();
     assert_eq!(places[1..3], ["line 3 of the list", "line 2 of late.csv"]);
     assert_eq!(places[4], "hand-in-ada.txt");
     assert!(book.warnings.iter().any(|it| it.starts_with("Some hand-ins are known")), "{book:?}");
@@ -275,7 +286,7 @@ fn a_copy_can_be_compared_but_its_feedback_names_no_classmate() {
     let text = "Any two majorities of the same five replicas have at least one member in common";
     let mut marking = class(&sheet(), &[("Ada", "s1", text), ("Ben", "s2", text)]);
     let forged = row(&sheet(), "Eve", "s1", "Mine").replacen("s1", "s3", 1);
-    marking.inputs.pasted = format!("{}{forged}", marking.inputs.pasted).into();
+    marking.inputs.pasted_hand_ins = format!("{}{forged}", marking.inputs.pasted_hand_ins).into();
     let (grader, book) = (grader(&marking), marked(&mut marking).book);
     for (at, classmate) in [(0, "Ben"), (1, "Ada"), (2, "Ada")] {
         let pairs = grader.flagged_pairs(&book.students[at], WHY);
@@ -307,8 +318,8 @@ fn a_file_opens_whole_or_not_at_all() {
     assert!(Marking::check_size(200 << 20).is_err());
 }
 
-fn desk_with(device: &Memory, marking: Marking) -> Desk {
-    let mut desk = Desk::load(device);
+fn desk_with(device: &Memory, marking: Marking) -> MarkingSession {
+    let mut desk = MarkingSession::load(device);
     desk.replace(device, marking);
     desk
 }
@@ -316,29 +327,32 @@ fn desk_with(device: &Memory, marking: Marking) -> Desk {
 #[test]
 fn two_tabs_merge_their_marks_and_ask_about_their_inputs() {
     let device = Memory::default();
-    let (mut one, mut other) = (desk_with(&device, two()), Desk::load(&device));
+    let (mut one, mut other) = (desk_with(&device, two()), MarkingSession::load(&device));
     for (desk, student, comment) in [(&mut one, 0, "One"), (&mut other, 1, "Other")] {
         give(&mut desk.marking, (student, WHY), "1", comment);
         desk.store_marks(&device);
     }
-    assert_eq!(comments(&mut Desk::load(&device).marking), ["One", "Other"]);
+    assert_eq!(comments(&mut MarkingSession::load(&device).marking), ["One", "Other"]);
     give(&mut one.marking, (0, WHY), "", "");
     one.store_marks(&device);
     other.store_marks(&device);
-    assert_eq!(comments(&mut Desk::load(&device).marking), ["", "Other"]);
+    assert_eq!(comments(&mut MarkingSession::load(&device).marking), ["", "Other"]);
 
     other.marking.inputs.tasks = STALE.to_string();
     other.store_inputs(&device);
     one.store_inputs(&device);
-    assert_eq!([one.kept(), other.kept()], [Kept::Replaced, Kept::All]);
-    assert_eq!(Desk::load(&device).marking.inputs.tasks, STALE);
-    one.keep(&device);
-    assert_eq!((one.kept(), Desk::load(&device).marking), (Kept::All, one.marking.clone()));
+    assert_eq!([one.save_status(), other.save_status()], [SaveStatus::Replaced, SaveStatus::All]);
+    assert_eq!(MarkingSession::load(&device).marking.inputs.tasks, STALE);
+    one.resolve_with_own_inputs(&device);
+    assert_eq!(
+        (one.save_status(), MarkingSession::load(&device).marking),
+        (SaveStatus::All, one.marking.clone())
+    );
 
     one.replace(&device, Marking::default());
     other.store_marks(&device);
     assert!(device.entries.borrow().is_empty());
-    assert!(other.kept() == Kept::Cleared && !other.marking.is_empty());
+    assert!(other.save_status() == SaveStatus::Cleared && !other.marking.is_empty());
 }
 
 #[test]
@@ -348,31 +362,35 @@ fn full_or_unreadable_storage_is_reported_and_left_as_it_was() {
     device.is_full.set(true);
     give(&mut desk.marking, (0, WHY), "1", "Late");
     desk.store_marks(&device);
-    assert_eq!((desk.kept(), Desk::load(&device).marking), (Kept::NoRoom, two()));
+    assert_eq!(
+        (desk.save_status(), MarkingSession::load(&device).marking),
+        (SaveStatus::NoRoom, two())
+    );
     device.is_full.set(false);
     desk.store_marks(&device);
-    assert_eq!(desk.kept(), Kept::All);
+    assert_eq!(desk.save_status(), SaveStatus::All);
 
     for text in device.entries.borrow_mut().values_mut() {
         *text = text.replace("\"version\":1", "\"version\":2");
     }
-    let (newer, mut desk) = (device.entries.borrow().clone(), Desk::load(&device));
+    let (newer, mut desk) = (device.entries.borrow().clone(), MarkingSession::load(&device));
     desk.marking = two();
     desk.store_inputs(&device);
     desk.store_marks(&device);
-    assert_eq!((desk.kept(), device.entries.take()), (Kept::Unreadable, newer));
+    assert_eq!((desk.save_status(), device.entries.take()), (SaveStatus::Unreadable, newer));
 }
 
 #[test]
 fn the_tab_of_an_earlier_version_opens_with_its_points() {
     let (device, tab, inputs) = (Memory::default(), Memory::default(), two().inputs);
-    let inputs = json!({ "opened_with": "", "tasks": inputs.tasks, "pasted": &*inputs.pasted,
+    let inputs = json!({ "opened_with": "", "tasks": inputs.tasks,
+        "pasted": &*inputs.pasted_hand_ins,
         "files": [], "column": null, "repeats": "best", "is_graded": true });
     tab.set("patternscope-grading-inputs", Some(&inputs.to_string()));
     tab.set("patternscope-grading-points", Some(r#"[["s2\nBen\n5. Why?\n\nLuck","1.5"]]"#));
-    assert_eq!(Desk::open(&device, &tab).kept(), Kept::All);
+    assert_eq!(MarkingSession::open(&device, &tab).save_status(), SaveStatus::All);
     assert!(tab.entries.borrow().is_empty());
-    assert_eq!(totals(&marked(&mut Desk::load(&device).marking).book), [0.0, 1.5]);
+    assert_eq!(totals(&marked(&mut MarkingSession::load(&device).marking).book), [0.0, 1.5]);
 }
 
 #[test]
@@ -382,10 +400,10 @@ fn resuming_tests_only_new_code() {
     let catalog = patternscope::patterns::catalog();
     let mut grader = Grader::new(&catalog, plan, Ids::Detect).expect("a grader");
     let links = ["a", "b"].map(|code| Link::parse(&format!("{task}&code={code}")));
-    let mut desk = Desk::load(&device);
+    let mut desk = MarkingSession::load(&device);
     desk.record_test(&mut grader, &links[0], Tested::default());
     desk.store_tests(&device);
-    assert_eq!(Desk::load(&device).reuse_tests(&mut grader, links.to_vec()), links[1..]);
+    assert_eq!(MarkingSession::load(&device).reuse_tests(&mut grader, links.to_vec()), links[1..]);
 }
 
 #[test]
@@ -396,11 +414,12 @@ fn unknown_fields_survive_a_file_the_device_and_an_edit() {
         let mut file: Value = serde_json::from_str(&marking.to_file()).expect("JSON");
         file.pointer_mut(before).expect("an object")["future"] = json!([1]);
         let device = Memory::default();
-        Desk::default().replace(&device, Marking::from_file(&file.to_string()).expect("a marking"));
-        let mut desk = Desk::load(&device);
+        MarkingSession::default()
+            .replace(&device, Marking::from_file(&file.to_string()).expect("a marking"));
+        let mut desk = MarkingSession::load(&device);
         (0..2).for_each(|student| give(&mut desk.marking, (student, WHY), "0", "Edited"));
         desk.store_marks(&device);
-        let saved = Desk::load(&device).marking.to_file();
+        let saved = MarkingSession::load(&device).marking.to_file();
         assert_eq!(saved.matches("future").count(), 1);
         let saved: Value = serde_json::from_str(&saved).expect("JSON");
         assert_eq!(saved.pointer(&format!("{after}/future")), Some(&json!([1])));

@@ -4,7 +4,7 @@ use crate::grading::command::{folder, run};
 use crate::grading::import::{GRADEBOOK, WORKSHEET_HEAD, column, fill, warns};
 use crate::grading::uploads::{book, graded};
 use crate::grading::{RIGHT, STALE, records};
-use course::exercise::gradebook::{Ids, Repeats, Targets};
+use course::exercise::gradebook::{Ids, Repeats, TargetColumns};
 
 #[test]
 fn an_extension_holds_back_a_zero_in_any_language() {
@@ -58,9 +58,9 @@ fn feedback_states_only_the_points_that_are_imported() {
     ] {
         let grader = graded(STALE, Ids::Detect, &[("class.csv", GRADEBOOK), work]);
         let book = grader.gradebook(Repeats::Best);
-        let targets = Targets { total: total.map(str::to_string), feedback: None };
-        let notices = grader.notices(&book, &targets);
-        let feedback = |at: usize| book.feedback_with(notices[at], at, &["See me"], "", "");
+        let targets = TargetColumns { total: total.map(str::to_string), feedback: None };
+        let notices = grader.feedback_notices(&book, &targets);
+        let feedback = |at: usize| book.feedback_with_notice(notices[at], at, &["See me"], "", "");
         let table = records(&book.feedback_csv(&notices, &feedback));
         assert_eq!(table.len(), 5);
         for (row, points) in table[1..].iter().zip(expected) {

@@ -58,7 +58,7 @@ fn totals(book: &Gradebook) -> Vec<f64> {
 
 /// Returns the indexes of the flagged students.
 fn flagged(book: &Gradebook) -> Vec<usize> {
-    (0..book.students.len()).filter(|at| !book.students[*at].flags.is_empty()).collect()
+    (0..book.students.len()).filter(|at| !book.students[*at].cheating_flags.is_empty()).collect()
 }
 
 /// Returns a solution to the variant of a quorum exercise that `student` gets.

@@ -7,7 +7,7 @@ use course::exercise::gradebook::{Gradebook, Ids, Repeats};
 const ASSIGNED: &str = "quorum?exercise=stale-read.assigned";
 
 fn link(id: &str) -> String {
-    format!("{LAB}{}", solution("stale-read", id).address())
+    format!("{LAB}{}", solution("stale-read", id).to_url_safe())
 }
 
 /// Grades a class whose IDs are `listed` in the list, and `entered` in the hand-ins.
@@ -20,7 +20,8 @@ fn class(listed: &str, entered: &str) -> Gradebook {
 }
 
 fn padders(book: &Gradebook) -> Vec<usize> {
-    let is_flagged = |at: &usize| book.students[*at].flags.iter().any(|it| it.contains("zeros"));
+    let is_flagged =
+        |at: &usize| book.students[*at].cheating_flags.iter().any(|it| it.contains("zeros"));
     (0..book.students.len()).filter(is_flagged).collect()
 }
 

@@ -58,6 +58,6 @@ fn a_worksheet_with_the_chapters_is_sent_out_and_graded() {
     let sent = Worksheet::from_link(&sheet.to_link()).expect("a worksheet");
     assert_eq!(sent, sheet.without_keys());
     let answers = vec![Answer::Seen, Answer::Blank, Answer::Seen, Answer::Choice(1)];
-    let work = Submission { student: "s1".to_string(), answers, ..Submission::new(&sent) };
+    let work = Submission { student_id: "s1".to_string(), answers, ..Submission::new(&sent) };
     assert_eq!(totals(&book(&sheet.to_file(), &format!("s1 {LAB}{}", work.to_link()))), [1.0]);
 }

@@ -6,7 +6,7 @@ use crate::grading::{RIGHT, STALE, flagged, records, totals, warns_of};
 use challenges::{challenge_of, source_of};
 use course::exercise::gradebook::{Gradebook, Grader, Ids, Plan, Repeats, Upload};
 use patternscope::patterns::catalog;
-use session::code_grading::{Tested, packed};
+use session::code_grading::{Tested, pack_for_link};
 use std::process::Command;
 
 pub const NUMBERS: &str = "write?challenge=order-numbers&test=2";
@@ -29,7 +29,7 @@ pub fn graded(tasks: &str, ids: Ids, files: &[(&str, &str)]) -> Grader {
     let mut grader = Grader::new(&catalog, Plan::parse(tasks).unwrap(), ids).unwrap();
     let upload =
         |(path, text): &(&str, &str)| Upload { path: path.to_string(), text: Ok(text.to_string()) };
-    grader.load_files(&files.iter().map(upload).collect::<Vec<_>>(), packed).unwrap();
+    grader.load_files(&files.iter().map(upload).collect::<Vec<_>>(), pack_for_link).unwrap();
     while grader.advance(&catalog).unwrap() {
         for link in grader.take_untested() {
             let source = source_of(&link).unwrap().unwrap();

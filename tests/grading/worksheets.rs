@@ -28,7 +28,7 @@ pub fn hand_in(student: &str, choices: [usize; 2], text: &str) -> String {
         Answer::Text(text.to_string()),
     ];
     let submission =
-        Submission { student: student.to_string(), answers, ..Submission::new(&sheet()) };
+        Submission { student_id: student.to_string(), answers, ..Submission::new(&sheet()) };
     format!("{LAB}{}", submission.to_link())
 }
 
@@ -113,7 +113,7 @@ fn released_hand_ins_keep_their_marks() {
 
 #[test]
 fn a_failed_attempt_is_graded_and_can_be_opened() {
-    let mut work = Submission { student: "s1".to_string(), ..Submission::new(&sheet()) };
+    let mut work = Submission { student_id: "s1".to_string(), ..Submission::new(&sheet()) };
     let attempt = Link::parse("quorum?exercise=lost-write.id.s1&do=1ms.read.A");
     work.record(&sheet(), 1, Answer::attempt(attempt.clone()));
     let book = book(&sheet().to_file(), &format!("s1 {LAB}{}", work.to_link()));
@@ -137,7 +137,7 @@ fn only_long_equal_texts_are_flagged() {
         |(id, text): (u32, &&str)| format!("s{id} {}\n", hand_in(&format!("s{id}"), [1, 0], text));
     let book = book(&sheet().to_file(), &(1..).zip(&texts).map(row).collect::<String>());
     let is_flagged =
-        |at: &usize| book.students[*at].flags.iter().any(|it| it.starts_with("Item 5"));
+        |at: &usize| book.students[*at].cheating_flags.iter().any(|it| it.starts_with("Item 5"));
     assert_eq!((0..4).filter(is_flagged).collect::<Vec<_>>(), [3]);
 }
 
@@ -198,7 +198,7 @@ fn a_copy_earns_nothing_whatever_its_row_says() {
         let book = class(heading, &rows);
         assert_eq!(totals(&book), expected, "{rows:?}");
         for student in book.students.iter().filter(|it| it.total() == 0.0) {
-            assert!(!student.flags.is_empty() && student.ungraded() == 0, "{rows:?}");
+            assert!(!student.cheating_flags.is_empty() && student.ungraded() == 0, "{rows:?}");
             assert_eq!(student.grades[3].answer, "Mine");
         }
     }
@@ -208,13 +208,13 @@ fn a_copy_earns_nothing_whatever_its_row_says() {
 fn overruled_points_reach_the_files_and_can_be_restored() {
     let original = class("Comment", &[("", "20261234")]);
     let mut book = original.clone();
-    book.students[0].grades[0].give(Some(4.0));
-    book.students[0].grades[0].give(Some(3.5));
+    book.students[0].grades[0].set_manual_points(Some(4.0));
+    book.students[0].grades[0].set_manual_points(Some(3.5));
     let row = &records(&book.csv())[1];
     assert_eq!(row[2..7], ["3.5", "1", "1", "", "5.5"]);
     assert!(row[9].contains("0 to 3.5"), "{row:?}");
     let results: Value = serde_json::from_str(&book.gradescope(0)).expect("JSON");
     assert_eq!((&results["score"], results["tests"][0].get("status")), (&json!(5.5), None));
-    book.students[0].grades[0].give(None);
+    book.students[0].grades[0].set_manual_points(None);
     assert_eq!(book, original);
 }

@@ -18,8 +18,9 @@ fn continue_names_the_part_that_the_lesson_shows() {
                 let begun = StoryProgress::Begun(part as u32, of as u32);
                 let progress = |it: &str| if it == name { begun } else { StoryProgress::New };
                 let markup = home(&catalog, progress, |_| String::new()).into_string();
-                let page = session.page();
-                let expected = format!("Chapter {number}, part {} of {}<", page.number, page.of);
+                let page = session.panel_content();
+                let expected =
+                    format!("Chapter {number}, part {} of {}<", page.stop_number, page.total_stops);
                 assert!(markup.contains(&expected), "{}: {expected}", session.link);
             }
         }

@@ -44,12 +44,12 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
         "never" => {
             ensure(!is_announced(trace, 0..=trace.last(), rest), || "an event left it".to_string())
         }
-        "at" => ensure(record.node == trace.node(rest), || {
+        "at" => ensure(record.node == trace.node_by_code(rest), || {
             let node = record.node.map_or("no node", |node| &trace.cast[node.index()].code);
             format!("it is at {node}")
         }),
         "line" => {
-            let lines = trace.algorithm.lines().filter(|line| record.lines.meets(line.line));
+            let lines = trace.algorithm.lines().filter(|line| record.lines.intersects(line.bit));
             let ids: Vec<&str> = lines.map(|line| line.id).collect();
             ensure(ids.contains(&rest), || format!("it came to {ids:?}"))
         }
@@ -83,16 +83,19 @@ fn judge(trace: &Trace, at: u32, fact: &str) -> Result<(), String> {
             let all: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
             ensure(all.iter().any(|text| text.contains(rest)), || format!("{all:?}"))
         }
-        _ => match trace.node(first).filter(|_| !rest.is_empty() && !rest.starts_with("at ")) {
-            Some(node) => check_state(trace, at, node, rest),
-            None => match number(trace, at, first) {
-                Some(value) => compare(value, rest),
-                None => ensure(is_announced(trace, at..=at, fact), || {
-                    let notes = record.notes.iter().map(|note| note.fact);
-                    format!("it left {:?}", notes.collect::<Vec<_>>())
-                }),
-            },
-        },
+        _ => {
+            match trace.node_by_code(first).filter(|_| !rest.is_empty() && !rest.starts_with("at "))
+            {
+                Some(node) => check_state(trace, at, node, rest),
+                None => match number(trace, at, first) {
+                    Some(value) => compare(value, rest),
+                    None => ensure(is_announced(trace, at..=at, fact), || {
+                        let notes = record.notes.iter().map(|note| note.fact_id);
+                        format!("it left {:?}", notes.collect::<Vec<_>>())
+                    }),
+                },
+            }
+        }
     }
 }
 
@@ -103,10 +106,10 @@ fn ensure(condition: bool, why: impl FnOnce() -> String) -> Result<(), String> {
 /// Whether one of these events announced this fact: `answered` or `answered at D`.
 fn is_announced(trace: &Trace, mut events: impl Iterator<Item = u32>, fact: &str) -> bool {
     let (fact, node) = fact.split_once(" at ").unwrap_or((fact, ""));
-    let node = trace.node(node);
+    let node = trace.node_by_code(node);
     events.any(|at| {
         let mut notes = trace.record(at).notes.iter();
-        notes.any(|note| note.fact == fact && node.is_none_or(|node| note.node == node))
+        notes.any(|note| note.fact_id == fact && node.is_none_or(|node| note.node == node))
     })
 }
 
@@ -128,7 +131,7 @@ fn check_guarantee(trace: &Trace, at: u32, broken: bool, id: &str) -> Result<(),
 /// Checks a fact about a node's state, such as `is down`, `lasts in doubt`, `version = v1` or `log
 /// has COMMIT`.
 fn check_state(trace: &Trace, at: u32, node: NodeId, fact: &str) -> Result<(), String> {
-    let stage = trace.stage();
+    let stage = trace.state_queries();
     if let Some(word) = fact.strip_prefix("is ") {
         let status = match stage.statuses(at)[node.index()] {
             Status::Up => "up",

@@ -1,6 +1,6 @@
 //! Checks the interview's questions, its addresses and the seven-day plan.
 
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Item, Room};
 use lesson::link::Link;
 use patternscope::guide::interview::{
@@ -26,7 +26,7 @@ fn every_sentence_has_its_own_tick_and_every_run_an_address() {
             assert_eq!(reply.ticked(&points), point + 1, "{id}");
             for run in 0..item.shown.len() {
                 let place = Place::default().asking(&question).watching(point, run);
-                assert_eq!(Place::read(&Link::parse(&place.link().address())), (place, vec![]));
+                assert_eq!(Place::read(&Link::parse(&place.link().to_url_safe())), (place, vec![]));
             }
         }
     }
@@ -124,7 +124,7 @@ fn comparing_reveals_the_finished_whiteboard_or_else_plays_point_1() {
         assert_eq!(question.whiteboard(None).is_some(), is_design, "{}", question.id());
         let place = Place::default().asking(&question).comparing();
         assert_eq!(place.shown, Some(if is_design { Shown::Design } else { Shown::Run(0, 0) }));
-        assert_eq!(Place::read(&Link::parse(&place.link().address())), (place, vec![]));
+        assert_eq!(Place::read(&Link::parse(&place.link().to_url_safe())), (place, vec![]));
     }
 }
 
@@ -132,7 +132,7 @@ fn comparing_reveals_the_finished_whiteboard_or_else_plays_point_1() {
 fn scene_words(link: &Link) -> String {
     let trace = catalog_with_exercises().run(link).expect("a run");
     let event = super::opening_event(&trace, link);
-    let scene = stage::scene(&trace, event, Room::Wide, &Direction::default()).expect("a scene");
+    let scene = stage::scene(&trace, event, Room::Wide, &SceneOptions::default()).expect("a scene");
     let texts = scene.items.iter().flat_map(Item::texts).map(|text| text.content.as_str());
     format!(" {} ", texts.collect::<Vec<_>>().join(" ")).replace([':', ',', '\u{a0}'], " ")
 }
@@ -219,9 +219,9 @@ fn the_plan_resumes_a_text_lesson() {
 fn the_answer_about_event_order_shows_the_receiver_add_one() {
     let question = Question::named("vector-clock.order").expect("a question");
     let link = Link::parse(question.section.items[1].shown[0].link);
-    assert!(link.clocks.is_some());
+    assert!(link.show_clocks.is_some());
     let trace = test_catalog::catalog().run(&link).expect("a run");
-    let event = link.at.expect("an event").parse().expect("a number");
+    let event = link.cursor_event.expect("an event").parse().expect("a number");
     let scene = patternscope::guide::event_clocks::scene(&trace, event).expect("two servers");
     let steps = "Server 2 acts: [0, 1]. Server 1 sends: [2, 0]. Server 2 receives: [2, 2].";
     assert!(scene.summary.replace('\u{a0}', " ").ends_with(steps), "{}", scene.summary);

@@ -1,7 +1,7 @@
 //! Derives each cell of isolation's table of levels and anomalies from the run that it opens.
 
 use lesson::link::Link;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use patternscope::guide::{self, run_table::run_table, write::UrlContext};
 use patternscope::patterns::catalog;
 use session::Session;
@@ -11,9 +11,9 @@ const LEVELS: [&str; 4] = ["read-uncommitted", "read-committed", "snapshot", "se
 /// Returns the labels of the messages that `clerk` has received so far.
 fn replies<'s>(session: &'s Session, clerk: &str) -> Vec<&'s str> {
     let trace = &session.trace;
-    let sent = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node(clerk));
+    let sent = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node_by_code(clerk));
     let arrived =
-        sent.filter(|it| matches!(it.ending, Ending::Arrived(at) if at <= session.cursor));
+        sent.filter(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at <= session.cursor));
     arrived.map(|it| it.label.as_str()).collect()
 }
 

@@ -20,7 +20,10 @@ use std::collections::BTreeMap;
 
 /// Returns the event at which `link` opens its run.
 fn opening_event(trace: &Trace, link: &Link) -> u32 {
-    link.at.as_deref().and_then(|at| at.split('.').next()?.parse().ok()).unwrap_or(trace.opening)
+    link.cursor_event
+        .as_deref()
+        .and_then(|at| at.split('.').next()?.parse().ok())
+        .unwrap_or(trace.opening_event)
 }
 
 /// Returns the file name and contents of every guide text that contains links.
@@ -46,7 +49,7 @@ fn every_example_run_has_the_facts_that_the_guide_claims() {
             for ExampleRun { link: text, facts } in &item.shown {
                 let link = Link::parse(text);
                 let run = || catalog.run(&link).expect("a pattern that is known");
-                let trace = runs.entry(link.experiment().to_string()).or_insert_with(run);
+                let trace = runs.entry(link.run_inputs().to_string()).or_insert_with(run);
                 let at = opening_event(trace, &link);
                 let mut why = facts::false_facts(trace, at, facts);
                 why.extend(facts.is_empty().then(|| "nothing to be seen is named".to_string()));

@@ -72,18 +72,18 @@ fn reset_returns_to_the_value_with_which_the_mode_opens() {
     for (link, name, text) in [("quorum", "handoff", "hints"), (&*free_play, "workload", "busy")] {
         let start = open(link);
         let param = start.declared.params.get(name).expect(name);
-        assert!(start.reset_of(param).is_none(), "{link}");
+        assert!(start.reset_action(param).is_none(), "{link}");
         let changed = start.update(&catalog(), Action::SetParam(name, Some(text.to_string())));
-        let reset = changed.update(&catalog(), changed.reset_of(param).expect("a change"));
+        let reset = changed.update(&catalog(), changed.reset_action(param).expect("a change"));
         assert_eq!(reset.declared.values.get(name), start.declared.values.get(name), "{link}");
-        assert!(reset.reset_of(param).is_none(), "{link}");
+        assert!(reset.reset_action(param).is_none(), "{link}");
     }
 }
 
 #[test]
 fn a_live_run_with_the_settings_of_the_story_has_nothing_to_reset() {
     let session = open("quorum?live=on&skip=all");
-    assert!(session.declared.params.iter().all(|param| session.reset_of(param).is_none()));
+    assert!(session.declared.params.iter().all(|param| session.reset_action(param).is_none()));
 }
 
 #[test]

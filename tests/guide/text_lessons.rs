@@ -2,13 +2,13 @@
 //! Also checks what their pictures mark, and their layout.
 
 use super::facts::false_facts;
-use lesson::draw::{Capsule, Color, Form, layout_problems};
+use lesson::draw::{Capsule, CapsuleDetail, Color, layout_problems};
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
 use patternscope::guide::text_lessons::{Part, all, named};
 use patternscope::patterns::catalog;
-use session::trade_offs::{Excerpt, Playback, Side};
+use session::trade_offs::{DemonstrationRun, Excerpt, Playback};
 
-fn sides(part: &Part) -> Vec<Side> {
+fn sides(part: &Part) -> Vec<DemonstrationRun> {
     let (catalog, excerpts) = (catalog(), part.excerpts());
     let side = |excerpt: &Excerpt| {
         let lesson = catalog.get(&excerpt.link.pattern).expect("a pattern");
@@ -21,7 +21,7 @@ fn sides(part: &Part) -> Vec<Side> {
 fn only_the_starred_option_agrees_with_the_run() {
     for part in all().iter().flat_map(|lesson| &lesson.parts) {
         let Some(prediction) = &part.prediction else { continue };
-        let Side { trace, outcome, .. } = &sides(part)[prediction.side];
+        let DemonstrationRun { trace, outcome, .. } = &sides(part)[prediction.side];
         for (index, (option, facts)) in prediction.options.iter().enumerate() {
             let wrong = false_facts(trace, outcome.event, facts);
             assert!(!facts.is_empty(), "{}: {option}", part.title);
@@ -34,13 +34,17 @@ fn only_the_starred_option_agrees_with_the_run() {
 fn each_side_steps_forward_to_its_own_event_and_stays_there() {
     for part in all().iter().flat_map(|lesson| &lesson.parts) {
         let playback = Playback::of_excerpts(sides(part));
-        let next = |position: &f64| (*position < playback.end).then(|| playback.next(*position));
+        let next = |position: &f64| {
+            (*position < playback.end_position).then(|| playback.next_step_end(*position))
+        };
         let positions = std::iter::successors(Some(0.0), next);
-        for (index, side) in playback.shown.sides.iter().enumerate() {
-            let events: Vec<u32> =
-                positions.clone().map(|position| playback.moment(index, position).0).collect();
+        for (index, side) in playback.demonstration.sides.iter().enumerate() {
+            let events: Vec<u32> = positions
+                .clone()
+                .map(|position| playback.event_and_time(index, position).0)
+                .collect();
             assert!(events.is_sorted(), "{}: {events:?}", part.title);
-            assert_eq!(events.last().map(u32::to_string), side.link.at, "{}", part.title);
+            assert_eq!(events.last().map(u32::to_string), side.link.cursor_event, "{}", part.title);
             let line = &side.outcome.text;
             assert!(!line.is_empty() && !line.contains('{'), "{}: {line}", part.title);
         }
@@ -68,7 +72,7 @@ const SIZES: [(f64, f64); 6] = [
 ];
 
 /// Returns every side that has pictures, with a name such as `5a`.
-fn pictured() -> Vec<(String, Side, Pictures)> {
+fn pictured() -> Vec<(String, DemonstrationRun, Pictures)> {
     let mut found = Vec::new();
     for part in &named("consistency").expect("a lesson").parts {
         for (side, letter) in sides(part).into_iter().zip(['a', 'b']) {
@@ -82,7 +86,7 @@ fn pictured() -> Vec<(String, Side, Pictures)> {
 
 #[test]
 fn a_strip_marks_a_wrong_read_where_the_pattern_finds_a_violation() {
-    for (name, Side { trace, outcome, .. }, pictures) in pictured() {
+    for (name, DemonstrationRun { trace, outcome, .. }, pictures) in pictured() {
         let verdict = pictures.strip(outcome.event, &pictures.layout(SIZES[0])).verdict;
         let is_broken = (0..=outcome.event).any(|at| !trace.record(at).breaks.is_empty());
         // With siblings, the violation is an earlier read, and the marked one is correct.
@@ -121,7 +125,7 @@ fn the_pictures_are_laid_out_cleanly_at_every_event_and_size() {
     for (name, side, pictures) in pictured() {
         for event in 0..=side.outcome.event {
             let scene = pictures.scene(event);
-            let labeled = scene.visible_capsules().filter(|it| it.form != Form::Dot);
+            let labeled = scene.visible_capsules().filter(|it| it.detail != CapsuleDetail::Dot);
             let items = [scene.items.clone(), labeled.map(Capsule::item).collect()].concat();
             let mut found = layout_problems(&items, SCENE);
             for layout in SIZES.map(|size| pictures.layout(size)) {

@@ -39,7 +39,7 @@ fn every_item_of_a_ready_worksheet_opens() {
         for item in &sheet.items {
             let Some(session) = open(&catalog, item) else { continue };
             let title = item.title.as_str();
-            assert_eq!(item.unknown_target(&catalog), None, "{title}");
+            assert_eq!(item.unknown_target_error(&catalog), None, "{title}");
             assert!(session.trace.complaints.is_empty(), "{title}");
             match &item.kind {
                 Kind::Chapter(_) => assert_eq!(session.chapter().map(|it| it.1.title), Some(title)),

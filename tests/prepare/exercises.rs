@@ -1,7 +1,7 @@
 //! Tests writing a custom exercise, reopening it, and describing its goals.
 
 use super::{Author, STALE, open};
-use course::exercise::{Exercise, Goal, declared, describe_goals};
+use course::exercise::{Exercise, Goal, describe_goals, parse_all};
 use lesson::link::Link;
 use session::Action;
 use session::draft::{Role, Solvability};
@@ -23,11 +23,11 @@ fn give(author: &mut Author, indexes: &[usize]) {
 fn the_authors_run_suggests_goal_and_budget() {
     let mut author = exercise(STALE);
     assert_eq!(author.link().goal.as_deref(), Some("break.fresh"));
-    assert_eq!(author.link().may.as_deref(), Some("split.1~write.1~read.1"));
+    assert_eq!(author.link().budget.as_deref(), Some("split.1~write.1~read.1"));
     give(&mut author, &[0, 1]);
     let link = author.link();
     assert_eq!(
-        (link.may.as_deref(), link.given.len(), link.interventions.len()),
+        (link.budget.as_deref(), link.given.len(), link.interventions.len()),
         (Some("read.1"), 2, 0)
     );
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
@@ -40,7 +40,7 @@ fn repairs_are_not_budgeted_and_a_changed_metric_is_a_goal() {
     let mut author =
         exercise("quorum?skip=all&do=1ms.crash.B~2ms.restart.B~5ms.write.A.latex~60ms.read.B");
     give(&mut author, &[2]);
-    assert_eq!(author.link().may.as_deref(), Some("crash.1~read.1"));
+    assert_eq!(author.link().budget.as_deref(), Some("crash.1~read.1"));
     assert_eq!(author.link().goal.as_deref(), Some("least.reads.1"));
     assert_eq!(author.review().solvability, Some(Solvability::Solved(2)));
 }
@@ -52,14 +52,14 @@ fn a_changed_setting_can_be_the_solution_and_stays_out_of_the_link() {
     author.edit(|draft, _| draft.unlock("r", "1".to_string()));
     author.apply(Action::SetParam("r", Some("3".to_string())));
     let link = author.link();
-    assert_eq!((link.param("r"), link.may.as_deref()), (Some("1"), Some("set.r:1")));
+    assert_eq!((link.param("r"), link.budget.as_deref()), (Some("1"), Some("set.r:1")));
     assert_eq!(link.goal.as_deref(), Some("keep.fresh"));
     assert_eq!(author.review().solvability, Some(Solvability::Solved(1)));
     let set = |name, value: &str| {
         author.student().update(&catalog(), Action::SetParam(name, Some(value.to_string())))
     };
     assert!(set("r", "3").attempt().is_some_and(|attempt| attempt.is_solved()));
-    assert!(set("w", "3").refused.is_some(), "W is locked");
+    assert!(set("w", "3").refusal_reason.is_some(), "W is locked");
 }
 
 #[test]
@@ -67,8 +67,13 @@ fn a_list_of_options_can_be_a_starting_value() {
     let mut author = exercise(STALE);
     author.edit(|draft, _| draft.unlock("off", "read-repair~newest-copy".to_string()));
     let student = author.student();
-    assert!(student.exercise.as_ref().is_some_and(|it| it.wrong.is_empty() && it.may.len() == 4));
-    assert_eq!(student.attempt().map(|attempt| attempt.spent.count), Some(0));
+    assert!(
+        student
+            .exercise
+            .as_ref()
+            .is_some_and(|it| it.definition_errors.is_empty() && it.budget.len() == 4)
+    );
+    assert_eq!(student.attempt().map(|attempt| attempt.budget_used.count), Some(0));
 }
 
 #[test]
@@ -79,8 +84,8 @@ fn a_reopened_exercise_gives_the_same_link() {
          &may=crash.1.A,B~delay~drop..C~read.12~set.r:1,w:1&task=Read+%3Cb%3E+%26+more\
          &note=2.Why%3F&note=3-.Go+on",
     );
-    assert_eq!(Author::new(&link.address()).link(), link);
-    let mut author = Author::new(&format!("{}&do=40ms.read.B", link.address()));
+    assert_eq!(Author::new(&link.to_url_safe()).link(), link);
+    let mut author = Author::new(&format!("{}&do=40ms.read.B", link.to_url_safe()));
     assert_eq!(author.link(), link, "a hand-in's solution is left out");
     author.apply(Action::EditIntervention(1, "6ms.write.A.latex".to_string()));
     assert_eq!(author.link().given[1], "6ms.write.A.latex", "an edited intervention stays given");
@@ -89,11 +94,11 @@ fn a_reopened_exercise_gives_the_same_link() {
 #[test]
 fn the_form_can_express_every_built_in_exercise() {
     for lesson in catalog().iter() {
-        for original in declared(lesson.about().name, lesson.exercises()) {
+        for original in parse_all(lesson.about().name, lesson.exercises()) {
             let author = Author::new(&format!("{}?exercise={}", lesson.about().name, original.id));
             let copy = Exercise::from_link(&author.link());
             let limits = |it: &Exercise| -> Vec<_> {
-                let faults = it.may.iter().filter(|allowed| allowed.verb != "set");
+                let faults = it.budget.iter().filter(|allowed| allowed.verb != "set");
                 faults.cloned().collect()
             };
             assert_eq!(copy.goals, original.goals, "{}", original.id);
@@ -156,19 +161,21 @@ fn every_goal_is_described_without_its_name() {
         let names = trace.verdicts.iter().map(|it| it.name.to_string());
         let guarantees = names.flat_map(|name| [Goal::Break(name.clone()), Goal::Keep(name)]);
         let names = trace.metrics.iter().map(|it| it.name.to_string());
-        let metrics =
-            names.flat_map(|name| [Goal::Least(name.clone(), 7.0), Goal::Most(name, 7.0)]);
+        let metrics = names.flat_map(|name| {
+            [Goal::MetricAtLeast(name.clone(), 7.0), Goal::MetricAtMost(name, 7.0)]
+        });
         for goal in guarantees.chain(metrics) {
             let text = describe_goals(std::slice::from_ref(&goal), &trace).concat();
             let bound = match goal {
-                Goal::Least(..) => "at least",
-                Goal::Most(..) => "at most",
+                Goal::MetricAtLeast(..) => "at least",
+                Goal::MetricAtMost(..) => "at most",
                 Goal::Break(_) | Goal::Keep(_) => " ",
             };
             assert!(text.contains(bound) && !text.contains(['_', '{']), "{goal}: {text}");
         }
     }
-    let both = [Goal::Least("writes".into(), 2.0), Goal::Most("writes".into(), 2.0)];
+    let both =
+        [Goal::MetricAtLeast("writes".into(), 2.0), Goal::MetricAtMost("writes".into(), 2.0)];
     assert_eq!(describe_goals(&both, &open("quorum").trace).len(), 1);
 }
 
@@ -178,7 +185,7 @@ fn a_delivery_is_budgeted_unless_its_message_is_held() {
         let author = exercise(&format!(
             "quorum?skip=all&do=0.hold.A-B.2~5ms.write.A.latex~6ms.deliver.{message}"
         ));
-        let budget = author.link().may.expect("a budget");
+        let budget = author.link().budget.expect("a budget");
         assert_eq!(budget.split('~').any(|it| it == "deliver.1"), is_budgeted, "{budget}");
     }
 }

@@ -4,7 +4,7 @@ mod exercises;
 mod notes;
 
 use lesson::link::Link;
-use session::draft::{Draft, Drafts, Review, Runs};
+use session::draft::{Draft, DraftReview, DraftTraces, Drafts};
 use session::{Action, Session};
 use test_catalog::catalog;
 
@@ -47,7 +47,7 @@ impl Author {
     }
 
     fn visit(&mut self, link: Link) {
-        self.apply(Action::Open(Box::new(Link::parse(&link.address()))));
+        self.apply(Action::Open(Box::new(Link::parse(&link.to_url_safe()))));
     }
 
     fn edit(&mut self, change: impl FnOnce(&mut Draft, &Session)) {
@@ -67,9 +67,9 @@ impl Author {
         self.drafts.current.notes(&self.session.trace).iter().map(|it| it.text.as_str()).collect()
     }
 
-    fn review(&self) -> Review {
+    fn review(&self) -> DraftReview {
         let draft = &self.drafts.current;
-        draft.review(&self.session, &Runs::new(&catalog(), draft, &self.session))
+        draft.review(&self.session, &DraftTraces::new(&catalog(), draft, &self.session))
     }
 
     fn link(&self) -> Link {
@@ -78,7 +78,7 @@ impl Author {
 
     /// Opens the prepared link, which must have no errors.
     fn student(&self) -> Session {
-        let student = open(&self.link().address());
+        let student = open(&self.link().to_url_safe());
         assert_eq!(student.complaints().count(), 0, "{}", student.link);
         student
     }

@@ -9,7 +9,7 @@ use test_catalog::catalog;
 use testing::page::{play_out, send};
 
 fn events(session: &Session) -> Vec<u32> {
-    session.notes().iter().map(|note| note.at).collect()
+    session.notes().iter().map(|note| note.event).collect()
 }
 
 /// Presses the main button until the run ends, and returns the events at which playback stops.
@@ -47,7 +47,7 @@ fn the_link_opens_before_every_note() {
             author.apply(Action::End);
             author.edit(|draft, _| draft.hides_story = hides_story);
             let student = author.student();
-            assert!(student.cursor <= event.min(student.trace.opening), "{}", student.link);
+            assert!(student.cursor <= event.min(student.trace.opening_event), "{}", student.link);
             assert_eq!((student.selected, student.hides_story()), (None, hides_story));
         }
     }
@@ -56,7 +56,7 @@ fn the_link_opens_before_every_note() {
 #[test]
 fn a_hidden_story_leaves_only_the_notes() {
     let (catalog, session) = (catalog(), open("quorum?note=no-story&note=4.One&note=15.Two"));
-    assert_eq!((session.complaints().count(), session.until()), (0, Some(0)));
+    assert_eq!((session.complaints().count(), session.last_revealed_event()), (0, Some(0)));
     assert_eq!(session.trace.digest(), open("quorum").trace.digest());
     assert_eq!(stops(session.clone()), [4, 15, session.trace.last()]);
     for event in 0..=session.trace.last() {
@@ -66,7 +66,7 @@ fn a_hidden_story_leaves_only_the_notes() {
     }
     let end = session.update(&catalog, Action::End);
     assert_eq!(end.update(&catalog, Action::Part(-1)).cursor, 15);
-    assert!(!end.update(&catalog, Action::NextPart).is_closed());
+    assert!(!end.update(&catalog, Action::NextPart).shows_closing_page());
     assert!(session.update(&catalog, Action::Notes(Vec::new())).hides_story());
 }
 
@@ -75,9 +75,9 @@ fn a_chapter_does_not_end_before_its_notes() {
     let storyboard = open("quorum").storyboard().expect("chapters");
     for chapter in storyboard.chapters {
         let link = chapter.link("quorum");
-        let last = open(&link.address()).trace.last();
+        let last = open(&link.to_url_safe()).trace.last();
         let link = Link { notes: vec![format!("{last}.Finally")], origin: None, ..link };
-        assert_eq!(stops(open(&link.address())).last(), Some(&last), "{link}");
+        assert_eq!(stops(open(&link.to_url_safe())).last(), Some(&last), "{link}");
     }
 }
 
@@ -155,7 +155,7 @@ fn a_stored_draft_continues_in_its_own_run_only() {
     author.note(2, "Mine");
     author.edit(|draft, _| draft.new_note = "Half a th".to_string());
     let mut stored = Drafts::from_text(&author.drafts.to_text()).expect("its own text");
-    stored.resume(&open(&author.session.link.address()));
+    stored.resume(&open(&author.session.link.to_url_safe()));
     assert_eq!(stored, author.drafts);
     stored.resume(&open("quorum?n=4"));
     assert!(!stored.current.has_work() && stored.has_earlier());

@@ -17,7 +17,7 @@ fn answered(catalog: &Catalog, mut session: Session) -> Session {
 /// Returns the session at each stop of `link` that has an open question.
 fn at_questions(catalog: &Catalog, link: Link) -> Vec<Session> {
     let start = Session::open(catalog, link).expect("a known pattern");
-    let stops = start.stops().into_iter().map(|stop| start.update(catalog, Action::Go(stop.at)));
+    let stops = start.stops().into_iter().map(|stop| start.update(catalog, Action::Go(stop.event)));
     stops.filter(Session::has_open_question).collect()
 }
 
@@ -30,8 +30,8 @@ fn an_answer_in_a_chapter_plays_to_its_verdict() {
             for asked in at_questions(&catalog, chapter.link(lesson.about().name)) {
                 let name = asked.question().expect("a question").0.name;
                 let session = answered(&catalog, asked);
-                let judged = session.page().judged;
-                assert!(judged.iter().any(|it| it.question.told.name == name), "{}", session.link);
+                let judged = session.panel_content().recent_answers;
+                assert!(judged.iter().any(|it| it.question.part.name == name), "{}", session.link);
                 count += 1;
             }
         }

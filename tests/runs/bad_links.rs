@@ -7,7 +7,7 @@ use lesson::link::Link;
 use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
 use rand_pcg::Pcg32;
 use session::{Route, Session};
-use sim::random::below;
+use sim::random::uniform_below;
 use std::rc::Rc;
 use test_catalog::catalog;
 use testing::support::{
@@ -104,11 +104,11 @@ const PIECES: &[&str] = &[
 /// Changes `text` in one to eight places: deletes, inserts, replaces, repeats and moves chunks.
 fn mutate(text: &str, rng: &mut Pcg32) -> String {
     let mut chars: Vec<char> = text.chars().collect();
-    for _ in 0..=below(rng, 8) {
-        let from = below(rng, chars.len() as u64 + 1) as usize;
-        let to = (from + below(rng, 12) as usize).min(chars.len());
+    for _ in 0..=uniform_below(rng, 8) {
+        let from = uniform_below(rng, chars.len() as u64 + 1) as usize;
+        let to = (from + uniform_below(rng, 12) as usize).min(chars.len());
         let chunk: Vec<char> = chars[from..to].to_vec();
-        match below(rng, 7) {
+        match uniform_below(rng, 7) {
             0 => drop(chars.drain(from..to)),
             1 => drop(chars.splice(from..from, pick::<&str>(rng, PIECES).chars())),
             2 => drop(chars.splice(from..to, pick::<&str>(rng, PIECES).chars())),
@@ -117,13 +117,14 @@ fn mutate(text: &str, rng: &mut Pcg32) -> String {
                 drop(chars.splice(from..from, chunk.repeat(times)));
             }
             4 => {
-                let index = below(rng, chars.len() as u64 + 1) as usize;
+                let index = uniform_below(rng, chars.len() as u64 + 1) as usize;
                 drop(chars.splice(index..index, chunk));
             }
             5 if from < chars.len() => {
-                chars[from] = char::from_u32(below(rng, 0x3000) as u32).unwrap_or('\u{fffd}');
+                chars[from] =
+                    char::from_u32(uniform_below(rng, 0x3000) as u32).unwrap_or('\u{fffd}');
             }
-            _ if from < chars.len() => chars[from] = char::from(32 + below(rng, 95) as u8),
+            _ if from < chars.len() => chars[from] = char::from(32 + uniform_below(rng, 95) as u8),
             _ => {}
         }
     }
@@ -150,8 +151,9 @@ fn fuzzed_link(corpus: &[String], number: u64) -> String {
     let mut rng = seeded_rng(0xbad1, number);
     let parent = pick(&mut rng, corpus).clone();
     if number.is_multiple_of(16) {
-        let noise =
-            (0..below(&mut rng, 80)).map(|_| below(&mut rng, 256) as u8).collect::<Vec<_>>();
+        let noise = (0..uniform_below(&mut rng, 80))
+            .map(|_| uniform_below(&mut rng, 256) as u8)
+            .collect::<Vec<_>>();
         return String::from_utf8_lossy(&noise).into_owned();
     }
     let (head, tail) = parent.split_once('?').unwrap_or((&parent, ""));
@@ -191,7 +193,7 @@ fn open(text: &str, number: u64) -> usize {
         let cursor = session.cursor;
         topology(&session.trace, cursor, &TopologyOptions::default());
         spacetime(&session.trace, cursor, &SpacetimeOptions::default());
-        session.trace.stage().cards(cursor);
+        session.trace.state_queries().cards(cursor);
         session.share();
     }
     session.trace.records.len()

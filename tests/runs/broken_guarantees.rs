@@ -35,7 +35,7 @@ fn settings(lesson: &dyn AnyLesson) -> Vec<Link> {
     let bases: Vec<Link> = queries.map(|query| link(lesson, query)).collect();
     let mut all = bases.clone();
     for param in lesson.params().iter() {
-        let (Kind::Choice(words) | Kind::Several(words)) = param.kind else { continue };
+        let (Kind::Choice(words) | Kind::Subset(words)) = param.kind else { continue };
         for (word, _) in words {
             all.extend(bases.iter().map(|base| base.clone().with_param(param.name, Some(word))));
         }

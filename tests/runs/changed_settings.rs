@@ -1,7 +1,7 @@
 //! Tests the card that follows a changed setting, and the explanation of a run that **Break it**
 //! found.
 
-use fault_search::{RUNS, Search};
+use fault_search::{DEFAULT_RUNS, Search};
 use lesson::link::Link;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::{Kind, Param, Value, Values};
@@ -18,7 +18,7 @@ fn set(session: &Session, name: &'static str, text: &str) -> Session {
 
 /// Returns what the card says about the learner's run.
 fn own_run(session: &Session) -> Option<String> {
-    session.own_run(trade_offs(&session.link.pattern))?.sentence(session)
+    session.compare_own_run(trade_offs(&session.link.pattern))?.sentence(session)
 }
 
 /// Returns a value of `param` next to the current one, if it has another.
@@ -34,7 +34,7 @@ fn neighbor(param: &Param, values: &Values) -> Option<String> {
         _ => [least, most],
     };
     let amount = amounts.into_iter().find(|amount| (least..=most).contains(amount))?;
-    Some(param.text(param.of(amount)))
+    Some(param.text(param.value_from_amount(amount)))
 }
 
 /// Changes each setting above the scene.
@@ -48,18 +48,22 @@ fn change_each_setting(session: &Session) {
         if next.declared.values == declared.values {
             continue;
         }
-        let change = next.change().unwrap_or_else(|| panic!("no comparison after {what}"));
+        let change = next.settings_change().unwrap_or_else(|| panic!("no comparison after {what}"));
         assert!(change.title.contains(label.trim_end_matches(", $")), "{what}: {}", change.title);
         let lesson = catalog().get(&next.link.pattern).unwrap();
         let chapter = session.chapter().map(|(index, _)| index);
         let script = |index| {
-            lesson.story()?.scripts((index, None), &next.declared.values).into_iter().next()?
+            lesson
+                .story()?
+                .scripts_for_settings((index, None), &next.declared.values)
+                .into_iter()
+                .next()?
         };
         if chapter.and_then(script).is_none() {
             assert_eq!(next.link.interventions, session.link.interventions, "{what}");
         }
         assert_eq!(open(change.undo).declared.values, declared.values, "{what}");
-        for other in declared.params.applying(&declared.values) {
+        for other in declared.params.applicable(&declared.values) {
             let has_moved = next.declared.values.get(other.name) != declared.values.get(other.name);
             if has_moved && other.name != *name && other.applies(&next.declared.values) {
                 assert!(change.title.matches(" to ").count() > 1 || change.title.contains(" and "));
@@ -84,7 +88,8 @@ fn every_setting_above_the_scene_keeps_the_place_and_says_what_it_changed() {
         if setup.traffic.is_some() {
             live.interventions.push(format!("{}.traffic.on", setup.opens_at.exact()));
         }
-        live.at = Some(setup.opens_at.after(setup.screen_ms(30_000)).exact().to_string());
+        live.cursor_event =
+            Some(setup.opens_at.after(setup.span_of_screen_ms(30_000)).exact().to_string());
         change_each_setting(&story);
         change_each_setting(&open(live));
     }
@@ -107,7 +112,7 @@ fn a_change_at_a_question_does_not_answer_it() {
                     continue;
                 }
                 assert!(next.withholds_outcome() && own_run(&next).is_none(), "{}", next.link);
-                assert_eq!(next.until(), Some(next.cursor), "{}", next.link);
+                assert_eq!(next.last_revealed_event(), Some(next.cursor), "{}", next.link);
                 assert!(!next.update(&catalog(), Action::End).withholds_outcome());
             }
         }
@@ -121,8 +126,8 @@ fn only_a_sentence_that_is_declared_spoiler_free_is_shown_at_a_question() {
         let asked = start.trace.parts.iter().filter(|part| part.question.is_some());
         let event = asked.filter_map(|part| part.at).min().unwrap();
         let next = set(&start.update(&catalog(), Action::Go(event)), name, text);
-        let claims = next.changed_pair(trade_offs(&next.link.pattern)).unwrap().claims();
-        let without_runs = claims.iter().filter(|claim| claim.shown.is_none());
+        let claims = next.latest_settings_change(trade_offs(&next.link.pattern)).unwrap().claims();
+        let without_runs = claims.iter().filter(|claim| claim.demonstrated_effect.is_none());
         without_runs.map(|claim| claim.answers_question_of(&next)).collect()
     };
     assert_eq!(waiting("lease?seed=2&fencing=on", "fencing", "off"), [false]);
@@ -162,14 +167,14 @@ fn a_change_keeps_the_part_although_its_time_moves() {
 #[test]
 fn consecutive_steps_of_one_setting_are_one_change() {
     let stepped = set(&set(&open(Link::parse("quorum?at=19")), "w", "2"), "w", "1");
-    let change = stepped.change().unwrap();
-    assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.aside));
+    let change = stepped.settings_change().unwrap();
+    assert_eq!(change.title, format!("You changed W from 3 to 1. {}", change.side_effects_text));
     assert_eq!(change.undo.params, []);
     assert!(stepped.lacks_promise());
-    assert_eq!(set(&stepped, "w", "1").change().unwrap().title, change.title);
-    let other = set(&stepped, "r", "2").change().unwrap();
-    assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.aside));
-    assert_eq!(stepped.update(&catalog(), Action::Settle).change(), None);
+    assert_eq!(set(&stepped, "w", "1").settings_change().unwrap().title, change.title);
+    let other = set(&stepped, "r", "2").settings_change().unwrap();
+    assert_eq!(other.title, format!("You changed R from 3 to 2. {}", other.side_effects_text));
+    assert_eq!(stepped.update(&catalog(), Action::DiscardPreviousRun).settings_change(), None);
 }
 
 #[test]
@@ -177,10 +182,10 @@ fn steps_that_pass_the_starting_value_are_still_compared_with_it() {
     let mut session = open(Link::parse("quorum?at=20"));
     for (to, from) in [("4", "5"), ("3", "5"), ("4", "5"), ("5", "4"), ("6", "5"), ("7", "5")] {
         session = set(&session, "n", to);
-        let changed = session.change().unwrap().settings.remove(0);
+        let changed = session.settings_change().unwrap().settings.remove(0);
         assert_eq!((changed.name, &*changed.from, &*changed.to), ("n", from, to));
     }
-    assert_eq!(session.change().unwrap().undo.params, []);
+    assert_eq!(session.settings_change().unwrap().undo.params, []);
 }
 
 #[test]
@@ -192,15 +197,15 @@ fn an_alert_that_only_comes_sooner_is_not_called_new() {
 /// Checks what the card of `next` calls new or gone against both whole runs, at each event.
 fn check_news(earlier: &Session, next: &Session) {
     let declared = trade_offs(&next.link.pattern);
-    let Some(run) = next.own_run(declared) else { return };
+    let Some(run) = next.compare_own_run(declared) else { return };
     let moments = (0..=next.trace.last()).map(|event| next.update(&catalog(), Action::Go(event)));
     let told: Vec<String> = moments.filter_map(|moment| run.sentence(&moment)).collect();
     for happening in declared.happenings {
         let occurs =
-            |it: &Session| (0..=it.trace.last()).any(|at| (happening.is_at)(&it.trace, at));
+            |it: &Session| (0..=it.trace.last()).any(|at| (happening.occurs_at)(&it.trace, at));
         let found = [earlier, next].map(occurs);
         for (words, claimed) in
-            [(happening.happens, [false, true]), (happening.absent, [true, false])]
+            [(happening.occurred_text, [false, true]), (happening.absent_text, [true, false])]
         {
             if told.iter().any(|sentence| sentence.starts_with(&format!("now {words}"))) {
                 assert_eq!(found, claimed, "{words}: {}", next.link);
@@ -232,9 +237,13 @@ fn a_change_lasts_while_the_run_plays_and_returns_with_redo() {
     for link in ["quorum?at=19", "quorum?workload=empty&live=on"] {
         let changed = set(&open(Link::parse(link)), "w", "4");
         assert!(changed.update(&catalog(), Action::End).has_same_change(&changed), "{link}");
-        let undone = visit(&changed, &changed.change().unwrap().undo);
-        assert_eq!(undone.change(), None, "{link}");
-        assert_eq!(visit(&undone, &changed.link).change(), changed.change(), "{link}");
+        let undone = visit(&changed, &changed.settings_change().unwrap().undo);
+        assert_eq!(undone.settings_change(), None, "{link}");
+        assert_eq!(
+            visit(&undone, &changed.link).settings_change(),
+            changed.settings_change(),
+            "{link}"
+        );
     }
 }
 
@@ -250,11 +259,11 @@ fn the_own_run_is_mentioned_only_once_its_outcome_differs() {
 #[test]
 fn a_found_run_is_explained_and_holds_with_its_remedy() {
     let (link, quorum) = (Link::parse("quorum?w=2"), catalog().get("quorum").unwrap());
-    let session = open(Search::new(quorum, &link, &[], RUNS).finish().found.unwrap().link);
+    let session = open(Search::new(quorum, &link, &[], DEFAULT_RUNS).finish().found.unwrap().link);
     assert!(session.is_at_finding() && session.complaints().next().is_none());
     assert!(session.found_run(quorum).unwrap().text.ends_with("saw an outdated chart."));
     assert!(session.feed(30).iter().any(|item| item.title.starts_with("A user recorded")));
-    let (settings, remedy) = session.remedy(quorum).unwrap();
+    let (settings, remedy) = session.fix_by_resetting(quorum).unwrap();
     assert_eq!(settings, "W = 3");
     assert_eq!(open(remedy).found_run(quorum).unwrap().title, "Now it holds");
 }
@@ -265,7 +274,7 @@ fn an_adapted_script_is_announced_and_both_settings_are_compared_on_it() {
         open(Link::parse("two-phase-commit?latency=constant&do=30ms.crash.C~400ms.restart.C"));
     let adapted = set(&chapter, "protocol", "three-phase");
     assert_ne!(adapted.link.interventions, chapter.link.interventions);
-    let change = adapted.change().unwrap();
+    let change = adapted.settings_change().unwrap();
     assert!(change.title.contains("events changed too"), "{}", change.title);
     assert_eq!(change.undo.interventions, chapter.link.interventions);
     let same_faults =

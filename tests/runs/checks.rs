@@ -2,9 +2,9 @@
 //! must be a shortest one that opens as a link.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, RecordKind, VerdictStatus};
+use lesson::run::trace::{Message, MessageOutcome, RecordKind, VerdictStatus};
 use lesson::{AnyLesson, Check, CheckResult, Expected};
-use sim::{Loss, NodeId};
+use sim::{LossReason, NodeId};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, has_quotas, is_complete};
 
@@ -49,7 +49,7 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
             // For the checker, a message that reaches a crashed node has arrived.
             (RecordKind::Deliver, Some(delivered)) => push_arrival(delivered, &mut actual),
             (RecordKind::Lost, Some(delivered))
-                if matches!(delivered.ending, Ending::Lost(_, Loss::Down)) =>
+                if matches!(delivered.outcome, MessageOutcome::Lost(_, LossReason::Down)) =>
             {
                 push_arrival(delivered, &mut actual);
             }
@@ -73,7 +73,7 @@ fn follows_counterexample(moves: &[String], trace: &Trace, event: u32) -> Result
 
 /// Runs `check` and returns an error if its result is not the expected one.
 fn verify(lesson: &dyn AnyLesson, check: &Check) -> Result<(), String> {
-    let checked = lesson.check(check).go(u32::MAX);
+    let checked = lesson.check(check).advance(u32::MAX);
     let found = checked.found.expect("it went to the end");
     match (&found, check.expected) {
         (CheckResult::Holds, Expected::Holds(states)) if checked.states == states => Ok(()),
@@ -148,11 +148,11 @@ fn every_check_gives_its_declared_result() {
 fn a_check_resumes_across_slices() {
     for lesson in catalog().iter() {
         let Some(check) = lesson.checks().first() else { continue };
-        let whole = lesson.check(check).go(u32::MAX);
+        let whole = lesson.check(check).advance(u32::MAX);
         let mut search = lesson.check(check);
         let mut slices = 0;
         let sliced = loop {
-            let checked = search.go(5);
+            let checked = search.advance(5);
             slices += 1;
             if checked.found.is_some() {
                 break checked;

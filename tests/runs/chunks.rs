@@ -1,8 +1,8 @@
 //! Checks that a link needs no code beyond the chunks that the page loads for it, wherever it is
 //! entered: in the address, in the worksheet builder or in the grader.
 
-use course::exercise::declared;
 use course::exercise::gradebook::{Grader, Ids, Plan, Repeats};
+use course::exercise::parse_all;
 use course::worksheet::Item;
 use lesson::AnyLesson;
 use lesson::link::Link;
@@ -15,7 +15,7 @@ use testing::page::send;
 fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
     let name = lesson.about().name;
     let mut links = vec![Link::of(name), lesson.free_play()];
-    links.extend(lesson.experiments().first().map(|it| it.opening(name)));
+    links.extend(lesson.experiments().first().map(|it| it.opening_link(name)));
     links.extend(["exercise=none", "with=none"].map(|it| Link::parse(&format!("{name}?{it}"))));
     links.extend(exercises(lesson));
     links.into_iter().flat_map(|it| [it.clone(), it.with_param("live", Some("on"))]).collect()
@@ -24,7 +24,7 @@ fn links(lesson: &dyn AnyLesson) -> Vec<Link> {
 /// Returns a built-in exercise, and one that a lecturer has set in free play.
 fn exercises(lesson: &dyn AnyLesson) -> [Link; 2] {
     let name = lesson.about().name;
-    let id = declared(name, lesson.exercises()).remove(0).id;
+    let id = parse_all(name, lesson.exercises()).remove(0).id;
     let guarantee = lesson.phrases().guarantees[0].id;
     let own = Link::parse(&format!("{name}?live=on&goal=break.{guarantee}&may=crash.1"));
     [Link { exercise: Some(id), ..Link::of(name) }, own]
@@ -113,7 +113,7 @@ fn a_federated_query_opens_at_its_first_adaptive_part_also_without_that_story() 
             let first = parts.iter().filter(|it| it.name != "ending").find_map(|it| it.at);
             let silent = with_only(Session::chunks_for(&link), || lesson.run_within(&link, 150));
             assert!(silent.parts.is_empty());
-            assert_eq!(silent.opening, first.unwrap_or(0), "{link}");
+            assert_eq!(silent.opening_event, first.unwrap_or(0), "{link}");
         }
     }
 }

@@ -12,7 +12,7 @@ fn open(link: Link) -> Session {
 }
 
 fn texts(session: &Session) -> Vec<String> {
-    session.page().parts.iter().map(|part| part.text.clone()).collect()
+    session.panel_content().parts.iter().map(|part| part.text.clone()).collect()
 }
 
 /// Presses Next. Returns the session at its start and in each clip on the way, and then at rest.
@@ -43,10 +43,18 @@ fn a_part_is_shown_while_it_plays_unless_it_answers_a_question() {
                     let place = format!("{} at {}", frame.link, frame.cursor);
                     let shown = if asking.is_some() { &session } else { &arrived };
                     assert_eq!(texts(frame), texts(shown), "{place}");
-                    assert_eq!(frame.page().number, shown.page().number, "{place}");
+                    assert_eq!(
+                        frame.panel_content().stop_number,
+                        shown.panel_content().stop_number,
+                        "{place}"
+                    );
                     assert_eq!(frame.part().unwrap().id, shown.part().unwrap().id, "{place}");
                     assert_eq!(frame.direction().focus, shown.direction().focus, "{place}");
-                    assert_eq!(frame.page().question.map(|it| it.told.name), asking, "{place}");
+                    assert_eq!(
+                        frame.panel_content().question.map(|it| it.part.name),
+                        asking,
+                        "{place}"
+                    );
                 }
                 for (event, scene) in frames.first().map(scenes_on_the_way).unwrap_or_default() {
                     layout.check(&scene, &session.trace, &format!("{} at {event}", session.link));

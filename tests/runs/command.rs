@@ -69,7 +69,7 @@ fn story_prints_the_chapter_after_each_change_as_the_page_makes_it() {
     let link = Link::parse(text.lines().next().unwrap());
     assert_eq!((link.param("n"), link.param("r")), (Some("7"), Some("1")), "{text}");
     assert!(link.origin() == Some("chapter.2") && !link.interventions.is_empty(), "{text}");
-    assert_eq!(text, stdout(&command(&["--story", &link.address()])));
+    assert_eq!(text, stdout(&command(&["--story", &link.to_url_safe()])));
     assert!(text.contains("\n[three-of-five] event 0: ") && text.contains("\n  Question: "));
     assert!(stdout(&command(&["--story", "quorum?seed=1"])).contains("\n[ending] event "));
 }
@@ -305,7 +305,7 @@ fn without_a_pattern_every_check_of_every_pattern_is_tried() {
 fn a_check_prints_its_guarantees_title_and_its_fixed_moves() {
     let printed = stdout(&command(&["--check", "copy-first", "raft"]));
     let link = Link::parse("state-machine-replication?standby=1");
-    let title = catalog().run(&link).expect("a pattern").title_of("copied");
+    let title = catalog().run(&link).expect("a pattern").guarantee_title("copied");
     assert!(title != "copied" && printed.contains(&format!("“{title}” breaks")), "{printed}");
     assert!(!printed.contains("fixed"), "{printed}");
     let printed = stdout(&command(&["--check", "ask-first", "raft"]));

@@ -13,7 +13,7 @@ fn run() -> Trace {
 fn check(text: &str, sentence: &str) {
     let trace = run();
     let cut = Cut::read(&trace, text).expect("a cut");
-    assert_eq!(cut.judge(&trace).sentence(&trace), sentence, "{text}");
+    assert_eq!(cut.check_consistency(&trace).sentence(&trace), sentence, "{text}");
     assert_eq!(cut.text(), text);
 }
 

@@ -1,11 +1,11 @@
 //! Tests cuts on random runs of every pattern: a cut is consistent exactly when it is closed under
 //! happened-before, and the causal order of events matches the records.
 
-use lesson::run::trace::{Ending, RecordKind, Relation};
+use lesson::run::trace::{MessageOutcome, RecordKind, Relation};
 use lesson::run::{Cut, Trace};
 use rand_pcg::Pcg32;
 use sim::NodeId;
-use sim::random::below;
+use sim::random::uniform_below;
 use test_catalog::catalog;
 use testing::support::{Rules, pick, random_link, seeded_rng, with_random_interventions};
 
@@ -37,20 +37,22 @@ fn runs(full: u64) -> Vec<(String, Trace)> {
 /// Returns a vertical cut, one that is vertical except at one node, or an arbitrary one.
 fn random_cut(trace: &Trace, rng: &mut Pcg32) -> Cut {
     let events = u64::from(trace.last()) + 1;
-    let around = below(rng, events);
+    let around = uniform_below(rng, events);
     let mut cut = Cut::at(trace, around as u32);
     for node in (0..trace.cast.len() as u16).map(NodeId) {
-        let near = (around + below(rng, 13)).saturating_sub(6).min(events - 1);
-        match below(rng, 4) {
+        let near = (around + uniform_below(rng, 13)).saturating_sub(6).min(events - 1);
+        match uniform_below(rng, 4) {
             0 => cut = cut.with(node, near as u32),
-            1 if around.is_multiple_of(2) => cut = cut.with(node, below(rng, events) as u32),
+            1 if around.is_multiple_of(2) => {
+                cut = cut.with(node, uniform_below(rng, events) as u32)
+            }
             _ => {}
         }
     }
     // Include the arrival of a message whose send may be outside the cut.
-    if let (0, false) = (below(rng, 3), trace.messages.is_empty()) {
+    if let (0, false) = (uniform_below(rng, 3), trace.messages.is_empty()) {
         let message = pick(rng, &trace.messages);
-        if let Ending::Arrived(event) = message.ending {
+        if let MessageOutcome::Arrived(event) = message.outcome {
             let before = message.sent_by.saturating_sub(1);
             cut = cut.with(message.name.from, before).with(message.name.to, event);
         }
@@ -65,9 +67,9 @@ fn is_causally_closed(trace: &Trace, cut: &Cut) -> bool {
         let record = trace.record(*at);
         record.node.is_some() && record.kind != RecordKind::Lost
     };
-    (0..=trace.last())
-        .filter(|at| at_a_node(at) && cut.contains(trace, *at))
-        .all(|at| trace.past(at).iter().filter(|p| at_a_node(p)).all(|p| cut.contains(trace, *p)))
+    (0..=trace.last()).filter(|at| at_a_node(at) && cut.contains(trace, *at)).all(|at| {
+        trace.causal_past(at).iter().filter(|p| at_a_node(p)).all(|p| cut.contains(trace, *p))
+    })
 }
 
 #[test]
@@ -77,7 +79,7 @@ fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
         let rng = &mut seeded_rng(SEED + 1, number);
         for _ in 0..12 {
             let cut = random_cut(trace, rng);
-            let judged = cut.judge(trace);
+            let judged = cut.check_consistency(trace);
             assert_eq!(
                 judged.consistent,
                 is_causally_closed(trace, &cut),
@@ -100,7 +102,7 @@ fn a_cut_is_consistent_when_it_is_closed_under_happened_before() {
 fn a_vertical_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
     for (link, trace) in &runs(20) {
         for at in 0..=trace.last() {
-            let judged = Cut::at(trace, at).judge(trace);
+            let judged = Cut::at(trace, at).check_consistency(trace);
             assert!(judged.consistent, "{link} at {at}");
             let in_flight: Vec<u32> = trace.in_flight(at).map(|(id, _)| id).collect();
             assert_eq!(judged.in_channels, in_flight, "{link} at {at}");
@@ -112,8 +114,8 @@ fn a_vertical_cut_is_consistent_and_its_channels_hold_what_is_in_flight() {
 fn every_event_is_sorted_into_past_future_and_concurrent() {
     for (link, trace) in &runs(10) {
         let rng = &mut seeded_rng(SEED + 2, 0);
-        let chosen = below(rng, u64::from(trace.last()) + 1) as u32;
-        let (past, future) = (trace.past(chosen), trace.future(chosen));
+        let chosen = uniform_below(rng, u64::from(trace.last()) + 1) as u32;
+        let (past, future) = (trace.causal_past(chosen), trace.causal_future(chosen));
         for (at, relation) in (0..).zip(trace.relations(chosen)) {
             assert_eq!(relation, trace.relation(at, chosen), "{link}: {at} and {chosen}");
             let expected = match (past.contains(&at), future.contains(&at)) {
@@ -123,7 +125,7 @@ fn every_event_is_sorted_into_past_future_and_concurrent() {
                 (false, false) => Relation::Concurrent,
             };
             assert_eq!(relation, expected, "{link}: {at} and {chosen}");
-            let chain = trace.chain(at, chosen);
+            let chain = trace.causal_chain(at, chosen);
             assert_eq!(chain.is_some(), relation == Relation::Before, "{link}: {at}, {chosen}");
             let Some(chain) = chain else { continue };
             assert_eq!((chain.first(), chain.last()), (Some(&at), Some(&chosen)));
@@ -140,9 +142,9 @@ fn messages_are_sorted_by_send_event() {
         assert!(sorted, "{link}");
         for at in 0..=trace.last() {
             let in_flight = (0..).zip(&trace.messages).filter(|(_, message)| {
-                let open = match message.ending {
-                    Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
-                    Ending::Open(_) => true,
+                let open = match message.outcome {
+                    MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event > at,
+                    MessageOutcome::InFlight(_) => true,
                 };
                 message.sent_by <= at && open
             });

@@ -30,7 +30,13 @@ fn clinics_without_commands_are_interchangeable() {
         assert_symmetric(checker::<Quorum>(query, commands()));
     }
     let faulty = checker::<Quorum>("n=4", commands());
-    assert_symmetric(Checker { crashes: 2, crashes_each: 1, restarts: 1, drops: 1, ..faulty });
+    assert_symmetric(Checker {
+        crashes: 2,
+        max_crashes_per_node: 1,
+        restarts: 1,
+        drops: 1,
+        ..faulty
+    });
 }
 
 #[test]
@@ -47,7 +53,7 @@ fn participants_with_equal_shares_are_interchangeable() {
         let query = format!("participants=3&{query}");
         let fault_free = checker::<TwoPhaseCommit>(&query, vec![(NodeId(0), command)]);
         assert_symmetric(Checker {
-            mail: DeliveryMode::Kept,
+            delivery_mode: DeliveryMode::Redeliverable,
             crashes,
             restarts: crashes,
             ..fault_free

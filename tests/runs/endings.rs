@@ -13,7 +13,7 @@ use testing::times_of;
 const ALL_WELL: &str = "No guarantee was broken in this run.";
 
 fn ending(trace: &Trace) -> String {
-    narrator::outcomes(trace).pop().expect("an ending").text.replace('\u{a0}', " ")
+    narrator::untold_outcome_parts(trace).pop().expect("an ending").text.replace('\u{a0}', " ")
 }
 
 fn check_endings(pattern: &str, cases: &[(&str, &str)]) {
@@ -49,9 +49,9 @@ fn paxos_tells_a_chosen_color_that_its_robot_never_learns() {
         let trace = catalog().run(&link).unwrap();
         let text = ending(&trace).to_lowercase();
         assert!(text.contains("gold is chosen") && !text.contains("failed"), "{link}: {text}");
-        let parts = narrator::outcomes(&trace);
+        let parts = narrator::untold_outcome_parts(&trace);
         let choice = parts.iter().find(|part| part.text.contains("is chosen")).unwrap();
-        assert_eq!(trace.record(choice.at.unwrap()).node, trace.node("B"), "{link}");
+        assert_eq!(trace.record(choice.at.unwrap()).node, trace.node_by_code("B"), "{link}");
     }
 }
 
@@ -133,7 +133,7 @@ fn all_is_well_only_if_every_request_was_served() {
             let count =
                 |facts: &[&str]| facts.iter().map(|it| times_of(&trace, it).len()).sum::<usize>();
             let is_served = count(begun) == count(served);
-            let mut told = trace.stage().failed_outcomes(&trace);
+            let mut told = trace.state_queries().failed_outcomes(&trace);
             told.retain(|(_, sentence)| !sentence.contains("never started"));
             told.retain(|(_, sentence)| !sentence.contains("had no seat"));
             assert_eq!(told.is_empty(), is_served, "{link}");

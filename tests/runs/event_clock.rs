@@ -6,7 +6,7 @@
 
 use lesson::AnyLesson;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Record};
+use lesson::run::trace::{MessageOutcome, Record};
 use sim::VectorClock;
 use std::cmp::Ordering;
 use test_catalog::catalog;
@@ -47,7 +47,10 @@ fn happened_before(trace: &Trace, steps: &[(u32, &Record, &VectorClock)]) -> Vec
 /// original.
 fn send_event(trace: &Trace, record: &Record) -> Option<u32> {
     let message = &trace.messages[record.message? as usize];
-    assert!(matches!(message.ending, Ending::Arrived(_)), "a step is an arrival, not a loss");
+    assert!(
+        matches!(message.outcome, MessageOutcome::Arrived(_)),
+        "a step is an arrival, not a loss"
+    );
     let original = message.copy_of.map_or(message, |id| &trace.messages[id as usize]);
     Some(original.sent_by)
 }

@@ -6,12 +6,12 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::limits::EVENTS_MAX;
-use lesson::run::trace::{Ending, RecordKind};
+use lesson::run::trace::{MessageOutcome, RecordKind};
 use std::collections::BTreeMap;
 use test_catalog::catalog;
 use testing::support::{Rules, random_link, seeded_rng, stories, with_random_interventions};
 use view::shapes::{Anchor, Drawing, Group, Point, Shape};
-use view::{Sheet, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
+use view::{DrawingKind, SpacetimeOptions, TopologyOptions, spacetime, svg, topology};
 
 /// Calls `each` with the stories, experiments and random links of every pattern, and their runs.
 fn for_each_run(each: impl Fn(&Link, &Trace)) {
@@ -166,7 +166,7 @@ fn shiviz_accepts_every_log_and_its_clocks_match_the_messages() {
                     causes[at].iter().for_each(|reason| past[*reason] = true);
                 }
             }
-            let listed = trace.past(event_number(&entries[b]));
+            let listed = trace.causal_past(event_number(&entries[b]));
             for (a, knows) in past.iter().enumerate() {
                 let before = happened_before(&entries[a], &entries[b]);
                 assert_eq!(before, *knows, "{link}: entries {a} and {b}");
@@ -177,8 +177,9 @@ fn shiviz_accepts_every_log_and_its_clocks_match_the_messages() {
                 assert!(right, "{link}: {a} is no reason for {b} here");
             }
         }
-        let lost =
-            |message: &&lesson::run::trace::Message| matches!(message.ending, Ending::Lost(..));
+        let lost = |message: &&lesson::run::trace::Message| {
+            matches!(message.outcome, MessageOutcome::Lost(..))
+        };
         assert_eq!(
             text.matches("is never received: ").count(),
             trace.messages.iter().filter(lost).count(),
@@ -282,8 +283,9 @@ fn mermaid_lists_every_message_and_every_other_event_once() {
                 panic!("{link}: {why}");
             }
         }
-        let ended =
-            |message: &&lesson::run::trace::Message| !matches!(message.ending, Ending::Open(_));
+        let ended = |message: &&lesson::run::trace::Message| {
+            !matches!(message.outcome, MessageOutcome::InFlight(_))
+        };
         let arrows = listed.iter().filter(|line| !line.starts_with("    Note ")).count();
         assert_eq!(arrows, trace.messages.iter().filter(ended).count(), "{link}");
         let others = trace
@@ -323,7 +325,7 @@ fn pictures_are_well_formed_and_stand_alone() {
         for at in effort::sample(3, [0, trace.last() / 2, trace.last()]) {
             let diagram = spacetime(trace, at, &SpacetimeOptions::default());
             let stage = topology(trace, at, &TopologyOptions::default());
-            for (scene, sheet) in [(&diagram, Sheet::Diagram), (&stage, Sheet::Stage)] {
+            for (scene, sheet) in [(&diagram, DrawingKind::Diagram), (&stage, DrawingKind::Stage)] {
                 let text = svg(scene, sheet, CSS);
                 match well_formed(&text) {
                     Ok(count) => assert!(count > 5, "{link}: {count} elements"),
@@ -368,7 +370,11 @@ fn picture_of(text: &str) -> String {
         ..Group::default()
     };
     let shapes = vec![Shape::Group(group)];
-    svg(&Drawing { label: text.to_string(), shapes, ..Drawing::default() }, Sheet::Diagram, CSS)
+    svg(
+        &Drawing { label: text.to_string(), shapes, ..Drawing::default() },
+        DrawingKind::Diagram,
+        CSS,
+    )
 }
 
 /// Returns the content of all `title` and `text` elements, as an XML parser reads it.
@@ -403,7 +409,7 @@ fn a_value_from_a_link_cannot_break_a_picture() {
     let trace = catalog().run(&link).expect("a pattern of the catalog");
     let diagram = spacetime(&trace, trace.last(), &SpacetimeOptions::default());
     let stage = topology(&trace, trace.last(), &TopologyOptions::default());
-    for (scene, sheet) in [(&diagram, Sheet::Diagram), (&stage, Sheet::Stage)] {
+    for (scene, sheet) in [(&diagram, DrawingKind::Diagram), (&stage, DrawingKind::Stage)] {
         let texts = texts(&svg(scene, sheet, CSS));
         assert!(texts.iter().any(|text| text.contains("a]]>b")), "{sheet:?}: {texts:?}");
     }

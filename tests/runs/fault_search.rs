@@ -6,7 +6,7 @@ mod harm;
 mod settings;
 
 use effort::Effort;
-use fault_search::{Finding, RUNS, Scenario, Search, promised_by};
+use fault_search::{DEFAULT_RUNS, Finding, Scenario, Search, promised_guarantees};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
@@ -28,7 +28,7 @@ fn check_finding(lesson: &dyn AnyLesson, asked: &Link, found: &Finding) {
     let trace = lesson.run(&link);
     assert_eq!(trace.complaints, [], "{link}");
     assert!(is_broken(&trace.verdicts, &found.guarantee), "{link}");
-    let recorded = link.experiment().with_param("live", None);
+    let recorded = link.run_inputs().with_param("live", None);
     assert_eq!(recorded.params, asked.params, "{link}");
     let is_promised = |verdicts: &[Verdict]| {
         verdicts.iter().any(|it| it.name == found.guarantee && it.promised.is_ok())
@@ -60,7 +60,8 @@ fn a_read_is_outdated_exactly_when_the_quorums_need_not_overlap() {
     for n in 2..=effort::by_level(4, 7, 7) {
         for (r, w) in (1..=n).flat_map(|r| (1..=n).map(move |w| (r, w))) {
             let link = Link::parse(&format!("quorum?n={n}&r={r}&w={w}"));
-            let runs = if r + w <= n { RUNS } else { effort::by_level(20, 60, RUNS) };
+            let runs =
+                if r + w <= n { DEFAULT_RUNS } else { effort::by_level(20, 60, DEFAULT_RUNS) };
             let found = search(&link, runs);
             let broken = found.as_ref().map(|it| it.guarantee.as_str());
             assert_eq!(broken, (r + w <= n).then_some("fresh"), "{link}: {found:?}");
@@ -81,7 +82,7 @@ fn default_settings_break_no_promise() {
 #[test]
 fn one_fault_exposes_a_lease_that_never_expires() {
     let link = Link::parse("caching?leases=on&off=lease-expiry");
-    let found = search(&link, RUNS).expect("a failing run");
+    let found = search(&link, DEFAULT_RUNS).expect("a failing run");
     assert_eq!((found.guarantee.as_str(), found.faults), ("answered", 1), "{}", found.link);
     check_finding(catalog().get("caching").unwrap(), &link, &found);
 }
@@ -90,8 +91,8 @@ fn one_fault_exposes_a_lease_that_never_expires() {
 fn the_result_does_not_depend_on_the_time_slices() {
     let link = Link::parse("two-phase-commit?off=log-then-vote");
     let lesson = catalog().get(&link.pattern).unwrap();
-    let whole = Search::new(lesson, &link, &[], RUNS).finish();
-    let mut sliced = Search::new(lesson, &link, &[], RUNS);
+    let whole = Search::new(lesson, &link, &[], DEFAULT_RUNS).finish();
+    let mut sliced = Search::new(lesson, &link, &[], DEFAULT_RUNS);
     let last = std::iter::repeat_with(|| sliced.advance(&|| false)).find(|it| it.is_over);
     assert!(whole.found.is_some());
     assert_eq!(last, Some(whole));
@@ -102,7 +103,8 @@ fn a_guarantee_that_is_not_promised_counts_only_on_request() {
     let link = Link::of("leader-follower");
     let lesson = catalog().get(&link.pattern).unwrap();
     assert_eq!(search(&link, 100), None);
-    let found = Search::new(lesson, &link, &["durable".into()], RUNS).finish().found.unwrap();
+    let found =
+        Search::new(lesson, &link, &["durable".into()], DEFAULT_RUNS).finish().found.unwrap();
     assert_eq!(found.guarantee, "durable");
     check_finding(lesson, &link, &found);
 }
@@ -135,7 +137,7 @@ pub fn without_each_rule(lesson: &dyn AnyLesson) -> Vec<(&'static Rule, Link)> {
 /// Searches for a run that fails only because `rule` is off.
 fn search_without(lesson: &dyn AnyLesson, rule: &Rule, link: &Link, runs: u32) -> Option<Finding> {
     let with_rule = link.clone().with_param("off", None);
-    let guarantees = promised_by(lesson, &with_rule).into_iter().chain([rule.breaks]);
+    let guarantees = promised_guarantees(lesson, &with_rule).into_iter().chain([rule.breaks]);
     let guarantees: Vec<String> = guarantees.map(String::from).collect();
     let found = Search::new(lesson, link, &guarantees, runs).finish().found?;
     let verdicts = lesson.run(&found.link.clone().with_param("off", None)).verdicts;
@@ -162,7 +164,7 @@ fn a_short_failing_run_is_found_for_nearly_every_rule() {
             if MISSED.contains(&name.as_str()) || rules % effort::by_level(12, 3, 1) != 0 {
                 continue;
             }
-            let Some(found) = search_without(lesson, rule, &link, RUNS) else {
+            let Some(found) = search_without(lesson, rule, &link, DEFAULT_RUNS) else {
                 missed.push(name);
                 continue;
             };
@@ -184,7 +186,8 @@ fn every_rule_that_is_listed_as_missed_is_still_missed() {
         let lesson = catalog().get(pattern).expect(name);
         let rules = without_each_rule(lesson);
         let is_missed = rules.iter().filter(|(rule, _)| rule.line == line).any(|(rule, link)| {
-            effort::level() == Effort::Quick || search_without(lesson, rule, link, RUNS).is_none()
+            effort::level() == Effort::Quick
+                || search_without(lesson, rule, link, DEFAULT_RUNS).is_none()
         });
         (!is_missed).then_some(*name)
     });

@@ -39,7 +39,7 @@ fn every_pattern_exports_its_chapter_with_a_question_and_without_markup() {
         let name = lesson.about().name;
         let storyboard = lesson.storyboard().expect(name);
         let chapter = &storyboard.chapters[1];
-        let document = document(&chapter.link(name).address());
+        let document = document(&chapter.link(name).to_url_safe());
         let ids: Vec<_> = parts(&document).iter().filter_map(|it| it["id"].as_str()).collect();
         assert_eq!(ids, chapter.parts.iter().map(|part| part.id).collect::<Vec<_>>(), "{name}");
         assert!(parts(&document).iter().any(|part| right_answer(part).is_some()), "{name}");

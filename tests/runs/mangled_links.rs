@@ -8,7 +8,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::DigestMatch;
 use session::{Action, Route, Session};
-use sim::random::below;
+use sim::random::uniform_below;
 use std::collections::BTreeSet;
 use std::process::Command;
 use std::rc::Rc;
@@ -24,7 +24,7 @@ fn open(text: &str) -> Rc<Session> {
 
 /// Returns the URL of `link` with the digest of its run, as the page would copy it.
 fn shared(link: &str) -> String {
-    format!("https://example.org/lab/#{}", open(link).share().address())
+    format!("https://example.org/lab/#{}", open(link).share().to_url_safe())
 }
 
 fn complaints(session: &Session) -> Vec<String> {
@@ -36,18 +36,22 @@ fn every_form_of_a_shared_link_is_its_run() {
     let address = shared(SHARED);
     let original = open(&address);
     assert_eq!(
-        (original.cursor, original.shared, complaints(&original)),
-        (9, Some(DigestMatch::Yes), vec![])
+        (original.cursor, original.digest_match, complaints(&original)),
+        (9, Some(DigestMatch::Same), vec![])
     );
     for (name, form) in AROUND.iter().chain(WITHIN) {
         let text = form(&address);
         let session = open(&text);
         assert_eq!(session.trace.digest(), original.trace.digest(), "{name}: {text}");
-        assert_eq!(session.shared, Some(DigestMatch::Yes), "{name}: {text}");
+        assert_eq!(session.digest_match, Some(DigestMatch::Same), "{name}: {text}");
         assert_eq!((session.cursor, complaints(&session)), (9, vec![]), "{name}: {text}");
         // After the first change, the link is written in its canonical form.
         let next = session.update(&catalog(), Action::Go(3)).link.clone();
-        assert_eq!(Link { run: None, ..next }.address(), SHARED.replace("at=9", "at=3"), "{name}");
+        assert_eq!(
+            Link { run: None, ..next }.to_url_safe(),
+            SHARED.replace("at=9", "at=3"),
+            "{name}"
+        );
     }
 }
 
@@ -101,9 +105,9 @@ fn random_links_survive_mangling() {
             let base = random_link(lesson, Rules::MaybeOff, &mut rng);
             let trace = lesson.run_within(&base, 200);
             let link = with_random_interventions(lesson, &base, &trace, 6, &mut rng);
-            let link = Link { at: Some(below(&mut rng, 50).to_string()), ..link };
+            let link = Link { cursor_event: Some(uniform_below(&mut rng, 50).to_string()), ..link };
             let run = |link: &Link| -> Trace { lesson.run_within(link, 200) };
-            let address = format!("https://example.org/lab/#{}", link.address());
+            let address = format!("https://example.org/lab/#{}", link.to_url_safe());
             let (one, other) = (*pick(&mut rng, &within), *pick(&mut rng, &around));
             let text = other.1(&one.1(&address));
             let read = catalog().normalize(Link::parse(&text));
@@ -126,12 +130,12 @@ fn links_that_we_write_end_safely() {
         for seed in 0..if name == "quorum" { 150 } else { 5 } {
             let link = Link::parse(&format!("{name}?loss=5%&seed={seed}"));
             let session = open(&link.to_string());
-            for text in [session.share().to_string(), session.link.address()] {
+            for text in [session.share().to_string(), session.link.to_url_safe()] {
                 assert!(text.ends_with(|c: char| c.is_ascii_alphanumeric()), "{text}");
                 assert!(text.contains("loss=5%25&"), "{text}");
                 escaped += u32::from(text.ends_with("%5F") || text.ends_with("%2D"));
             }
-            assert_eq!(open(&session.share().to_string()).shared, Some(DigestMatch::Yes));
+            assert_eq!(open(&session.share().to_string()).digest_match, Some(DigestMatch::Same));
         }
     }
     assert!(escaped > 0, "no digest ended with a sign");
@@ -174,7 +178,7 @@ fn common_aliases_are_understood() {
         let (session, exact) = (open(text), open(canonical));
         assert_eq!(complaints(&session), Vec::<String>::new(), "{text}");
         assert_eq!(session.trace.digest(), exact.trace.digest(), "{text}");
-        let written = session.update(&catalog(), Action::Go(session.cursor)).link.address();
+        let written = session.update(&catalog(), Action::Go(session.cursor)).link.to_url_safe();
         assert_eq!(written, format!("/{canonical}"), "{text}");
     }
 }
@@ -250,7 +254,7 @@ fn free_text_is_never_reinterpreted() {
     {
         let write = format!("6ms.write.A.{word}");
         let link = Link { interventions: vec![write], ..Link::of("quorum") };
-        for text in [link.to_string(), link.address()] {
+        for text in [link.to_string(), link.to_url_safe()] {
             assert_eq!(Link::parse(&text), link, "{text}");
             let trace = open(&text).trace.clone();
             let is_shown = trace.records.iter().any(|record| record.text.contains(word));
@@ -264,14 +268,14 @@ fn free_text_is_never_reinterpreted() {
 fn a_digest_may_arrive_in_part() {
     let link = open("quorum?seed=7").share();
     let run = link.run.clone().expect("a shared link has one");
-    let match_of = |text: &str| open(&format!("quorum?seed=7&run={text}")).shared;
+    let match_of = |text: &str| open(&format!("quorum?seed=7&run={text}")).digest_match;
     for end in 0..run.len() {
         let enough = end >= run.find('-').expect("it has one") + 5;
-        let expected = if enough { DigestMatch::Yes } else { DigestMatch::Unreadable };
+        let expected = if enough { DigestMatch::Same } else { DigestMatch::Unreadable };
         assert_eq!(match_of(&run[..end]), Some(expected), "{}", &run[..end]);
     }
-    assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Yes));
-    assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Yes));
-    let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).shared;
+    assert_eq!(match_of(&format!("{run}Thanks")), Some(DigestMatch::Same));
+    assert_eq!(match_of(&run.to_uppercase()), Some(DigestMatch::Same));
+    let other = open(&format!("quorum?seed=8&run={}", &run[..run.len() - 9])).digest_match;
     assert!(matches!(other, Some(DigestMatch::Differs(..))), "{other:?}");
 }

@@ -27,7 +27,7 @@ fn measuring_agrees_with_recording() {
 #[test]
 fn a_run_in_a_series_equals_a_single_run() {
     for lesson in catalog().iter() {
-        let (name, measure) = (lesson.about().name, lesson.study().measure);
+        let (name, measure) = (lesson.about().name, lesson.study().many_runs_query);
         for query in [measure, "loss=5%&dup=5%&latency=exponential"] {
             let link = Link::parse(&format!("{name}?{query}"));
             let mut seeds = Vec::new();

@@ -20,7 +20,7 @@ fn memoized_search_matches_uncached_search() {
     let write = Command::Write("latex".to_string());
     let plain = Checker::new(quorum, vec![(NodeId(0), write), (NodeId(1), Command::Read)]);
     let checker = Checker { crashes: 1, restarts: 1, drops: 1, duplicates: 1, ..plain };
-    let checker = Checker { timeouts: 1, states_max: 20_000, ..checker };
+    let checker = Checker { max_timer_firings: 1, states_max: 20_000, ..checker };
     let uncached = Search::new(checker.clone(), &[]).finish();
     let memoized = checker.explore(&[]);
     assert!(memoized.states > 1_000, "{} states", memoized.states);
@@ -33,8 +33,8 @@ fn memoized_timed_search_matches_uncached_search() {
     let lease = lesson::<Lease>("lease?lease=600ms&deadline=400ms&retry=300ms&work=0");
     let checker = TimedChecker {
         tick: Span::ms(100),
-        longest: 1,
-        rates: vec![(NodeId(0), vec![900_000, 1_000_000])],
+        max_delay_ticks: 1,
+        clock_rates: vec![(NodeId(0), vec![900_000, 1_000_000])],
         crashes: 1,
         restarts: 1,
         drops: 1,

@@ -61,7 +61,7 @@ fn no_event_line_story_verdict_bar_or_chip_has_a_code() {
                 .chain(notes.map(|note| note.text.as_str()))
                 .chain(trace.parts.iter().map(|part| part.text.as_str()))
                 .chain(reasons)
-                .chain(trace.state_intervals.iter().map(|bar| bar.what.words.as_str()))
+                .chain(trace.state_intervals.iter().map(|bar| bar.state.words.as_str()))
                 .chain(chips.map(|(label, _)| label.as_str()))
                 .chain(trace.messages.iter().map(|message| trace.message_title(message)));
             for text in texts {

@@ -11,7 +11,7 @@ use testing::support::{stories, violated_guarantee};
 const EVENTS: u32 = 300;
 
 fn facts(record: &Record) -> Vec<&'static str> {
-    record.notes.iter().map(|note| note.fact).collect()
+    record.notes.iter().map(|note| note.fact_id).collect()
 }
 
 /// Returns the number of crashes that hit their step.

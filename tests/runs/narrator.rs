@@ -5,10 +5,10 @@ use export::json::{Document, transcript};
 use export::narrator;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, VerdictStatus};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, VerdictStatus};
 use session::{Action, Session};
 use sim::NodeId;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use test_catalog::{catalog, has_quotas, is_complete};
 
 const FAILOVER: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
@@ -21,7 +21,7 @@ fn open(link: &str) -> Session {
 
 /// Returns the text that the page shows at `event`, from every stop there.
 fn told_at(session: &Session, event: u32) -> String {
-    let stops = session.stops().into_iter().filter(|stop| stop.at == event);
+    let stops = session.stops().into_iter().filter(|stop| stop.event == event);
     stops
         .flat_map(|stop| stop.parts)
         .map(|part| format!("{}. {} ", part.title, part.text))
@@ -48,12 +48,12 @@ fn faults_against(trace: &Trace, message: &Message) -> [String; 4] {
 /// Returns the event of each crash, cut and drop, with the words of which its telling needs one.
 fn faults_of(trace: &Trace) -> Vec<(u32, &'static [&'static str])> {
     let fault_intervals = trace.fault_intervals.iter().filter_map(|it| match it.kind {
-        FaultIntervalKind::Down(_) => Some((it.from, &["crash"][..])),
-        FaultIntervalKind::Cut(_) => Some((it.from, &["cut", "split", "partition"][..])),
+        FaultIntervalKind::Down(_) => Some((it.start_event, &["crash"][..])),
+        FaultIntervalKind::Cut(_) => Some((it.start_event, &["cut", "split", "partition"][..])),
         _ => None,
     });
-    let drops = trace.messages.iter().filter_map(|it| match it.ending {
-        Ending::Lost(event, Loss::Dropped) => Some((event, &["lost", "loses"][..])),
+    let drops = trace.messages.iter().filter_map(|it| match it.outcome {
+        MessageOutcome::Lost(event, LossReason::Dropped) => Some((event, &["lost", "loses"][..])),
         _ => None,
     });
     fault_intervals.chain(drops).collect()
@@ -83,7 +83,7 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
         }
     }
     let ending = told_at(changed, trace.last());
-    for interval in trace.fault_intervals.iter().filter(|it| it.to.is_none()) {
+    for interval in trace.fault_intervals.iter().filter(|it| it.end_event.is_none()) {
         let is_told = match interval.kind {
             FaultIntervalKind::Down(node) => {
                 ending.contains(trace.name(node)) && ending.contains("still down")
@@ -101,13 +101,18 @@ fn omissions(start: &Session, changed: &Session) -> Option<Vec<String>> {
 /// A written story tells the reader's fault in one part, and its card shows if the fault lasts.
 fn omissions_of_written_story(changed: &Session, (event, words): (u32, &[&str])) -> Vec<String> {
     // A fault before the chapter's opening is told once the opening has introduced the nodes.
-    let opening = changed.stops()[0].at;
+    let opening = changed.stops()[0].event;
     let told = told_at(changed, event.max(opening)).to_lowercase();
     let mut omitted = Vec::new();
     if !words.iter().any(|word| told.contains(word)) {
         omitted.push(format!("{}: “{told}” lacks {words:?}", changed.link));
     }
-    if changed.trace.fault_intervals.iter().any(|it| it.from == event && it.to.is_none()) {
+    if changed
+        .trace
+        .fault_intervals
+        .iter()
+        .any(|it| it.start_event == event && it.end_event.is_none())
+    {
         let end = changed.update(&catalog(), Action::End);
         let card = end.what_if().unwrap();
         if card.headings[0].repaired.is_some() || !card.can_repair(&end) {
@@ -226,13 +231,13 @@ fn the_command_prints_the_parts_and_appends_them_to_the_json() {
 fn a_pattern_without_parts_is_told_by_its_flagged_notes_and_its_verdicts() {
     let mut trace = catalog().run(&Link::parse("quorum?r=1&w=1&seed=2")).unwrap();
     trace.parts.clear();
-    let parts: Vec<StoryPart> = narrator::outcomes(&trace);
+    let parts: Vec<StoryPart> = narrator::untold_outcome_parts(&trace);
     let (ending, notes) = parts.split_last().unwrap();
     let broken = trace.records.iter().position(|record| !record.breaks.is_empty()).unwrap();
     assert!(notes.iter().any(|part| part.at == Some(broken as u32)), "{notes:?}");
     let verdict = &trace.verdicts[trace.records[broken].breaks[0] as usize];
-    assert!(ending.text.contains(&trace.statements().headline(verdict)), "{ending:?}");
-    let faults = narrator::faults(&trace, &parts);
+    assert!(ending.text.contains(&trace.statements().violation_headline(verdict)), "{ending:?}");
+    let faults = narrator::untold_fault_parts(&trace, &parts);
     assert!(faults[0].text.starts_with("Clinic E crashes"), "{faults:?}");
 }
 
@@ -242,7 +247,7 @@ fn without_an_adaptive_story_a_changed_experiment_stops_where_a_guarantee_breaks
     for lesson in catalog().iter().filter(|it| !is_complete(it.about().name)) {
         for experiment in lesson.experiments() {
             // A repair without a fault changes only the link, which then has no declared stops.
-            let mut link = experiment.opening(lesson.about().name);
+            let mut link = experiment.opening_link(lesson.about().name);
             link.interventions.insert(0, "0.heal".to_string());
             let session = Session::open(&catalog(), link).unwrap();
             for verdict in session.trace.verdicts.iter().filter(|it| it.when == "always") {

@@ -6,7 +6,7 @@
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::{AnyLesson, Kind};
-use sim::random::below;
+use sim::random::uniform_below;
 use std::collections::BTreeMap;
 use testing::support::grammar::{disagreement, texts};
 use testing::support::nemesis::schedule;
@@ -38,11 +38,12 @@ fn extreme_counts(lesson: &dyn AnyLesson, number: u64) -> Link {
         _ => Link::of(lesson.about().name),
     };
     for param in params.iter() {
-        if matches!(param.kind, Kind::Number { decimals: 0, .. }) && below(&mut rng, 2) == 0 {
+        if matches!(param.kind, Kind::Number { decimals: 0, .. }) && uniform_below(&mut rng, 2) == 0
+        {
             let (least, most) = param.range_for(&params.resolve(&link.params).0);
             // Large maximums are slow to run and read like any other plural.
-            let count = most.min(least + [0, 1, 8][below(&mut rng, 3) as usize]);
-            link = link.with_param(param.name, Some(&param.text(param.of(count))));
+            let count = most.min(least + [0, 1, 8][uniform_below(&mut rng, 3) as usize]);
+            link = link.with_param(param.name, Some(&param.text(param.value_from_amount(count))));
         }
     }
     link

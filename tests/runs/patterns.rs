@@ -10,10 +10,10 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::limits::EVENTS_MAX;
 use lesson::run::trace::VerdictStatus;
-use lesson::{AnyLesson, Experiment, Kind, Shows, Value, Values};
+use lesson::{AnyLesson, Experiment, ExperimentPurpose, Kind, Value, Values};
 use measure::survey::Survey;
 use measure::variants::Variants;
-use sim::{End, Time};
+use sim::{RunEndReason, Time};
 use std::collections::BTreeSet;
 use test_catalog::{catalog, complete, is_complete};
 use testing::support::{
@@ -61,7 +61,12 @@ fn check(link: &Link, trace: &Trace, events_max: u32) {
     assert_eq!(trace.complaints, [], "{link}");
     assert_eq!(check_invariants(trace), Ok(()), "{link}");
     let full = trace.records.len() as u32 == events_max;
-    assert_eq!(trace.end == End::Events, full, "{link}: {:?}", trace.end);
+    assert_eq!(
+        trace.end_reason == RunEndReason::EventLimit,
+        full,
+        "{link}: {:?}",
+        trace.end_reason
+    );
 }
 
 /// With all rules on, the guarantees hold under any faults.
@@ -161,7 +166,7 @@ fn assert_same_until(link: &Link, at: Time, before: &Trace, after: &Trace) {
     for index in 0..ours {
         let (one, other) = (&before.records[index], &after.records[index]);
         let label = format!("{link}\nevent {index}, before {at}");
-        assert_eq!(one.chain, other.chain, "{label}");
+        assert_eq!(one.running_digest, other.running_digest, "{label}");
         assert_eq!(one.text, other.text, "{label}");
         assert_eq!(one.cause, other.cause, "{label}");
         assert_eq!(one.badge, other.badge, "{label}");
@@ -201,7 +206,8 @@ fn an_inapplicable_setting_does_not_change_the_run() {
         for number in 5_000..5_000 + effort::cases(DRAWS / 6) {
             let mut rng = seeded_rng(0x1d1e, number);
             let values = params.draw(&mut rng);
-            let plain = Link { params: params.differing(&values), ..Link::of(lesson.about().name) };
+            let plain =
+                Link { params: params.non_default_pairs(&values), ..Link::of(lesson.about().name) };
             let mut typed = plain.clone();
             for param in params.iter() {
                 let value = param.draw(&mut rng, &values);
@@ -234,7 +240,7 @@ fn links_round_trip_through_text() {
             let prefix = lesson.run_within(&base, 200);
             let mut link =
                 with_random_interventions(lesson, &base, &prefix, INTERVENTIONS, &mut rng);
-            link.at = (number % 2 == 0).then(|| number.to_string());
+            link.cursor_event = (number % 2 == 0).then(|| number.to_string());
             link.select = (number % 3 == 0).then(|| format!("event.{number}"));
             link.run = (number % 5 == 0).then(|| "3-aZ_-09".to_string());
             link
@@ -256,20 +262,23 @@ fn experiments_run_and_cover_every_claim() {
         for link in stories(lesson) {
             check(&link, &lesson.run(&link), EVENTS_MAX);
         }
-        let claim = |experiment: &Experiment| match experiment.shows {
-            Shows::Claim(claim) => Some(claim),
-            Shows::Mistake => None,
+        let claim = |experiment: &Experiment| match experiment.purpose {
+            ExperimentPurpose::Claim(claim) => Some(claim),
+            ExperimentPurpose::Mistake => None,
         };
         let shown: BTreeSet<u8> = experiments.iter().filter_map(claim).collect();
         for trade_off in about.trade_offs {
-            let cited = format!("{}: “{}” cites {}", about.name, trade_off.text, trade_off.claim);
-            assert!(shown.contains(&trade_off.claim), "{cited}");
+            let cited =
+                format!("{}: “{}” cites {}", about.name, trade_off.text, trade_off.claim_number);
+            assert!(shown.contains(&trade_off.claim_number), "{cited}");
         }
         let last = shown.iter().max().copied().unwrap_or(0);
         let missing: Vec<u8> = (1..=last).filter(|claim| !shown.contains(claim)).collect();
         assert!(missing.is_empty(), "{}: {missing:?} are claims without an experiment", about.name);
-        let mistakes =
-            experiments.iter().filter(|experiment| experiment.shows == Shows::Mistake).count();
+        let mistakes = experiments
+            .iter()
+            .filter(|experiment| experiment.purpose == ExperimentPurpose::Mistake)
+            .count();
         assert!(mistakes >= 2 || !is_complete(about.name), "{}: {mistakes} mistakes", about.name);
         let titles: BTreeSet<&str> =
             experiments.iter().map(|experiment| experiment.title).collect();
@@ -284,16 +293,17 @@ fn experiments_run_and_cover_every_claim() {
 fn suggested_comparisons_and_measurements_are_valid() {
     for lesson in catalog().iter() {
         let (study, name) = (lesson.study(), lesson.about().name);
-        if let Some(bare) = Survey::bare(&Link::of(name), study.measure) {
+        if let Some(bare) = Survey::workload_link(&Link::of(name), study.many_runs_query) {
             check(&bare, &lesson.run(&bare), EVENTS_MAX);
         }
-        assert!(study.measure.is_empty() || study.measure.contains('='), "{name}");
-        if study.compare.is_none() && !is_complete(name) {
+        assert!(study.many_runs_query.is_empty() || study.many_runs_query.contains('='), "{name}");
+        if study.compared_setting.is_none() && !is_complete(name) {
             continue;
         }
         let params = lesson.params();
-        let first = Variants::first(&params, &params.resolve(&[]).0, study.compare)
-            .expect("something to compare");
+        let first =
+            Variants::default_param(&params, &params.resolve(&[]).0, study.compared_setting)
+                .expect("something to compare");
         let mut variants = Variants::new(lesson, &Link::of(name), first)
             .unwrap_or_else(|| panic!("{name} has no choice of {first}"));
         while variants.advance(lesson) {}
@@ -309,7 +319,7 @@ fn parameters_are_read_back_from_their_text() {
         let params = lesson.params();
         for number in 0..effort::cases(200) {
             let values = params.draw(&mut seeded_rng(0xface, number));
-            let (read, complaints) = params.resolve(&params.differing(&values));
+            let (read, complaints) = params.resolve(&params.non_default_pairs(&values));
             assert_eq!((read, complaints), (values.clone(), Vec::new()));
             for param in params.iter() {
                 let round_trip = |value| param.parse(&param.text(value), &values);
@@ -323,15 +333,16 @@ fn parameters_are_read_back_from_their_text() {
                             assert!(!about.is_empty(), "{label}: {word} means something");
                         }
                     }
-                    Kind::Several(words) => {
-                        let all = Value::Several((1 << words.len()) - 1);
+                    Kind::Subset(words) => {
+                        let all = Value::Subset((1 << words.len()) - 1);
                         assert_eq!(round_trip(all), Ok(all), "{label}");
                         assert!(param.parse("nothing~such", &values).is_err(), "{label}");
                     }
                     Kind::Number { .. } | Kind::Span => {
                         let (least, most) = param.range_for(&values);
                         assert!(least <= most, "{label}: {least} > {most}");
-                        for bound in [param.of(least), param.of(most)] {
+                        for bound in [param.value_from_amount(least), param.value_from_amount(most)]
+                        {
                             assert_eq!(round_trip(bound), Ok(bound), "{label}");
                         }
                         for beyond in [least.checked_sub(1), most.checked_add(1)] {
@@ -340,7 +351,7 @@ fn parameters_are_read_back_from_their_text() {
                             };
                             // For a parameter that can be off, 0 means off.
                             let is_off = param.can_be_off && beyond == 0;
-                            let read = round_trip(param.of(beyond));
+                            let read = round_trip(param.value_from_amount(beyond));
                             let is_right =
                                 if is_off { read == Ok(Value::Off) } else { read.is_err() };
                             assert!(is_right, "{label}: {beyond} is read as {read:?}");

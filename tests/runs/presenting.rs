@@ -19,7 +19,7 @@ fn presented(link: Link) -> Session {
 }
 
 fn acted(slide: &Session, intervention: &str) -> Session {
-    after(slide, Action::Open(Box::new(slide.branch(slide.intervention_time(), intervention))))
+    after(slide, Action::Open(Box::new(slide.branch_link(slide.intervention_time(), intervention))))
 }
 
 /// Lets a minute pass on the clock.
@@ -43,20 +43,20 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
         let chapters = lesson.storyboard().expect("a scene").chapters;
         let mut later = 0;
         for chapter in chapters {
-            let placed = chapter.parts.iter().filter(|part| part.has_place()).count();
+            let placed = chapter.parts.iter().filter(|part| part.is_in_chapter_run()).count();
             let slide = presented(chapter.part_link(lesson.about().name, placed / 2));
             for intervention in interventions(&slide) {
                 let branch = acted(&slide, &intervention);
                 let (stop, start) = (waited(&branch), slide.intervention_time());
                 let link = stop.share();
                 assert!(!stop.playing, "{link}");
-                let has_news = stop.news().is_some() || !stop.feed(1)[0].outcomes.is_empty();
+                let has_news = stop.pause_summary().is_some() || !stop.feed(1)[0].lines.is_empty();
                 assert!(has_news || stop.intervention_time() == start, "{link}");
                 later += usize::from(stop.intervention_time() > start);
                 let opened = Session::open(&catalog(), link.clone()).expect("a pattern");
                 assert_eq!(
-                    (opened.intervention_time(), opened.news()),
-                    (stop.intervention_time(), stop.news())
+                    (opened.intervention_time(), opened.pause_summary()),
+                    (stop.intervention_time(), stop.pause_summary())
                 );
 
                 let running = after(&stop, Action::NextPart);
@@ -100,7 +100,7 @@ fn an_action_on_a_slide_stops_at_its_consequence_and_a_clicker_leads_on_and_back
 fn the_clock_runs_past_a_consequence_only_after_play_or_outside_a_presentation() {
     let slide = presented(Link::parse("lease?at=7"));
     let stop = waited(&acted(&slide, "crash.L"));
-    assert_eq!(stop.news().as_deref(), Some("Node A stopped using the lease."));
+    assert_eq!(stop.pause_summary().as_deref(), Some("Node A stopped using the lease."));
     let played = waited(&after(&stop, Action::TogglePlay));
     assert!(played.playing && played.runs_freely());
     for action in
@@ -121,7 +121,7 @@ fn a_clicker_passes_the_steps_of_the_protocol_that_the_feed_does_not_tell() {
     assert!(skipped.filter(|at| !next.trace.record(*at).notes.is_empty()).count() > 1);
     assert_ne!(told(&next), told(&first));
     let last = (0..4).fold(next, |session, _| after(&session, Action::Part(1)));
-    assert_eq!(last.news().as_deref(), Some("There is no further consequence so far."));
+    assert_eq!(last.pause_summary().as_deref(), Some("There is no further consequence so far."));
 }
 
 #[test]
@@ -138,9 +138,9 @@ fn news_that_would_come_anyway_is_no_consequence() {
 
 #[test]
 fn a_page_of_the_diagram_holds_the_cursor_and_all_of_a_short_run() {
-    assert_eq!(fit::page(3, 30, 20), (0, 30));
+    assert_eq!(fit::page_around_cursor(3, 30, 20), (0, 30));
     for cursor in 0..=200 {
-        let (first, last) = fit::page(cursor, 200, 20);
+        let (first, last) = fit::page_around_cursor(cursor, 200, 20);
         assert!(first <= cursor && cursor <= last && last - first <= 20, "{cursor}");
     }
 }
@@ -149,9 +149,11 @@ fn a_page_of_the_diagram_holds_the_cursor_and_all_of_a_short_run() {
 fn a_late_event_piles_up_the_others_but_not_in_their_own_window() {
     let link = "version-vector?skip=all&do=10ms.crash.A~20ms.crash.B~30ms.crash.C~9s.restart.A";
     let trace = catalog().run(&Link::parse(link)).expect("a pattern");
-    assert!(fit::is_piled(&trace, (0.0, 1.0), trace.last(), 900.0));
-    for window in [fit::around, fit::growing].map(|fit| fit(&trace, Axis::Time, (0, 3))) {
+    assert!(fit::are_events_squeezed(&trace, (0.0, 1.0), trace.last(), 900.0));
+    for window in
+        [fit::window_around, fit::growing_window].map(|fit| fit(&trace, Axis::Time, (0, 3)))
+    {
         assert_eq!(fit::events_in(&trace, Axis::Time, window, trace.last()), Some((0, 3)));
-        assert!(!fit::is_piled(&trace, window, trace.last(), 900.0));
+        assert!(!fit::are_events_squeezed(&trace, window, trace.last(), 900.0));
     }
 }

@@ -4,7 +4,7 @@ use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
 use patternscope::patterns::catalog;
 use session::Session;
-use session::rehearsal::{Rehearsal, Step};
+use session::rehearsal::{SettingsWarmUp, WarmUpStep};
 use std::rc::Rc;
 use test_catalog::chunks::with_only;
 
@@ -14,22 +14,23 @@ fn open(link: Link) -> Rc<Session> {
 
 /// Returns the rehearsed sessions, and the number of steps.
 fn rehearse(session: &Rc<Session>, has_time: fn() -> bool) -> (Vec<Rc<Session>>, usize) {
-    let mut rehearsal = Rehearsal::new(session.clone(), catalog(), Session::update_keeping_chapter);
+    let mut rehearsal =
+        SettingsWarmUp::new(session.clone(), catalog(), Session::update_keeping_chapter);
     let mut changed = Vec::new();
     let mut steps = 0;
     loop {
         steps += 1;
         match rehearsal.step(has_time) {
-            Step::Working => {}
-            Step::Changed(session) => changed.push(session),
-            Step::Done => return (changed, steps),
+            WarmUpStep::Working => {}
+            WarmUpStep::Changed(session) => changed.push(session),
+            WarmUpStep::Done => return (changed, steps),
         }
     }
 }
 
 /// Names the change that led to `session`, as in `r=2`.
 fn change_of(session: &Session) -> String {
-    let change = session.change().expect("a changed setting");
+    let change = session.settings_change().expect("a changed setting");
     format!("{}={}", change.settings[0].name, change.settings[0].to)
 }
 
@@ -76,7 +77,7 @@ fn every_chapter_with_settings_is_rehearsed_with_the_prefetched_chunks() {
         for chapter in lesson.storyboard().expect("a story").chapters {
             let session = open(chapter.link(name));
             let (changed, _) = with_only(chunks.clone(), || rehearse(&session, || true));
-            let mut applying = session.declared.params.applying(&session.declared.values);
+            let mut applying = session.declared.params.applicable(&session.declared.values);
             let shown = session.key_settings();
             let has_settings = applying.any(|param| shown.iter().any(|it| it.0 == param.name));
             assert_eq!(!changed.is_empty(), has_settings, "{}", session.link);

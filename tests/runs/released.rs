@@ -153,7 +153,7 @@ impl Pin {
             events: trace.last() + 1,
             end_us: trace.record(trace.last()).time.0,
             kinds: counts(trace.records.iter().map(|record| kind_word(record.kind))),
-            facts: counts(notes.map(|note| note.fact).filter(|fact| !fact.is_empty())),
+            facts: counts(notes.map(|note| note.fact_id).filter(|fact| !fact.is_empty())),
             verdicts: verdicts.collect(),
         }
     }
@@ -252,9 +252,9 @@ fn check(pin: &Pin, trace: &Trace, corrected: &[(&str, &str)]) -> Result<(), Vio
         (false, false) => Err(Violation::Changed(differences)),
         (true, true) => Err(Violation::NoLongerDiffers),
         (true, false) => match compare(&pin.digest, trace) {
-            DigestMatch::Earlier(events) if events == pin.events => Ok(()),
+            DigestMatch::FromEarlierRelease(events) if events == pin.events => Ok(()),
             // All pinned events are unchanged: the fix only changed a verdict or extended the run.
-            DigestMatch::Yes => Ok(()),
+            DigestMatch::Same => Ok(()),
             other => Err(Violation::NotReportedAsEarlier(other)),
         },
     }
@@ -273,10 +273,10 @@ fn a_released_link_opens_the_run_that_was_shared() {
         for (first, _) in first_release().filter(|(_, released)| *released == link) {
             let events = events_of(first);
             match compare(first, &trace) {
-                DigestMatch::Yes => same += 1,
+                DigestMatch::Same => same += 1,
                 // The first release's digests included captions, and many captions have since been
                 // reworded.
-                DigestMatch::Earlier(then)
+                DigestMatch::FromEarlierRelease(then)
                     if Some(then) == events && (then <= pin.events || may_be_shorter) => {}
                 other => wrong.push(format!("{link}: its digest of e1bfe16 gives {other:?}")),
             }
@@ -312,7 +312,7 @@ fn a_run_that_only_goes_on_longer_is_a_change() {
     let (catalog, trace) = (catalog(), run(SAMPLE));
     let lesson = catalog.get("quorum").expect("a pattern of the catalog");
     let pin = Pin::of(SAMPLE, &lesson.run_within(&Link::parse(SAMPLE), trace.last() / 2));
-    assert_eq!(compare(&pin.digest, &trace), DigestMatch::Yes);
+    assert_eq!(compare(&pin.digest, &trace), DigestMatch::Same);
     assert!(matches!(check(&pin, &trace, &[]), Err(Violation::Changed(_))));
     assert_eq!(check(&pin, &trace, SAMPLE_LISTED), Ok(()));
 }

@@ -8,7 +8,7 @@ use lesson::link::Link;
 use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX, limits_within};
 use lesson::story::{Cue, Moment};
 use lesson::{AnyLesson, Lesson, intervention};
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::search::hash;
 use sim::simulation::{Priority, Simulation};
 
@@ -47,7 +47,7 @@ fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     let mut live_hashes = Vec::new();
     run_live::<L>(link, events, |state_hash| {
         live_hashes.push(state_hash);
-        let replayed = trace.stage().digest(step);
+        let replayed = trace.state_queries().digest(step);
         let same = step <= trace.last() && replayed == state_hash;
         step += 1;
         if same {
@@ -61,7 +61,7 @@ fn replays<L: Lesson>(link: &Link, events: u32) -> Result<(), String> {
     for at in effort::sample(effort::by_level(100, 400, 400), 0..live_hashes.len()) {
         let target = at * 5 % live_hashes.len();
         for at in [target, at / 2, target.saturating_sub(1)] {
-            if trace.stage().digest(at as u32) != live_hashes[at] {
+            if trace.state_queries().digest(at as u32) != live_hashes[at] {
                 return Err(format!("{link}: event {at} is another one when it is jumped to"));
             }
         }
@@ -88,7 +88,7 @@ fn run_live<L: Lesson>(
     let seed = values.number("seed").unsigned_abs();
     let mut simulation =
         Simulation::new(&lesson, network, seed, limits_within(lesson.settle(), events));
-    simulation.run_until_stuck();
+    simulation.enable_lookahead();
     let mut waiting = plan(&lesson, link, &mut simulation);
     while let Ok(step) = simulation.step() {
         let moment = Moment {
@@ -99,11 +99,16 @@ fn run_live<L: Lesson>(
         };
         let mut due = Vec::new();
         waiting.retain(|cue| {
-            due.extend(cue.due(&moment));
-            cue.due(&moment).is_none()
+            due.extend(cue.triggered_by(&moment));
+            cue.triggered_by(&moment).is_none()
         });
         for (intervention, wait) in due {
-            simulation.post((step.time.after(wait), Priority::Script), intervention, 0, None);
+            simulation.schedule_intervention(
+                (step.time.after(wait), Priority::Script),
+                intervention,
+                0,
+                None,
+            );
         }
         visit(hash(simulation.world()))?;
     }
@@ -116,14 +121,16 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
     for text in link.interventions.iter().take(INTERVENTIONS_MAX) {
         let (time, intervention) =
             intervention::parse(lesson, &cast, text).expect("only good interventions are drawn");
-        simulation.post((time, Priority::Person), intervention, 0, None);
+        simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
     }
     let mut waiting = Vec::new();
-    let skipped = |line: usize| link.skips.iter().any(|s| s == "all" || *s == line.to_string());
+    let skipped = |line: usize| {
+        link.skipped_script_lines.iter().any(|s| s == "all" || *s == line.to_string())
+    };
     for (_, cue) in (1..).zip(lesson.script()).filter(|(line, _)| !skipped(*line)) {
         match cue {
             Cue::At(time, intervention) => {
-                simulation.post((time, Priority::Script), intervention, 0, None)
+                simulation.schedule_intervention((time, Priority::Script), intervention, 0, None)
             }
             cue => waiting.push(cue),
         }
@@ -133,14 +140,14 @@ fn plan<L: Lesson>(lesson: &L, link: &Link, simulation: &mut Simulation<'_, L>) 
 
 /// Returns a link with random settings and random faults of every kind.
 fn random_link(lesson: &dyn AnyLesson, number: u64) -> Link {
-    let mut rng = Random::stream(0x4e91, Tag::Test, [number, 0, 0]);
+    let mut rng = Random::stream(0x4e91, StreamPurpose::Test, [number, 0, 0]);
     let params = lesson.params();
     let values = params.draw(&mut rng);
     let name = lesson.about().name;
-    let mut link = Link { params: params.differing(&values), ..Link::of(name) };
+    let mut link = Link { params: params.non_default_pairs(&values), ..Link::of(name) };
     let trace = lesson.run_within(&link, event_limit(number).min(EVENTS));
-    for number in 0..below(&mut rng, 20) {
-        let mut pick = |count: usize| below(&mut rng, count as u64) as usize;
+    for number in 0..uniform_below(&mut rng, 20) {
+        let mut pick = |count: usize| uniform_below(&mut rng, count as u64) as usize;
         let time = trace.records[pick(trace.records.len())].time.0 + 1;
         let (a, b) = (&trace.cast[pick(trace.cast.len())], &trace.cast[pick(trace.cast.len())]);
         let (a, b, k) = (&a.code, &b.code, pick(6) + 1);

@@ -5,10 +5,10 @@
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare, digest, for_link};
-use lesson::run::trace::{Ending, Verdict, VerdictStatus};
+use lesson::run::trace::{MessageOutcome, Verdict, VerdictStatus};
 use lesson::{AnyLesson, Group, Kind};
-use sim::End;
-use sim::random::below;
+use sim::RunEndReason;
+use sim::random::uniform_below;
 use test_catalog::catalog;
 use testing::support::nemesis::settings;
 use testing::support::{
@@ -46,13 +46,13 @@ fn random_run(lesson: &dyn AnyLesson, number: u64) -> Link {
     let base = settings(lesson, rules, rng).with_param("loss", Some(loss));
     let sample = lesson.run_within(&base, EVENTS / 5);
     let mut link = with_random_interventions(lesson, &base, &sample, 4, rng);
-    if !sample.messages.is_empty() && below(rng, 2) == 0 {
+    if !sample.messages.is_empty() && uniform_below(rng, 2) == 0 {
         let name = pick(rng, &sample.messages).name;
         let [from, to] = [name.from, name.to].map(|id| &sample.cast[id.index()].code);
         link.interventions.push(format!(
             "0.delay.{from}-{to}.{}.{}s",
             name.ordinal,
-            1 + below(rng, 9)
+            1 + uniform_below(rng, 9)
         ));
     }
     link
@@ -65,7 +65,9 @@ fn waiting_longer_repairs_no_guarantee() {
         for number in 0..effort::cases(300) {
             let link = random_run(lesson, number);
             let trace = lesson.run_within(&link, EVENTS);
-            if trace.end == End::Settled && trace.verdicts.iter().any(is_broken_at_end) {
+            if trace.end_reason == RunEndReason::Settled
+                && trace.verdicts.iter().any(is_broken_at_end)
+            {
                 compared += 1;
                 repaired.extend(repaired_by_waiting(lesson, &link, &trace));
             }
@@ -98,7 +100,7 @@ fn default_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
     let default = link(lesson, "");
     let params = lesson.params();
     let mut links = Vec::new();
-    for param in params.applying(&params.resolve(&[]).0) {
+    for param in params.applicable(&params.resolve(&[]).0) {
         if let Kind::Choice(options) = param.kind
             && param.group != Group::Mistake
             // A survey's workload has thousands of events by design.
@@ -123,8 +125,12 @@ fn no_default_run_reaches_a_limit_because_one_node_stays_down() {
                 for time in [0, end_us(&trace) / 4] {
                     let mut link = base.clone();
                     link.interventions.push(format!("{time}us.{verb}.{}", node.code));
-                    if matches!(lesson.measure(&link).end, End::Events | End::Messages | End::Time)
-                    {
+                    if matches!(
+                        lesson.measure(&link).end,
+                        RunEndReason::EventLimit
+                            | RunEndReason::MessageLimit
+                            | RunEndReason::TimeLimit
+                    ) {
                         endless.push(link.to_string());
                     }
                 }
@@ -140,12 +146,12 @@ fn a_write_to_a_store_that_never_answers_ends_the_run_and_is_told() {
         [("crash.S", false), ("pause.S", false), ("cut.A-S", false), ("cut.S-A", true)]
     {
         let trace = run(&format!("lease?skip=all&do=500ms.{fault}~1s.update.A.95"));
-        assert_eq!(trace.end, End::Settled, "{fault}");
+        assert_eq!(trace.end_reason, RunEndReason::Settled, "{fault}");
         assert!(end_us(&trace) < 10_000_000, "{fault}");
         let ending = &trace.parts.iter().rfind(|it| it.at.is_some()).unwrap().text;
         assert_eq!(ending.contains("$95 at Node A never took effect"), !is_stored, "{ending}");
     }
-    assert_eq!(run("lease?do=500ms.crash.S").end, End::Settled);
+    assert_eq!(run("lease?do=500ms.crash.S").end_reason, RunEndReason::Settled);
 }
 
 #[test]
@@ -158,18 +164,18 @@ fn a_blocked_write_is_stored_once_the_store_is_back() {
 fn a_shared_run_that_retried_without_end_is_reported_as_earlier() {
     let shared = "f20000-f8eSZlg6hYkpmLVCRrvAqAtbw1FRjYD3kIfSWC8PhVrg2lKclb0U0YnHFhIYry8YE0sX";
     let trace = run("lease?do=500ms.crash.S");
-    assert_eq!(compare(shared, &trace), DigestMatch::Earlier(20_000));
-    assert_eq!(compare(&for_link(&trace), &trace), DigestMatch::Yes);
+    assert_eq!(compare(shared, &trace), DigestMatch::FromEarlierRelease(20_000));
+    assert_eq!(compare(&for_link(&trace), &trace), DigestMatch::Same);
 }
 
 #[test]
 fn a_marked_digest_is_not_excused_by_a_correction_that_its_release_had() {
     let trace = run("lease?do=500ms.crash.S");
     let longer = digest(&run("lease?do=500ms.crash.S~100s.restart.S"));
-    assert!(matches!(compare(&longer, &trace), DigestMatch::Earlier(_)));
+    assert!(matches!(compare(&longer, &trace), DigestMatch::FromEarlierRelease(_)));
     for mark in ["e", "g"] {
         assert!(matches!(compare(&format!("{mark}{longer}"), &trace), DigestMatch::Differs(..)));
-        assert_eq!(compare(&format!("{mark}{}", digest(&trace)), &trace), DigestMatch::Yes);
+        assert_eq!(compare(&format!("{mark}{}", digest(&trace)), &trace), DigestMatch::Same);
     }
 }
 
@@ -184,7 +190,7 @@ fn stalled_run(lesson: &dyn AnyLesson, number: u64) -> Link {
         let [from, to] =
             [message.name.from, message.name.to].map(|id| &sample.cast[id.index()].code);
         let hold = format!("0.hold.{from}-{to}.{}", message.name.ordinal);
-        let pause = format!("{}us.pause.{to}", message.sent.0);
+        let pause = format!("{}us.pause.{to}", message.sent_at.0);
         link.interventions.push(pick(rng, &[hold, pause]).clone());
     }
     link
@@ -198,7 +204,7 @@ fn a_run_whose_last_messages_never_arrive_is_judged_and_breaks_no_promise() {
         for number in 0..effort::cases(60) {
             let link = stalled_run(lesson, number);
             let trace = lesson.run_within(&link, EVENTS / 3);
-            if trace.end == End::Waiting {
+            if trace.end_reason == RunEndReason::MessagesHeld {
                 stalled += 1;
                 assert!(trace.verdicts.iter().all(|it| it.status != unfinished), "{link}");
                 assert_eq!(violated_guarantee(&trace), None, "{link}");
@@ -242,7 +248,10 @@ fn a_run_outlasts_a_delayed_message_in_every_pattern() {
             link.interventions.push(format!("0.delay.{from}-{to}.{}.{delay_us}us", name.ordinal));
             let delayed = lesson.run(&link);
             let message = delayed.messages.iter().find(|it| it.name == name).expect("it was sent");
-            assert!(matches!(message.ending, Ending::Arrived(_) | Ending::Lost(..)), "{link}");
+            assert!(
+                matches!(message.outcome, MessageOutcome::Arrived(_) | MessageOutcome::Lost(..)),
+                "{link}"
+            );
         }
     }
 }
@@ -250,6 +259,6 @@ fn a_run_outlasts_a_delayed_message_in_every_pattern() {
 #[test]
 fn a_delay_that_does_not_fit_in_a_run_counts_as_holding_the_message() {
     let delayed = run("raft?do=0.delay.A-B.9.3600s");
-    assert_eq!(delayed.end, End::Settled);
+    assert_eq!(delayed.end_reason, RunEndReason::Settled);
     assert_eq!(end_us(&delayed), end_us(&run("raft?do=0.hold.A-B.9")));
 }

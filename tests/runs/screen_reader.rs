@@ -43,7 +43,8 @@ fn every_picture_names_partitions_and_stopped_nodes() {
         if is_complete(pattern) {
             sessions.push(open(&format!("{pattern}?live=on&{faults}&at=2ms")));
         }
-        let [first, last] = [0, cast.len() as u16 - 1].map(|id| recorded.trace.machine(NodeId(id)));
+        let [first, last] =
+            [0, cast.len() as u16 - 1].map(|id| recorded.trace.machine_name(NodeId(id)));
         for session in sessions {
             for text in [summary(&session), ring(&session)] {
                 assert_says(&text, &format!("The network is split: {first} cannot reach"));
@@ -110,7 +111,7 @@ impl Listener {
 
     /// Returns the announcements of the next `seconds` on the screen, each with its second.
     fn listen(&mut self, seconds: usize) -> Vec<(usize, String)> {
-        let step = self.session.trace.live().expect("a live run").setup.screen_ms(1_000);
+        let step = self.session.trace.live().expect("a live run").setup.span_of_screen_ms(1_000);
         self.session.playing = true;
         let advance = |second| {
             let time = self.session.intervention_time().after(step);

@@ -1,7 +1,7 @@
 //! Tests the parts of a shared address that only the page reads: the open tab and the latest
 //! change.
 
-use lesson::link::{Link, TAB, WAS};
+use lesson::link::{Link, PREVIOUS_SETTINGS_PARAM, TAB_PARAM};
 use lesson::{Kind, Value};
 use session::{Action, Session, SharedView};
 use test_catalog::catalog;
@@ -21,8 +21,10 @@ fn assert_shares_its_change(session: &Session) {
     let address = format!("https://lab.example/#{}", view.address(&session.share()));
     let (text, read) = SharedView::split(&address);
     assert_eq!((Link::parse(&text), &read), (session.share(), &view), "{address}");
-    let opened = open(&text).with_earlier_settings(&read.was.expect("a change")).expect(&address);
-    let [before, after] = [session, &opened].map(|it| it.change().expect("a change"));
+    let opened = open(&text)
+        .with_earlier_settings(&read.earlier_settings.expect("a change"))
+        .expect(&address);
+    let [before, after] = [session, &opened].map(|it| it.settings_change().expect("a change"));
     assert_eq!((before.settings, before.moved), (after.settings, after.moved), "{address}");
     assert_eq!((opened.cursor, opened.complaints().count()), (session.cursor, 0), "{address}");
     assert_eq!(opened.scores_before(), session.scores_before(), "{address}");
@@ -42,7 +44,7 @@ fn the_change_of_every_main_setting_is_shared() {
             };
             let mut others = texts.iter().map(|text| changed(&story, name, text));
             if let Some(session) =
-                others.find(|it| it.change().is_some_and(|it| !it.settings.is_empty()))
+                others.find(|it| it.settings_change().is_some_and(|it| !it.settings.is_empty()))
             {
                 assert_shares_its_change(&session);
                 count += 1;
@@ -78,7 +80,11 @@ fn other_programs_open_a_shared_address_as_the_same_run() {
 fn no_setting_has_the_name_of_a_part_of_the_view() {
     for listed in catalog().listed() {
         let params = catalog().get(listed.about.name).expect("a pattern").params();
-        assert!(params.get(TAB).or(params.get(WAS)).is_none(), "{}", listed.about.name);
+        assert!(
+            params.get(TAB_PARAM).or(params.get(PREVIOUS_SETTINGS_PARAM)).is_none(),
+            "{}",
+            listed.about.name
+        );
     }
 }
 
@@ -93,7 +99,8 @@ fn an_impossible_change_is_ignored() {
 
 #[test]
 fn the_view_is_found_anywhere_in_a_damaged_address() {
-    let view = SharedView { tab: Some("state".to_string()), was: Some("w:3".to_string()) };
+    let view =
+        SharedView { tab: Some("state".to_string()), earlier_settings: Some("w:3".to_string()) };
     for address in [
         "#/quorum?tab=state&w=5&was=w:3&at=4",
         "#/quorum?w=5&amp;at=4&amp;was=w%3A3&amp;tab=state.",

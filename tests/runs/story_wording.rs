@@ -69,8 +69,9 @@ fn a_story_says_what_its_run_shows() {
 #[test]
 fn the_last_request_is_told_although_it_ends_like_an_earlier_one() {
     let session = open(&format!("quorum?r=5&{FAILED_WRITE}"));
-    let has_answer =
-        |event: &u32| session.trace.record(*event).notes.iter().any(|note| note.fact == "answered");
+    let has_answer = |event: &u32| {
+        session.trace.record(*event).notes.iter().any(|note| note.fact_id == "answered")
+    };
     let second_answer = (0..=session.trace.last()).rfind(has_answer);
     let part = session.trace.parts.iter().find(|part| part.at == second_answer).unwrap();
     assert!(part.text.contains("penicillin"), "{part:?}");
@@ -94,7 +95,7 @@ fn the_questions_of_an_adaptive_story_are_explained_in_words_of_their_own() {
     for lesson in catalog().iter() {
         let name = lesson.about().name;
         let chapters = lesson.storyboard().unwrap().chapters.iter().map(|it| it.link(name));
-        let experiments = lesson.experiments().iter().map(|it| it.opening(name));
+        let experiments = lesson.experiments().iter().map(|it| it.opening_link(name));
         let mut asked = 0;
         for link in chapters.chain(experiments.step_by(effort::by_level(4, 2, 1))) {
             let trace = lesson.run(&link);

@@ -12,9 +12,9 @@ fn every_sweep_can_be_measured() {
         let claims: BTreeSet<u8> = lesson
             .experiments()
             .iter()
-            .filter_map(|experiment| match experiment.shows {
-                lesson::Shows::Claim(claim) => Some(claim),
-                lesson::Shows::Mistake => None,
+            .filter_map(|experiment| match experiment.purpose {
+                lesson::ExperimentPurpose::Claim(claim) => Some(claim),
+                lesson::ExperimentPurpose::Mistake => None,
             })
             .collect();
         let mut names = BTreeSet::new();
@@ -22,11 +22,15 @@ fn every_sweep_can_be_measured() {
         for sweep in lesson.sweeps() {
             let context = format!("{name}: {}", sweep.name);
             assert!(names.insert(sweep.name), "{context}: two of this name");
-            assert!(claims.contains(&sweep.claim), "{context}: there is no claim {}", sweep.claim);
+            assert!(
+                claims.contains(&sweep.claim_number),
+                "{context}: there is no claim {}",
+                sweep.claim_number
+            );
             assert!(sweep.title.len() > 10 && sweep.watch.ends_with('.'), "{context}");
-            let settings = sweep.settings();
+            let settings = sweep.series();
             assert!((2..=Sweep::VALUES_MAX).contains(&sweep.values.len()), "{context}");
-            assert!(settings.len() <= Sweep::LINES_MAX, "{context}");
+            assert!(settings.len() <= Sweep::SERIES_MAX, "{context}");
             assert!((1..=Sweep::PLOTS_MAX).contains(&sweep.plots.len()), "{context}");
             let runs = sweep.values.len() * settings.len() * sweep.seeds as usize;
             assert!(sweep.seeds >= 10 && runs <= Sweep::RUNS_MAX, "{context}: {runs} runs");
@@ -35,7 +39,7 @@ fn every_sweep_can_be_measured() {
             if !measured.contains(&sweep.name) {
                 continue;
             }
-            let mut survey = Survey::declared(lesson, &Sweep { seeds: 1, ..*sweep });
+            let mut survey = Survey::from_sweep(lesson, &Sweep { seeds: 1, ..*sweep });
             while survey.advance(lesson) {}
             for row in effort::thin(3, survey.rows()) {
                 let link = row.link(1);
@@ -49,7 +53,7 @@ fn every_sweep_can_be_measured() {
                 let rows = survey.rows().filter_map(|row| row.samples.get(plot.metric));
                 for value in rows.flat_map(|sample| &sample.figures) {
                     let share = *value == 0.0 || *value == 1.0;
-                    assert!(share || plot.figures == MetricKind::Amounts, "{context}: {value}");
+                    assert!(share || plot.metric_kind == MetricKind::Amounts, "{context}: {value}");
                 }
             }
         }
@@ -60,7 +64,7 @@ fn every_sweep_can_be_measured() {
 #[test]
 fn a_line_adds_to_the_base_link() {
     let sweep = Sweep {
-        base: "n=3&w=2&do=1ms.crash.A",
+        base_query: "n=3&w=2&do=1ms.crash.A",
         ..catalog().get("quorum").expect("it").sweeps()[0]
     };
     let setting = Setting { name: "", link: "w=1&r=2&do=2ms.restart.A&skip=1" };

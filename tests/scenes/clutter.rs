@@ -2,7 +2,7 @@
 
 use super::{open, stops, storyboards};
 use lesson::draw::{
-    CapsuleContent, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Track,
+    CapsuleContent, DeliveryProgress, Item, Point, Rect, Room, Scene, SceneMessage, Shape, Track,
 };
 use lesson::link::Link;
 use session::Session;
@@ -19,9 +19,9 @@ fn no_story_part_is_cluttered() {
         let pattern = lesson.about().name;
         let all: Vec<_> = storyboard.chapters.iter().flat_map(|it| stops(pattern, it)).collect();
         for (index, stop) in all.iter().enumerate() {
-            let is_seen = |earlier: &Session| earlier.link.same_experiment(&stop.link);
+            let is_seen = |earlier: &Session| earlier.link.same_run(&stop.link);
             let is_new_run = index > 0 && !all[..index].iter().any(is_seen);
-            assert!(!is_new_run || stop.starts_over(), "{pattern}, part {}", index + 1);
+            assert!(!is_new_run || stop.has_just_switched_run(), "{pattern}, part {}", index + 1);
             let since = stop.direction().losses_after.expect("a story part");
             let moment = PartMoment { since, ..moment(stop) };
             for room in Room::ALL {
@@ -60,13 +60,13 @@ fn track() -> Track {
 #[test]
 fn a_message_an_arrowhead_or_a_cross_on_a_box_is_found() {
     let mut scene = Scene::new(Room::Wide);
-    let flight = Flight { id: 0, is_reply: false, progress: Progress::Moving(1.0) };
+    let flight = SceneMessage { id: 0, is_reply: false, progress: DeliveryProgress::Moving(1.0) };
     scene.send(flight, track(), CapsuleContent::new("PAY", "PAY"));
     scene.add_cut("wire", &track());
     assert_eq!(clutter::covered_marks(&scene), [""; 0]);
     let message = &scene.capsules[0];
     for (center, expected) in [
-        (message.body().center(), "message “PAY” lies on box"),
+        (message.body_bounds().center(), "message “PAY” lies on box"),
         (message.tip_bounds().expect("a tip").center(), "tip of message “PAY” lies on box"),
         (track().at(0.5), "cross of cut-wire lies on box"),
     ] {
@@ -85,7 +85,8 @@ fn a_line_through_a_label_and_opposite_messages_on_one_line_are_found() {
         let [start, end] = [1.0, 0.0].map(|it| track().at(it).offset(0.0, drop));
         for (id, label, track) in [(0, "PAY", track()), (1, "OK", Track::from(start).line_to(end))]
         {
-            let flight = Flight { id, is_reply: id == 1, progress: Progress::Moving(1.0) };
+            let flight =
+                SceneMessage { id, is_reply: id == 1, progress: DeliveryProgress::Moving(1.0) };
             scene.send(flight, track, CapsuleContent::new(label, label));
         }
         scene
@@ -127,7 +128,7 @@ fn highlights_stay_inside_the_scene_and_apart_and_a_clipped_one_is_found() {
 #[test]
 fn a_message_or_a_cut_from_an_earlier_part_is_found() {
     let ((_, mut scene), (later, _)) = (transfer(2), transfer(5));
-    scene.capsules.retain(|it| it.flight.progress == Progress::Arrived);
+    scene.capsules.retain(|it| it.message.progress == DeliveryProgress::Arrived);
     assert_eq!(clutter::leftovers(&scene, moment(&later)), [""; 0]);
     scene.add_cut("wire", &track());
     assert_eq!(clutter::leftovers(&scene, PartMoment { since: 2, ..moment(&later) }).len(), 2);
@@ -143,7 +144,7 @@ fn an_effect_whose_message_is_still_drawn_on_its_way_is_found() {
         1
     );
     for capsule in &mut scene.capsules {
-        capsule.flight.progress = Progress::Moving(0.5);
+        capsule.message.progress = DeliveryProgress::Moving(0.5);
     }
     assert_eq!(clutter::early_effects(&scene, moment(&session)).len(), 1);
 }

@@ -3,7 +3,7 @@
 use super::{EVENTS, stops, storyboards};
 use lesson::draw::{Room, Scene};
 use lesson::link::Link;
-use lesson::{AnyLesson, Direction, Kind, Value};
+use lesson::{AnyLesson, Kind, SceneOptions, Value};
 use std::collections::BTreeMap;
 use testing::{scenes, support};
 use view::stage;
@@ -43,7 +43,7 @@ fn no_label_is_cut_off_beside_the_panel() {
         for link in changed.chain(support::stories(lesson)) {
             let trace = lesson.run_within(&link, EVENTS);
             for event in [trace.last() / 2, trace.last()] {
-                check(stage::scene(&trace, event, ROOM, &Direction::default()), &link);
+                check(stage::scene(&trace, event, ROOM, &SceneOptions::default()), &link);
             }
         }
     }

@@ -1,6 +1,6 @@
 //! Checks that the quorum scene never draws a crack between clinics that can talk.
 
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Room, Scene};
 use lesson::link::Link;
 use test_catalog::catalog;
@@ -9,7 +9,7 @@ use view::stage;
 fn last_scene(interventions: &str, room: Room) -> Scene {
     let link = Link::parse(&format!("quorum?n=7&r=2&w=2&skip=all&do={interventions}"));
     let trace = catalog().run(&link).unwrap();
-    stage::scene(&trace, trace.last(), room, &Direction::default()).unwrap()
+    stage::scene(&trace, trace.last(), room, &SceneOptions::default()).unwrap()
 }
 
 #[test]

@@ -36,9 +36,9 @@ pub struct Spec {
     /// The requests that clients make. The one that changes data comes first.
     pub requests: &'static [RequestKind],
     /// The servers of which one may be down in a calm period.
-    pub mortal: Range<u16>,
+    pub may_be_down: Range<u16>,
     /// The length of the calm period after which progress is required.
-    pub grace: Span,
+    pub grace_period: Span,
     /// The faults besides crashes, and lost, late and repeated messages.
     pub(crate) faults: &'static [Kind],
     pub(crate) feature: Feature,
@@ -144,7 +144,7 @@ impl Challenge {
     }
 
     /// Returns the name of `node` in links and in the learner's code.
-    pub fn code(self, node: NodeId) -> &'static str {
+    pub fn node_code(self, node: NodeId) -> &'static str {
         match node.index().checked_sub(self.client(0).index()) {
             Some(index) => CLIENT_CODES[index],
             None if self.is_server(node) => SERVER_CODES[node.index()],
@@ -153,7 +153,7 @@ impl Challenge {
     }
 
     /// Returns the full name of `node`, such as "Clinic A".
-    pub fn name_of(self, node: NodeId) -> &'static str {
+    pub fn node_name(self, node: NodeId) -> &'static str {
         match node.index().checked_sub(self.client(0).index()) {
             Some(index) => self.spec().clients[index],
             None => self.spec().servers.get(node.index()).map_or("Store", |(name, _)| name),
@@ -161,7 +161,7 @@ impl Challenge {
     }
 
     /// Returns the kind of `node`, such as "clinic".
-    pub fn kind_of(self, node: NodeId) -> &'static str {
+    pub fn node_kind(self, node: NodeId) -> &'static str {
         match self.spec().servers.get(node.index()) {
             Some((_, kind)) => kind,
             None if self.is_client(node) => requests::CLIENT,
@@ -170,7 +170,7 @@ impl Challenge {
     }
 
     /// Whether the judge reads the servers' state, because the challenge has no clients.
-    pub fn is_watched(self) -> bool {
+    pub fn is_judged_by_state(self) -> bool {
         self.spec().clients.is_empty()
     }
 

@@ -2,20 +2,23 @@
 //! names that a pattern called `write` would have.
 
 use crate::free_play::FreePlay;
-use crate::protocol::Scripted;
-use lesson::live::{self, Engine, Play};
-use lesson::{AnyLesson, Entry, Lesson, split_point};
+use crate::protocol::ChallengeProtocol;
+use lesson::live::{self, LiveEntryPoints, Play};
+use lesson::{AnyLesson, Lesson, LessonAdapter, split_point};
 
 fn erased() -> &'static dyn AnyLesson {
-    static LESSON: &dyn AnyLesson = &Entry::<Scripted>::with_parts(
-        Scripted::begin_check,
+    static LESSON: &dyn AnyLesson = &LessonAdapter::<ChallengeProtocol>::with_parts(
+        ChallengeProtocol::begin_check,
         play,
-        || Some(lesson::run::recorder::derive::<Scripted>),
-        <FreePlay as Play<Scripted>>::SETUP,
-        <FreePlay as Play<Scripted>>::FAULTS,
+        || Some(lesson::run::recorder::start_recording::<ChallengeProtocol>),
+        <FreePlay as Play<ChallengeProtocol>>::SETUP,
+        <FreePlay as Play<ChallengeProtocol>>::FAULTS,
     );
     LESSON
 }
 
 split_point!("write", pub fn lesson() -> &'static dyn AnyLesson = erased);
-split_point!("write_live", fn play() -> Engine = live::engine::<Scripted, FreePlay>);
+split_point!(
+    "write_live",
+    fn play() -> LiveEntryPoints = live::live_entry_points::<ChallengeProtocol, FreePlay>
+);

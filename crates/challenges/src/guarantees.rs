@@ -1,7 +1,7 @@
 //! The ids and titles of all guarantees. `definitions` has their rules.
 
 use crate::challenge::Challenge;
-use crate::protocol::Scripted;
+use crate::protocol::ChallengeProtocol;
 use lesson::kit::guarantees::guarantee;
 use lesson::{Phrase, phrase};
 use sim::{GuaranteeCheck, When, World};
@@ -13,7 +13,7 @@ macro_rules! guarantees {
 
         pub(crate) const PHRASES: &[Phrase] = &[$(phrase($id, $title, "")),+];
 
-        fn guarantee_check(id: &str) -> Option<GuaranteeCheck<Scripted>> {
+        fn guarantee_check(id: &str) -> Option<GuaranteeCheck<ChallengeProtocol>> {
             match id {
                 $($id => Some(guarantee($id, When::Always, |_, world| holds(world, $id))),)+
                 _ => None,
@@ -60,23 +60,23 @@ guarantees! {
 pub(crate) const DEADLINES: &[&str] = &[ANSWERS, SHIPS, CONVERGES, SPREADS, CATCHES_UP, ELECTS];
 
 /// The id of a failure of the run without faults to keep within the challenge's budget.
-pub const BUDGET: &str = "budget";
+pub const OVER_BUDGET_ID: &str = "budget";
 /// The id of a failure of a run or a test to keep within the lab's limits.
-pub const LIMIT: &str = "limit";
+pub const OVER_LIMIT_ID: &str = "limit";
 
-pub(crate) fn guarantee_checks(challenge: Challenge) -> Vec<GuaranteeCheck<Scripted>> {
+pub(crate) fn guarantee_checks(challenge: Challenge) -> Vec<GuaranteeCheck<ChallengeProtocol>> {
     let judged = challenge.spec().guarantees.iter().chain(&[WELL_FORMED]);
-    let judged = judged.filter_map(|id| Some(guarantee_check(id)?.within(is_judged)));
+    let judged = judged.filter_map(|id| Some(guarantee_check(id)?.with_limit_check(is_judged)));
     judged.chain(guarantee_check(NO_ERROR)).collect()
 }
 
-fn holds(world: &World<Scripted>, id: &str) -> Result<(), String> {
+fn holds(world: &World<ChallengeProtocol>, id: &str) -> Result<(), String> {
     let violation = world.history().violations.iter().find(|it| it.guarantee == id);
     violation.map_or(Ok(()), |violation| Err(violation.to_string()))
 }
 
-fn is_judged(_: &Scripted, world: &World<Scripted>) -> Result<(), String> {
+fn is_judged(_: &ChallengeProtocol, world: &World<ChallengeProtocol>) -> Result<(), String> {
     let history = world.history();
     let has_failed = (!history.violations.is_empty()).then_some("another guarantee broke first");
-    history.unjudged.or(has_failed).map_or(Ok(()), |why| Err(why.to_string()))
+    history.unjudged_reason.or(has_failed).map_or(Ok(()), |why| Err(why.to_string()))
 }

@@ -5,7 +5,7 @@ use crate::challenge::Challenge;
 use crate::changes::changes;
 use crate::history::Violation;
 use crate::judges;
-use crate::protocol::{Handled, Message, Note, Scripted, Trigger};
+use crate::protocol::{ChallengeProtocol, HandlerCall, Message, Note, Trigger};
 use crate::scene::values::literal;
 use crate::texts::phrases::clock;
 use lesson::Shot;
@@ -21,16 +21,16 @@ const ANSWERS_MAX: usize = 3;
 
 /// One call of a handler. Its texts may quote the learner's data, so show them as plain text.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct HandlerStep {
+pub struct HandlerReport {
     pub node: NodeId,
     /// The server's full name.
-    pub name: &'static str,
+    pub server_name: &'static str,
     /// The handler's name: a message type, a timer such as "every 100 ms", or "start".
-    pub what: String,
+    pub handler_name: String,
     /// For a message, the sender's full name or "itself", and the fields: `{key: "k1"}`.
-    pub from: Option<(&'static str, String)>,
+    pub sender_and_fields: Option<(&'static str, String)>,
     /// The first and last line of the handler.
-    pub lines: Option<(u32, u32)>,
+    pub line_range: Option<(u32, u32)>,
     /// Each change of state: "disk.total 0 → 40".
     pub changes: Vec<String>,
     /// Each effect with its line. A call that failed has only its log lines.
@@ -88,12 +88,12 @@ pub struct Failure {
 }
 
 /// Returns the call of the learner's code at `event`, if there was one.
-pub fn handled(trace: &Trace, event: u32) -> Option<HandlerStep> {
-    trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+pub fn handler_report_at(trace: &Trace, event: u32) -> Option<HandlerReport> {
+    trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         let notes = shot.notes();
         let own = &notes[notes.partition_point(|(at, ..)| *at < shot.event)..];
         own.iter().find_map(|(_, node, note)| match note {
-            Note::Handled(call) if call.lines.is_some() || call.result.is_err() => {
+            Note::Handled(call) if call.line_range.is_some() || call.result.is_err() => {
                 Some(describe(protocol, trace, (shot.event, *node), call))
             }
             _ => None,
@@ -104,7 +104,7 @@ pub fn handled(trace: &Trace, event: u32) -> Option<HandlerStep> {
 /// Returns the first violation in `trace`, with its event.
 pub(crate) fn first_violation(trace: &Trace) -> Option<(u32, Violation)> {
     let event = breaking_event(trace)?;
-    trace.with_shot::<Scripted, _>(event, |_, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(event, |_, shot| {
         Some((event, shot.world.history().violations.first()?.clone()))
     })?
 }
@@ -121,8 +121,9 @@ pub(crate) fn breaking_event(trace: &Trace) -> Option<u32> {
 /// Returns the first violation in `trace`. In a live run, it may lie ahead of the time shown.
 pub fn failure(trace: &Trace) -> Option<Failure> {
     let (event, violation) = first_violation(trace)?;
-    let (challenge, is_too_late) =
-        trace.with_shot::<Scripted, _>(event, |it, shot| (it.challenge, repairs_too_late(shot)))?;
+    let (challenge, is_too_late) = trace.with_shot::<ChallengeProtocol, _>(event, |it, shot| {
+        (it.challenge, repairs_too_late(shot))
+    })?;
     let event = event - u32::from(is_too_late);
     let record = trace.record(event);
     let is_received = record.kind == RecordKind::Deliver
@@ -133,7 +134,7 @@ pub fn failure(trace: &Trace) -> Option<Failure> {
 }
 
 /// Whether a deadline has passed before this event, which changes the state that missed it.
-fn repairs_too_late(shot: &Shot<'_, Scripted>) -> bool {
+fn repairs_too_late(shot: &Shot<'_, ChallengeProtocol>) -> bool {
     let (mut before, after) = (shot.before.history().clone(), shot.world.history());
     before.now = after.now;
     before.watch != after.watch && shot.event > 0 && judges::watched(&before).is_err()
@@ -141,13 +142,14 @@ fn repairs_too_late(shot: &Shot<'_, Scripted>) -> bool {
 
 /// Returns the call that the verdict of `failure` is about, with its event. Its effects include the
 /// other answers in the verdict, each with its server and its time.
-pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep)> {
-    let (event, answers) = trace.with_shot::<Scripted, _>(failure.event, |protocol, shot| {
-        let answers = sent_answers(protocol.challenge, shot, &failure.violation);
-        let last = answers.last().map(|answer| answer.event);
-        (blamed_event(protocol.challenge, shot, failure, last), answers)
-    })?;
-    let (event, mut step) = (event?, handled(trace, event?)?);
+pub fn blamed_handler(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerReport)> {
+    let (event, answers) =
+        trace.with_shot::<ChallengeProtocol, _>(failure.event, |protocol, shot| {
+            let answers = sent_answers(protocol.challenge, shot, &failure.violation);
+            let last = answers.last().map(|answer| answer.event);
+            (blamed_event(protocol.challenge, shot, failure, last), answers)
+        })?;
+    let (event, mut step) = (event?, handler_report_at(trace, event?)?);
     if answers.len() > 1 {
         step.effects.retain(|(_, effect)| answers.iter().all(|it| it.effect != *effect));
         let skipped = answers.len().saturating_sub(ANSWERS_MAX);
@@ -161,7 +163,7 @@ pub fn blamed_step(trace: &Trace, failure: &Failure) -> Option<(u32, HandlerStep
 /// unanswered request led to.
 fn blamed_event(
     challenge: Challenge,
-    shot: &Shot<'_, Scripted>,
+    shot: &Shot<'_, ChallengeProtocol>,
     failure: &Failure,
     answer: Option<u32>,
 ) -> Option<u32> {
@@ -183,7 +185,7 @@ fn blamed_event(
         return answer.max(sending_event(trace, failure.event));
     }
     let request = violation.exhibits.last()?.request?;
-    let is_request = |note: &Note| matches!(note, Note::Asked { id, .. } if *id == request);
+    let is_request = |note: &Note| matches!(note, Note::Requested { id, .. } if *id == request);
     let (asked, ..) = shot.notes().iter().find(|(.., note)| is_request(note))?;
     let mut caused = vec![*asked];
     for event in asked + 1..failure.event {
@@ -204,7 +206,7 @@ fn sending_event(trace: &Trace, event: u32) -> Option<u32> {
 /// Returns each answer in `violation`, in the order of sending.
 fn sent_answers(
     challenge: Challenge,
-    shot: &Shot<'_, Scripted>,
+    shot: &Shot<'_, ChallengeProtocol>,
     violation: &Violation,
 ) -> Vec<SentAnswer> {
     let (trace, notes) = (shot.trace, shot.notes());
@@ -213,13 +215,13 @@ fn sent_answers(
             return None;
         };
         let event = sending_event(trace, *arrival).filter(|_| violation.involves(*id))?;
-        let step = handled(trace, event)?;
+        let step = handler_report_at(trace, event)?;
         let sent_to = |to| Effect::Sent { message: message.whole(), to };
-        let client = challenge.name_of(*client);
+        let client = challenge.node_name(*client);
         let effect = sent_to(client.to_string());
         let (line, _) = step.effects.iter().find(|(_, other)| *other == effect)?;
         let time = clock(trace.record(event).time);
-        let explained = sent_to(format!("{client} ({}, at {time})", step.name));
+        let explained = sent_to(format!("{client} ({}, at {time})", step.server_name));
         Some(SentAnswer { event, line: *line, effect, explained })
     };
     let mut answers: Vec<_> = notes.iter().filter_map(origin).collect();
@@ -230,21 +232,21 @@ fn sent_answers(
 
 /// Runs the top level of `source` on the first server, and returns its error.
 pub fn top_level_error(challenge: Challenge, source: &str) -> Option<Error> {
-    let protocol = Scripted::from_packed(challenge, &script::pack(source), 0);
+    let protocol = ChallengeProtocol::from_packed(challenge, &script::pack(source), 0);
     protocol.outline(NodeId(0)).err().filter(|error| error.kind != ErrorKind::NoEngine)
 }
 
 /// Describes `call`, which `node` made at `event`.
 pub(crate) fn describe(
-    protocol: &Scripted,
+    protocol: &ChallengeProtocol,
     trace: &Trace,
     (event, node): (u32, NodeId),
-    call: &Handled,
-) -> HandlerStep {
+    call: &HandlerCall,
+) -> HandlerReport {
     let (challenge, diagnosis) = (protocol.challenge, call.diagnosis(protocol));
     let sent = trace.record(event).sent.iter();
     let sent = sent.filter(|id| trace.messages[**id as usize].copy_of.is_none()).count();
-    let (what, from) = match &call.trigger {
+    let (handler_name, from) = match &call.trigger {
         Trigger::Start => ("start".to_string(), None),
         Trigger::Timer(name) => (name.to_string(), None),
         Trigger::Message { from, message } => {
@@ -269,12 +271,12 @@ pub(crate) fn describe(
                 Effect::Other(format!("Crashed before sending {message} to {to}"))
             }
         }
-        Action::Arm { timer, least, most } => {
+        Action::SetTimer { timer, least, most } => {
             let (least, most) = (Span::ms((*least).into()), Span::ms((*most).into()));
             let wait = if least == most { least.to_string() } else { format!("{least} to {most}") };
             Effect::Other(format!("Set the timer “{}” for {wait}", timer_name(timer)))
         }
-        Action::Cancel { timer } => {
+        Action::CancelTimer { timer } => {
             Effect::Other(format!("Canceled the timer “{}”", timer_name(timer)))
         }
         Action::Log(text) => Effect::Logged(text.to_string()),
@@ -294,12 +296,12 @@ pub(crate) fn describe(
     let mut warnings = diagnosis.warnings.clone();
     sort_by_key(&mut warnings, |it| (it.line, it.is_routine));
     warnings.dedup_by_key(|it| it.line);
-    HandlerStep {
+    HandlerReport {
         node,
-        name: challenge.name_of(node),
-        what,
-        from,
-        lines: call.lines,
+        server_name: challenge.node_name(node),
+        handler_name,
+        sender_and_fields: from,
+        line_range: call.line_range,
         changes: changes.unwrap_or_default(),
         effects,
         warnings,
@@ -310,5 +312,5 @@ pub(crate) fn describe(
 
 /// Returns the name of `other` in a sentence about `node`.
 fn name_for(challenge: Challenge, node: NodeId, other: NodeId) -> &'static str {
-    if other == node { "itself" } else { challenge.name_of(other) }
+    if other == node { "itself" } else { challenge.node_name(other) }
 }

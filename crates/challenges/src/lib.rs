@@ -1,9 +1,9 @@
 //! **Write it yourself**: challenges in which the learner's JavaScript runs on the servers.
 //!
-//! All challenges share one pattern, [`Scripted`], whose link names the challenge and carries the
-//! code. Clients and the store are nodes written in Rust. `history` records what they observe,
-//! `judges` applies the rules in `definitions` to that record, and `check` tests the code in many
-//! runs.
+//! All challenges share one pattern, [`ChallengeProtocol`], whose link names the challenge and
+//! carries the code. Clients and the store are nodes written in Rust. `history` records what they
+//! observe, `judges` applies the rules in `definitions` to that record, and `check` tests the code
+//! in many runs.
 
 mod challenge;
 mod changes;
@@ -29,8 +29,10 @@ pub mod texts;
 pub use challenge::{Challenge, Spec};
 pub use entry::lesson;
 pub use heartbeats::notable_events;
-pub use inspect::{Effect, Failure, HandlerStep, blamed_step, failure, handled, top_level_error};
+pub use inspect::{
+    Effect, Failure, HandlerReport, blamed_handler, failure, handler_report_at, top_level_error,
+};
 pub use links::{PATTERN, challenge_of, opening_link, source_of, with_code};
-pub use protocol::Scripted;
-pub use repeat::{Repeat, repeat_behind};
+pub use protocol::ChallengeProtocol;
+pub use repeat::{RepeatedHandling, repeat_causing};
 pub use requests::{Field, RequestKind};

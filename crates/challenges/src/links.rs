@@ -3,7 +3,7 @@
 
 use crate::challenge::Challenge;
 use lesson::link::Link;
-use lesson::live::MODE;
+use lesson::live::LIVE_MODE_PARAM;
 use lesson::{Choice, Param, Params, choice};
 use script::UnpackError;
 
@@ -36,7 +36,8 @@ pub(crate) fn params() -> Params {
     let ids = Param::choice::<Ids>(IDS, "Request ids").about("How clients choose a request’s id");
     let amounts =
         Param::choice::<Amounts>(AMOUNTS, "Amounts").about("Which transfers must succeed");
-    Params::new(vec![challenge.about("Which task the code solves"), ids, amounts]).with_text(CODE)
+    Params::new(vec![challenge.about("Which task the code solves"), ids, amounts])
+        .with_free_text(CODE)
 }
 
 pub(crate) fn with_any_amount(link: Link) -> Link {
@@ -54,7 +55,7 @@ pub(crate) fn with_plain_ids(link: Link) -> Link {
 /// Returns the link of a new live run of `source`.
 pub fn opening_link(challenge: Challenge, source: &str) -> Link {
     let link = Link::of(PATTERN).with_param(CHALLENGE, Some(challenge.name()));
-    with_code(link, source).with_param(MODE.0, Some(MODE.1))
+    with_code(link, source).with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
 }
 
 /// Returns `link` with other code, and without the digest of its former run.

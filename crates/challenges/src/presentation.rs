@@ -1,24 +1,31 @@
 //! The challenges as a `Lesson`: their settings, commands, cards and captions.
 
 use crate::challenge::Challenge;
-use crate::protocol::{Command, HOP, Message, Node, Note, PATIENCE, Scripted, Trigger};
+use crate::protocol::{
+    ChallengeProtocol, Command, MESSAGE_DELAY, Message, Node, Note, PATIENCE, Trigger,
+};
 use crate::requests::RequestKind;
 use crate::texts::phrases;
 use crate::{guarantees, json, links, scene};
 use lesson::draw::{Room, Scene};
 use lesson::kit::cards::with_status;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::storyboard::Storyboard;
 use lesson::{
-    About, Arg, Card, Check, Checking, CommandSpec, Cue, Experiment, Lesson, MessageRole, Metric,
-    Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
+    About, AnyRunningCheck, Arg, Card, Check, CommandSpec, Cue, Experiment, Lesson, MessageRole,
+    Metric, Moment, Params, Phrases, Row, Run, Shot, Tone, Values,
 };
 use sim::{Delay, Event, Fault, Network, NodeId, Span, World};
 
-static STORYBOARD: Storyboard =
-    Storyboard { chapters: &[], settings: &[], value_names: &[], words: &[], suggested: &[] };
+static STORYBOARD: Storyboard = Storyboard {
+    chapters: &[],
+    settings: &[],
+    value_names: &[],
+    colored_words: &[],
+    suggested_experiments: &[],
+};
 
-impl Lesson for Scripted {
+impl Lesson for ChallengeProtocol {
     fn about() -> About {
         About {
             name: links::PATTERN,
@@ -38,7 +45,7 @@ impl Lesson for Scripted {
     fn new(values: &Values) -> Self {
         let random_rate = values.count("loss") + values.count("dup");
         let challenge = values.choice(links::CHALLENGE);
-        let mut protocol = Scripted::from_packed(challenge, values.text(), random_rate);
+        let mut protocol = ChallengeProtocol::from_packed(challenge, values.text(), random_rate);
         protocol.has_random_ids = values.choice::<links::Ids>(links::IDS) == links::Ids::Random;
         protocol.needs_any_amount =
             values.choice::<links::Amounts>(links::AMOUNTS) == links::Amounts::Any;
@@ -46,7 +53,7 @@ impl Lesson for Scripted {
     }
 
     fn network(&self) -> Network {
-        Network::calm(Delay::Constant(HOP))
+        Network::calm(Delay::Constant(MESSAGE_DELAY))
     }
 
     fn script(&self) -> Vec<Cue<Self>> {
@@ -76,11 +83,11 @@ impl Lesson for Scripted {
             }
             Node::Store(store) => vec![
                 Row::durable("prices", &store.prices),
-                Row::durable("highest token", store.highest),
+                Row::durable("highest token", store.highest_token),
             ],
             Node::Client(client) => {
                 let open = client
-                    .open
+                    .open_requests
                     .iter()
                     .map(|(id, _, message)| Row::volatile(&format!("request {id}"), message));
                 client.token.iter().map(|token| Row::durable("token", token)).chain(open).collect()
@@ -113,7 +120,7 @@ impl Lesson for Scripted {
     }
 
     fn caption(&self, moment: &Moment<'_, Self>) -> Option<String> {
-        let name = |node: NodeId| self.challenge.name_of(node);
+        let name = |node: NodeId| self.challenge.node_name(node);
         if let Some(Event::Fault(Fault::Cut(pairs))) = &moment.step.event {
             let names = describe_split(self.challenge, pairs)?;
             return Some(format!("The network cuts off {names} from the other servers."));
@@ -124,7 +131,7 @@ impl Lesson for Scripted {
                 Trigger::Timer(timer) => format!("The timer “{timer}” of {} fires.", name(node)),
                 _ => format!("{} starts.", name(node)),
             }),
-            (Note::Asked { command, .. }, _) => {
+            (Note::Requested { command, .. }, _) => {
                 Some(format!("{} makes a request to {}.", name(node), name(command.to)))
             }
             _ => None,
@@ -138,7 +145,7 @@ impl Lesson for Scripted {
     /// Labels each client's lane in the diagram with its requests and their outcomes.
     fn flag(&self, note: &Note) -> Option<String> {
         match note {
-            Note::Asked { command, .. } => Some(command.kind.to_string()),
+            Note::Requested { command, .. } => Some(command.kind.to_string()),
             Note::Retried(_) => Some("retry".to_string()),
             Note::Answered { message, .. } | Note::AnsweredAgain { message, .. } => {
                 Some(phrases::answer_flag(self.challenge, message))
@@ -165,7 +172,7 @@ impl Lesson for Scripted {
         challenge.has_lossy_clients() || challenge.is_server(a) && challenge.is_server(b)
     }
 
-    fn begin_check(_: &Check) -> Box<dyn Checking> {
+    fn begin_check(_: &Check) -> Box<dyn AnyRunningCheck> {
         unreachable!("challenges declare no model checks")
     }
 
@@ -174,7 +181,7 @@ impl Lesson for Scripted {
     }
 
     fn settle(&self) -> Span {
-        Span(self.challenge.spec().grace.0 + PATIENCE.0)
+        Span(self.challenge.spec().grace_period.0 + PATIENCE.0)
     }
 
     fn looks_at_seed() -> bool {
@@ -197,6 +204,6 @@ pub(crate) fn describe_split(challenge: Challenge, pairs: &[(NodeId, NodeId)]) -
         challenge.servers().partition(|node| pairs.contains(&(NodeId(0), *node)));
     let is_split = !far.is_empty() && pairs.len() == 2 * far.len() * near.len();
     let smaller = if far.len() <= near.len() { far } else { near };
-    let names: Vec<&str> = smaller.into_iter().map(|node| challenge.name_of(node)).collect();
-    is_split.then(|| listed(&names))
+    let names: Vec<&str> = smaller.into_iter().map(|node| challenge.node_name(node)).collect();
+    is_split.then(|| english_list(&names))
 }

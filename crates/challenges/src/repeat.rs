@@ -5,9 +5,9 @@ use crate::guarantees::{
     ATOMIC, CHARGED_ONCE, IN_ORDER, LOGGED_ONCE, NO_EXTRA, ONE_RECEIPT, PRICED_ONCE, REAL_POSTS,
 };
 use crate::heartbeats::notable_events;
-use crate::inspect::{Failure, HandlerStep, handled};
+use crate::inspect::{Failure, HandlerReport, handler_report_at};
 use crate::json;
-use crate::protocol::{Message, Note, Scripted, Trigger};
+use crate::protocol::{ChallengeProtocol, Message, Note, Trigger};
 use crate::texts::phrases::clock;
 use lesson::run::Trace;
 use script::Warning;
@@ -19,7 +19,7 @@ const AT_MOST_ONCE: [&str; 8] =
 
 /// A call that changed a server's state for a message that had done so before.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Repeat {
+pub struct RepeatedHandling {
     pub event: u32,
     /// A sentence such as "Server A handled the same pay again."
     pub summary: String,
@@ -28,22 +28,26 @@ pub struct Repeat {
 }
 
 /// Returns the first repeat that can have caused `failure`. `source` is the code of the run.
-pub fn repeat_behind(trace: &Trace, failure: &Failure, source: &str) -> Option<Repeat> {
+pub fn repeat_causing(trace: &Trace, failure: &Failure, source: &str) -> Option<RepeatedHandling> {
     if !AT_MOST_ONCE.contains(&failure.violation.guarantee) {
         return None;
     }
     let event = first_repeat(trace, failure.event)?;
-    let step = handled(trace, event)?;
+    let step = handler_report_at(trace, event)?;
     let (line, change) = first_change(&step, source)?;
-    let summary = format!("{} handled the same {} again.", step.name, step.what);
+    let summary = format!("{} handled the same {} again.", step.server_name, step.handler_name);
     let time = clock(trace.record(event).time);
-    let text = format!("At {time}, the same {} took effect again: {change}", step.what);
-    Some(Repeat { event, summary, warning: Warning { line, text: text.into(), is_routine: false } })
+    let text = format!("At {time}, the same {} took effect again: {change}", step.handler_name);
+    Some(RepeatedHandling {
+        event,
+        summary,
+        warning: Warning { line, text: text.into(), is_routine: false },
+    })
 }
 
 fn first_repeat(trace: &Trace, last: u32) -> Option<u32> {
     let notable = notable_events(trace);
-    trace.with_shot::<Scripted, _>(last, |_, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(last, |_, shot| {
         let mut applied = SortedSet::new();
         shot.notes().iter().find_map(|(event, node, note)| {
             let Note::Handled(call) = note else { return None };
@@ -66,8 +70,8 @@ fn identity(message: &Message) -> Message {
 /// Returns the change that comes first in the handler of `step`, with its line. The engine does not
 /// report such lines, so this is the statement that begins with the changed field, or else the
 /// handler's first line.
-fn first_change<'s>(step: &'s HandlerStep, source: &str) -> Option<(u32, &'s String)> {
-    let (first, last) = step.lines?;
+fn first_change<'s>(step: &'s HandlerReport, source: &str) -> Option<(u32, &'s String)> {
+    let (first, last) = step.line_range?;
     let mut lines = (1..).zip(source.lines()).filter(|(line, _)| (first..=last).contains(line));
     let found = lines.find_map(|(line, text)| {
         let change = step.changes.iter().find(|change| field(change) == field(text))?;

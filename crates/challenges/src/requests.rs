@@ -24,7 +24,7 @@ pub struct RequestKind {
     /// The label in menus.
     pub label: &'static str,
     /// The only server that takes such requests. With `None`, the first argument names the server.
-    pub only: Option<NodeId>,
+    pub only_server: Option<NodeId>,
     /// The arguments in a link.
     pub args: &'static [Field],
     /// The action to follow "had Ana", the client's words while it waits, and its words after a
@@ -35,9 +35,9 @@ pub struct RequestKind {
 impl RequestKind {
     /// Returns the servers that take such requests.
     pub fn servers(&self, challenge: Challenge) -> Vec<NodeId> {
-        match (self.only, self.args.first().map(|arg| arg.kind)) {
+        match (self.only_server, self.args.first().map(|arg| arg.kind)) {
             (None, Some(ArgKind::Node(kind))) => {
-                challenge.servers().filter(|node| challenge.kind_of(*node) == kind).collect()
+                challenge.servers().filter(|node| challenge.node_kind(*node) == kind).collect()
             }
             (only, _) => only.into_iter().collect(),
         }
@@ -66,7 +66,7 @@ impl RequestKind {
 
     /// Builds the command from arguments that match `self.args`.
     pub(crate) fn command(&self, challenge: Challenge, args: &[Arg]) -> Option<Command> {
-        let (to, skipped) = match (self.only, args.first()) {
+        let (to, skipped) = match (self.only_server, args.first()) {
             (Some(server), _) => (server, 0),
             (None, Some(Arg::Node(server))) => (*server, 1),
             (None, _) => return None,
@@ -78,8 +78,8 @@ impl RequestKind {
                 Arg::Word(word) => add(spec.label, word.as_str().into()),
                 Arg::Number(number) => add(spec.label, (*number).into()),
                 Arg::Node(payer) => {
-                    add(spec.label, challenge.code(*payer).into());
-                    add("payee", challenge.code(NodeId(1 - payer.0)).into());
+                    add(spec.label, challenge.node_code(*payer).into());
+                    add("payee", challenge.node_code(NodeId(1 - payer.0)).into());
                 }
             }
         }

@@ -3,7 +3,7 @@
 use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::run::trace::{Trace, VerdictStatus};
-use lesson::{AnyLesson, Direction};
+use lesson::{AnyLesson, SceneOptions};
 use testing::{Tested, metric, scenes, support, times_of};
 
 /// A run, and the moment of it that the claims about the scene refer to.
@@ -13,7 +13,7 @@ pub struct Claim {
     trace: Trace,
     /// The event of a part, or `None` for the end of the run.
     event: Option<u32>,
-    direction: Direction,
+    direction: SceneOptions,
 }
 
 impl Claim {
@@ -36,7 +36,7 @@ impl Claim {
             if let Some(part) = chapter.parts.iter().find(|part| part.id == id) {
                 let (query, event) = scenes::moment(chapter, part);
                 let cues = [chapter.cues, part.cues].concat();
-                let direction = Direction { cues, ..Direction::default() };
+                let direction = SceneOptions { cues, ..SceneOptions::default() };
                 return Claim { event: Some(event), direction, ..Claim::link::<L>(query) };
             }
         }
@@ -47,7 +47,7 @@ impl Claim {
     fn run(lesson: &'static dyn AnyLesson, link: Link) -> Claim {
         let trace = lesson.run(&link);
         assert_eq!(trace.complaints, [], "{link}");
-        Claim { lesson, link, trace, event: None, direction: Direction::default() }
+        Claim { lesson, link, trace, event: None, direction: SceneOptions::default() }
     }
 
     /// Runs the same link with other settings, such as `ttl=1s&leases=on`.
@@ -105,7 +105,7 @@ impl Claim {
     pub fn stops_at(&self, fact: &str, nth: usize, ms: u64) -> &Claim {
         let records = (0..).zip(&self.trace.records);
         let notes = records.flat_map(|(event, it)| it.notes.iter().map(move |note| (event, note)));
-        let event = notes.filter(|(_, note)| note.fact == fact).nth(nth - 1).map(|it| it.0);
+        let event = notes.filter(|(_, note)| note.fact_id == fact).nth(nth - 1).map(|it| it.0);
         let found = event.map(|event| (event, self.trace.record(event).time.0 / 1_000));
         assert_eq!(found, Some((self.event(), ms)), "event and time of {fact}: {}", self.link);
         self

@@ -6,9 +6,9 @@ use crate::exercise::assignment::{base_name, is_assignment};
 use crate::exercise::{self, Exercise};
 use lesson::link::Link;
 use lesson::link::complaint::Complaint;
-use lesson::link::spelling::{find_equivalent, fold, nearest};
+use lesson::link::spelling::{comparison_key, correct_typo, find_equivalent};
 use lesson::run::trace::Trace;
-use lesson::{About, AnyLesson, Entry, Experiment, Lesson, split_point};
+use lesson::{About, AnyLesson, Experiment, Lesson, LessonAdapter, split_point};
 use std::cell::RefCell;
 
 // A story needs no code for exercises, so the page loads it later.
@@ -26,7 +26,7 @@ pub struct CatalogEntry {
     /// The pattern's experiments.
     pub experiments: &'static [Experiment],
     /// Pairs of an alias and the link query that it implies, such as `detector=swim`.
-    pub also: &'static [(&'static str, &'static str)],
+    pub aliases: &'static [(&'static str, &'static str)],
     /// The pattern's exercises, in the format that [`exercise`] parses.
     pub exercises: &'static str,
     lesson: fn() -> &'static dyn AnyLesson,
@@ -36,7 +36,7 @@ impl CatalogEntry {
     /// Creates the entry for `L`, whose lesson is obtained by calling `lesson`.
     pub fn lazy<L: Lesson>(lesson: fn() -> &'static dyn AnyLesson) -> CatalogEntry {
         let (about, experiments, exercises) = (L::about(), L::experiments(), L::exercises());
-        CatalogEntry { about, experiments, also: &[], exercises, lesson }
+        CatalogEntry { about, experiments, aliases: &[], exercises, lesson }
     }
 
     /// Drops the details: the pattern's simplifications, trade-offs, sources and experiments. They
@@ -50,8 +50,8 @@ impl CatalogEntry {
 
     /// Sets the aliases, each with the settings that it implies, if any.
     #[inline]
-    pub fn also(self, also: &'static [(&'static str, &'static str)]) -> CatalogEntry {
-        CatalogEntry { also, ..self }
+    pub fn with_aliases(self, aliases: &'static [(&'static str, &'static str)]) -> CatalogEntry {
+        CatalogEntry { aliases, ..self }
     }
 
     /// Drops the exercises. In the page, they load with the lesson.
@@ -62,7 +62,7 @@ impl CatalogEntry {
 
     /// Creates the entry for `L`.
     pub fn new<L: Lesson>() -> CatalogEntry {
-        CatalogEntry::lazy::<L>(|| const { &Entry::<L>::new() })
+        CatalogEntry::lazy::<L>(|| const { &LessonAdapter::<L>::new() })
     }
 }
 
@@ -71,7 +71,7 @@ pub struct Catalog {
     entries: Vec<CatalogEntry>,
     /// An entry that only its exact name finds, and that no list includes.
     unlisted: Option<CatalogEntry>,
-    /// A link and its trace, which `keep` stored for the next call of `run`.
+    /// A link and its trace, which `cache_trace` stored for the next call of `run`.
     prefetched: RefCell<Option<(Link, Trace)>>,
 }
 
@@ -86,17 +86,17 @@ impl Catalog {
         Catalog { unlisted: Some(entry), ..self }
     }
 
-    /// Returns the trace of `link`, or `None` if the pattern is unknown. If `keep` has stored a
-    /// trace of the same run, that trace is reused. Otherwise the link is simulated.
+    /// Returns the trace of `link`, or `None` if the pattern is unknown. If `cache_trace` has
+    /// stored a trace of the same run, that trace is reused. Otherwise the link is simulated.
     pub fn run(&self, link: &Link) -> Option<Trace> {
         let lesson = self.get(&link.pattern)?;
-        let prefetched = self.prefetched.take().filter(|(known, _)| known.same_experiment(link));
+        let prefetched = self.prefetched.take().filter(|(known, _)| known.same_run(link));
         Some(prefetched.map_or_else(|| lesson.run(link), |(_, trace)| trace))
     }
 
     /// Caches the trace of `link` for the next call of `run`.
-    pub fn keep(&self, link: &Link, trace: Trace) {
-        self.prefetched.replace(Some((link.experiment(), trace)));
+    pub fn cache_trace(&self, link: &Link, trace: Trace) {
+        self.prefetched.replace(Some((link.run_inputs(), trace)));
     }
 
     /// Returns the entries, without loading any lesson.
@@ -168,7 +168,7 @@ impl Catalog {
             return Some((entry, ""));
         }
         // Ignore case, punctuation and a plural s. Overlong names are rejected to save time.
-        let stem = |word: &str| fold(word).trim_end_matches('s').to_string();
+        let stem = |word: &str| comparison_key(word).trim_end_matches('s').to_string();
         let has_name = |entry: &&CatalogEntry| {
             [entry.about.name, entry.about.title]
                 .iter()
@@ -179,8 +179,8 @@ impl Catalog {
             return Some((entry, ""));
         }
         let alias_settings = |entry: &'_ CatalogEntry| {
-            let word = find_equivalent(name, entry.also.iter().map(|(word, _)| *word))?;
-            entry.also.iter().find(|(alias, _)| *alias == word).map(|(_, settings)| *settings)
+            let word = find_equivalent(name, entry.aliases.iter().map(|(word, _)| *word))?;
+            entry.aliases.iter().find(|(alias, _)| *alias == word).map(|(_, settings)| *settings)
         };
         let found = self.entries.iter().find_map(|entry| Some((entry, alias_settings(entry)?)));
         // Fall back to the last word of `name`. If the user pasted a sentence that ends with a
@@ -192,12 +192,12 @@ impl Catalog {
     pub fn nearest(&self, name: &str) -> Option<&'static str> {
         let names = self.entries.iter().map(|entry| entry.about.name);
         let aliases =
-            self.entries.iter().flat_map(|entry| entry.also.iter().map(|(word, _)| *word));
-        nearest(name, names.chain(aliases))
+            self.entries.iter().flat_map(|entry| entry.aliases.iter().map(|(word, _)| *word));
+        correct_typo(name, names.chain(aliases))
     }
 
     /// Returns the complaint for an unknown pattern `name`.
-    pub fn unknown(&self, name: &str) -> Complaint {
+    pub fn unknown_pattern_complaint(&self, name: &str) -> Complaint {
         let why = match self.nearest(name) {
             Some(near) => format!("there is no pattern of this name; did you mean {near}?"),
             None => "there is no pattern of this name; here are those that work".to_string(),

@@ -71,7 +71,7 @@ pub(crate) fn without_code(link: &Link) -> Option<Link> {
 }
 
 /// Whether the lecturer's `link` is a challenge with the test of 0.4.0.
-pub fn has_first_test(link: &Link) -> bool {
+pub fn uses_legacy_test(link: &Link) -> bool {
     name(link).is_some() && link.param(TEST).is_none_or(|test| test == FIRST_TEST)
 }
 

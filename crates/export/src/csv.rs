@@ -56,7 +56,7 @@ fn is_harmless_bullet(line: &str) -> bool {
 
 /// Prepares a text that people will read for a field. If any of its bullets would get an
 /// apostrophe, all become “•”.
-pub fn prose(text: &str) -> String {
+pub fn normalize_bullets(text: &str) -> String {
     let text = text.trim_end();
     let is_risky = |(at, line): (usize, &str)| {
         after_bullet(line).is_some() && (at == 0 || !is_harmless_bullet(line))
@@ -92,14 +92,14 @@ fn guard(field: &str) -> String {
 }
 
 /// Whether `field` gets an apostrophe when it is written.
-pub fn needs_guard(field: &str) -> bool {
+pub fn needs_formula_escape(field: &str) -> bool {
     field.contains(|c| FORMULA_SIGNS.contains(&c) || c.is_control()) && guard(field) != field
 }
 
 /// Returns HTML that displays as `html` does and needs no apostrophe, because a sign that could
 /// start a formula is written as a character reference.
 pub fn guard_html(html: &str) -> String {
-    if !needs_guard(html) {
+    if !needs_formula_escape(html) {
         return html.to_string();
     }
     let mut out = String::new();
@@ -293,7 +293,7 @@ mod tests {
             assert_eq!(unescape_formula(&format!("'{number}")), number);
         }
         for text in ["+2 days", "-2+3", "--2", "=2", "-inf", "-2;=1", "\t-2", "-."] {
-            assert!(needs_guard(text), "{text}");
+            assert!(needs_formula_escape(text), "{text}");
         }
         assert_eq!(line(&["-2", "5+SUM(1)"].map(String::from)), "'-2,5+SUM(1)\n");
     }
@@ -302,7 +302,7 @@ mod tests {
     fn guarded_html_needs_no_apostrophe() {
         assert_eq!(guard_html("- a-b &lt;= c"), "&#45; a-b &lt;&#61; c");
         for html in ["==1", "\n @a", "a; \"+-1", "a\t＝b"] {
-            assert!(!needs_guard(&guard_html(html)), "{html}");
+            assert!(!needs_formula_escape(&guard_html(html)), "{html}");
         }
     }
 
@@ -319,13 +319,13 @@ mod tests {
     fn bullets_get_no_apostrophe_unless_they_could_call_something() {
         let written = |text: &str| read(&escape(text))[0].1[0].clone();
         for plain in ["Très bien.\n- mention atomicity\r\n  + it's on disk, so 2 fit.", "-"] {
-            assert_eq!(written(&prose(plain)), plain);
+            assert_eq!(written(&normalize_bullets(plain)), plain);
         }
         for attack in ["- SUM(1)", "- cmd|' /C x'!A0", "- cmd\t|x", "- 1&", "- 1-", "- 'a", "-a"] {
             assert_eq!(written(&format!("x\n{attack}")), format!("x\n'{attack}"));
         }
-        assert_eq!(written(&prose("- one\n- two\n")), "• one\n• two");
-        assert_eq!(written(&prose("x\n- one\n- f(1)\n=2")), "x\n• one\n• f(1)\n'=2");
+        assert_eq!(written(&normalize_bullets("- one\n- two\n")), "• one\n• two");
+        assert_eq!(written(&normalize_bullets("x\n- one\n- f(1)\n=2")), "x\n• one\n• f(1)\n'=2");
     }
 
     #[test]

@@ -13,12 +13,12 @@ use lesson::link::complaint::Complaint;
 use lesson::metric::{Costs, Metric};
 use lesson::run::digest::digest;
 use lesson::run::trace::{
-    Ending, FaultInterval, FaultIntervalKind, MessageRole, Record, RecordKind, Trace, Verdict,
-    VerdictStatus,
+    FaultInterval, FaultIntervalKind, MessageOutcome, MessageRole, Record, RecordKind, Trace,
+    Verdict, VerdictStatus,
 };
 use serde::Serialize;
 use sim::lines::Lines;
-use sim::simulation::{End, Loss};
+use sim::simulation::{LossReason, RunEndReason};
 use sim::time::NodeId;
 use std::collections::BTreeMap;
 
@@ -47,7 +47,7 @@ pub struct Document<'t> {
     /// The final state of each node, in order of ids.
     pub cards: &'t [Card],
     /// The parts of the story, as they occurred in this run.
-    pub captions: Vec<Caption<'t>>,
+    pub captions: Vec<StoryPartLine<'t>>,
     /// Every guarantee, with its verdict.
     pub properties: Vec<VerdictLine<'t>>,
     /// The run's costs.
@@ -144,7 +144,7 @@ pub struct StateIntervalLine<'t> {
 
 /// A part of the story.
 #[derive(Serialize)]
-pub struct Caption<'t> {
+pub struct StoryPartLine<'t> {
     id: Option<&'t str>,
     title: &'t str,
     text: &'t str,
@@ -200,14 +200,14 @@ pub fn status_word(status: &VerdictStatus) -> (&'static str, Option<u32>) {
 }
 
 /// Returns the exported description of why a run ended.
-pub fn end_word(end: End) -> &'static str {
+pub fn end_word(end: RunEndReason) -> &'static str {
     match end {
-        End::Quiet => "quiet",
-        End::Settled => "settled",
-        End::Waiting => "waiting for messages that are held",
-        End::Events => "the bound on events was reached",
-        End::Messages => "the bound on messages was reached",
-        End::Time => "the bound on time was reached",
+        RunEndReason::NothingPending => "quiet",
+        RunEndReason::Settled => "settled",
+        RunEndReason::MessagesHeld => "waiting for messages that are held",
+        RunEndReason::EventLimit => "the bound on events was reached",
+        RunEndReason::MessageLimit => "the bound on messages was reached",
+        RunEndReason::TimeLimit => "the bound on time was reached",
     }
 }
 
@@ -225,7 +225,7 @@ fn verdict_line(verdict: &Verdict) -> VerdictLine<'_> {
     };
     VerdictLine {
         id: verdict.id,
-        name: verdict.exported,
+        name: verdict.export_name,
         title: verdict.title,
         when: verdict.when,
         promised: verdict.promised.is_ok(),
@@ -241,13 +241,19 @@ fn fault_interval_line<'t>(trace: &'t Trace, interval: &FaultInterval) -> FaultI
     let (what, node, links) = match &interval.kind {
         FaultIntervalKind::Down(node) => ("down", Some(node), Vec::new()),
         FaultIntervalKind::Paused(node) => ("paused", Some(node), Vec::new()),
-        FaultIntervalKind::Skewed(node) => ("clock", Some(node), Vec::new()),
-        FaultIntervalKind::Slow(node) => ("disk", Some(node), Vec::new()),
+        FaultIntervalKind::ClockSkewed(node) => ("clock", Some(node), Vec::new()),
+        FaultIntervalKind::SlowDisk(node) => ("disk", Some(node), Vec::new()),
         FaultIntervalKind::Cut(links) => {
             ("cut", None, links.iter().map(|(from, to)| [code(from), code(to)]).collect())
         }
     };
-    FaultIntervalLine { what, node: node.map(code), links, from: interval.from, to: interval.to }
+    FaultIntervalLine {
+        what,
+        node: node.map(code),
+        links,
+        from: interval.start_event,
+        to: interval.end_event,
+    }
 }
 
 impl<'t> Document<'t> {
@@ -272,20 +278,20 @@ impl<'t> Document<'t> {
             notes: record.notes.iter().map(|note| note.text.as_str()).collect(),
             facts: facts(record),
             cause: record.cause,
-            before: record.before,
+            before: record.previous_at_node,
             message: record.message,
             sent: &record.sent,
             clock: clock(trace, index),
             lines: executed_lines(trace, record.lines),
         });
         let messages = trace.messages.iter().map(|message| {
-            let (arrived_by, lost_by, lost_why) = match message.ending {
-                Ending::Arrived(event) => (Some(event), None, None),
-                Ending::Lost(event, loss) => (None, Some(event), Some(loss_word(loss))),
-                Ending::Open(_) => (None, None, None),
+            let (arrived_by, lost_by, lost_why) = match message.outcome {
+                MessageOutcome::Arrived(event) => (Some(event), None, None),
+                MessageOutcome::Lost(event, loss) => (None, Some(event), Some(loss_word(loss))),
+                MessageOutcome::InFlight(_) => (None, None, None),
             };
-            let due = match message.ending {
-                Ending::Open(due) => due,
+            let due = match message.outcome {
+                MessageOutcome::InFlight(due) => due,
                 _ => None,
             };
             MessageLine {
@@ -294,14 +300,14 @@ impl<'t> Document<'t> {
                 ordinal: message.name.ordinal,
                 label: &message.label,
                 sent_by: message.sent_by,
-                sent_us: message.sent.0,
+                sent_us: message.sent_at.0,
                 arrived_by,
                 lost_by,
                 lost_why,
                 copy_of: message.copy_of,
                 role: role_word(message.role),
                 routine: message.is_routine,
-                held_us: message.held.map(|held| held.0),
+                held_us: message.held_at.map(|held| held.0),
                 due_us: due.map(|due| due.0),
                 title: trace.message_title(message),
             }
@@ -311,17 +317,17 @@ impl<'t> Document<'t> {
             actors.map(|info| NodeLine { code: &info.code, name: &info.name, kind: info.kind });
         let state_intervals = trace.state_intervals.iter().map(|interval| StateIntervalLine {
             node: code(interval.node),
-            what: &interval.what.words,
-            strands: &interval.what.strands,
-            from: interval.from,
-            to: interval.to,
-            until_us: interval.what.until.map(|until| until.0),
+            what: &interval.state.words,
+            strands: &interval.state.strands,
+            from: interval.start_event,
+            to: interval.end_event,
+            until_us: interval.state.until.map(|until| until.0),
         });
         // Entries may only be appended, so the parts of `Lesson::beats` come first.
         let (declared, added): (Vec<_>, Vec<_>) =
-            trace.parts.iter().partition(|part| trace.is_declared(part));
+            trace.parts.iter().partition(|part| trace.is_declared_part(part));
         let parts = declared.into_iter().chain(added);
-        let captions = parts.map(|part| Caption {
+        let captions = parts.map(|part| StoryPartLine {
             id: id(part.name, part.title),
             title: part.title,
             text: &part.text,
@@ -344,7 +350,7 @@ impl<'t> Document<'t> {
             properties: trace.verdicts.iter().map(verdict_line).collect(),
             costs: trace.costs,
             metrics: metrics(&trace.metrics),
-            end: end_word(trace.end),
+            end: end_word(trace.end_reason),
             digest: digest(trace),
             questions: None,
             faults: None,
@@ -355,14 +361,14 @@ impl<'t> Document<'t> {
 /// Returns the stable id (`fact`) of each note that a node reported in this event, such as
 /// "commits". Skips notes without an id.
 fn facts(record: &Record) -> Vec<&'static str> {
-    let facts = record.notes.iter().map(|note| note.fact);
+    let facts = record.notes.iter().map(|note| note.fact_id);
     facts.filter(|fact| !fact.is_empty()).collect()
 }
 
 /// Returns the ids of the pseudocode lines that were executed.
 fn executed_lines(trace: &Trace, reached: Lines) -> Vec<&'static str> {
     let ran = reached.without(trace.algorithm.off);
-    trace.algorithm.lines().filter(|line| ran.meets(line.line)).map(|line| line.id).collect()
+    trace.algorithm.lines().filter(|line| ran.intersects(line.bit)).map(|line| line.id).collect()
 }
 
 /// Returns the vector clock after an event, by node code. Nodes not yet heard from have 0.
@@ -384,11 +390,11 @@ pub(super) fn metrics(all: &[Metric]) -> BTreeMap<&'static str, Option<f64>> {
     named
 }
 
-pub(crate) fn loss_word(loss: Loss) -> &'static str {
+pub(crate) fn loss_word(loss: LossReason) -> &'static str {
     match loss {
-        Loss::Weather => "lost on the way",
-        Loss::Cut => "the connection is cut",
-        Loss::Down => "the receiver is down",
-        Loss::Dropped => "dropped by hand",
+        LossReason::Random => "lost on the way",
+        LossReason::Cut => "the connection is cut",
+        LossReason::Down => "the receiver is down",
+        LossReason::Dropped => "dropped by hand",
     }
 }

@@ -45,7 +45,7 @@ mod tests {
     fn an_added_guarantee_comes_last_in_a_seeds_line() {
         let trace = catalog().run(&Link::of("caching")).expect("a pattern");
         let line = serde_json::to_string(&SeedLine::new(0, &trace)).expect("JSON");
-        let last = trace.verdicts.iter().max_by_key(|verdict| line.find(verdict.exported));
+        let last = trace.verdicts.iter().max_by_key(|verdict| line.find(verdict.export_name));
         assert_eq!(last.map(|verdict| verdict.name), Some("answered"));
     }
 }

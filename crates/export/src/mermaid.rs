@@ -19,7 +19,7 @@
 
 use super::json::{end_word, loss_word};
 use lesson::link::Link;
-use lesson::run::trace::{Ending, Message, MessageRole, RecordKind, Trace, VerdictStatus};
+use lesson::run::trace::{Message, MessageOutcome, MessageRole, RecordKind, Trace, VerdictStatus};
 use lesson::with_thousands_separators;
 use sim::time::NodeId;
 use std::fmt::Write;
@@ -95,7 +95,7 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
     // messages that were lost during some other event.
     let mut dropped_at = vec![Vec::new(); trace.records.len()];
     for message in &trace.messages {
-        if let Ending::Lost(event, _) = message.ending
+        if let MessageOutcome::Lost(event, _) = message.outcome
             && trace.record(event).kind != RecordKind::Lost
         {
             dropped_at[event as usize].push(message);
@@ -105,7 +105,7 @@ pub fn mermaid(link: &Link, trace: &Trace) -> String {
         writer.event(index);
         dropped.iter().for_each(|message| writer.arrow(message));
     }
-    writer.note(None, &format!("The run ends: {}.", end_word(trace.end)));
+    writer.note(None, &format!("The run ends: {}.", end_word(trace.end_reason)));
     writer.out
 }
 
@@ -149,7 +149,8 @@ impl Writer<'_> {
         let trace = self.trace;
         let mut arrivals = vec![Vec::new(); trace.records.len()];
         for message in &trace.messages {
-            if let Ending::Arrived(event) | Ending::Lost(event, _) = message.ending {
+            if let MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) = message.outcome
+            {
                 arrivals[event as usize].push(message);
             }
         }
@@ -170,16 +171,16 @@ impl Writer<'_> {
         };
         // Print the send and arrival times to the microsecond, because a message may be in flight
         // only briefly.
-        let sent = message.sent.exact();
-        let (head, when) = match message.ending {
-            Ending::Arrived(event) => {
+        let sent = message.sent_at.exact();
+        let (head, when) = match message.outcome {
+            MessageOutcome::Arrived(event) => {
                 (head, format!("{sent} to {}", self.trace.record(event).time.exact()))
             }
-            Ending::Lost(event, loss) => {
+            MessageOutcome::Lost(event, loss) => {
                 let time = self.trace.record(event).time.exact();
                 ("x", format!("sent at {sent}, gone at {time}: {}", loss_word(loss)))
             }
-            Ending::Open(_) => return,
+            MessageOutcome::InFlight(_) => return,
         };
         let copy = if message.copy_of.is_some() { ", a copy" } else { "" };
         let (from, to) = (message.name.from.index(), message.name.to.index());

@@ -21,7 +21,7 @@ pub struct SeedLine {
 impl SeedLine {
     /// Summarizes `trace`, which was run with `seed`.
     pub fn new(seed: u64, trace: &Trace) -> SeedLine {
-        let guarantee = |verdict: &Verdict| (verdict.exported, status_word(&verdict.status).0);
+        let guarantee = |verdict: &Verdict| (verdict.export_name, status_word(&verdict.status).0);
         SeedLine {
             seed,
             metrics: metrics(&trace.metrics),

@@ -21,17 +21,17 @@
 
 use super::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use super::json::loss_word;
-use lesson::run::trace::{Ending, Record, RecordKind, Trace};
+use lesson::run::trace::{MessageOutcome, Record, RecordKind, Trace};
 use sim::time::NodeId;
 use std::fmt::Write;
 
 /// The regular expression that parses the log. It is ShiViz's default.
-pub const PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
+pub const PARSER_REGEX: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 
 /// Returns the log of `trace`, as a file that ShiViz can open.
 pub fn shiviz(trace: &Trace) -> String {
     let hosts = host_names(trace, |c| c.is_ascii_alphanumeric() || c > '\u{2fff}');
-    let mut out = format!("{PARSER}\n\n");
+    let mut out = format!("{PARSER_REGEX}\n\n");
     let mut clocks = HostClocks::new(trace);
     for (index, record) in (0..).zip(&trace.records) {
         let arrived = record.message.filter(|_| record.kind == RecordKind::Deliver);
@@ -59,7 +59,7 @@ fn describe(trace: &Trace, record: &Record, host: usize) -> String {
     }
     let sent = record.sent.iter().map(|id| &trace.messages[*id as usize]);
     for message in sent.filter(|message| is_here(message.name.from)) {
-        if let Ending::Lost(_, loss) = message.ending {
+        if let MessageOutcome::Lost(_, loss) = message.outcome {
             let (to, why) = (trace.name(message.name.to), loss_word(loss));
             let _ = write!(text, " {} to {to} is never received: {why}.", message.label);
         }

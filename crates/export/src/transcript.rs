@@ -35,7 +35,7 @@ pub fn transcript(link: &Link, trace: &Trace) -> String {
             }
         }
     }
-    let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end));
+    let _ = writeln!(out, "\nThe run ends: {}.", end_word(trace.end_reason));
     for part in trace.parts.iter().filter(|part| part.at.is_none()) {
         let _ = writeln!(out, "  – Not in this run: “{}”. {}", part.title, part.text);
     }

@@ -4,7 +4,7 @@ use super::scenario::Scenario;
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
-use lesson::live::MODE;
+use lesson::live::LIVE_MODE_PARAM;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
 use lesson::run::trial::Breach;
@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use sim::time::Time;
 
 /// The start of the `note=` that marks a link as a finding. The guarantee's name follows.
-pub const FOUND: &str = "breaks.";
+pub const FINDING_NOTE_PREFIX: &str = "breaks.";
 
 /// A shortened run that breaks a guarantee.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
@@ -30,7 +30,7 @@ pub struct Finding {
 
 impl Finding {
     pub(super) fn new(lesson: &dyn AnyLesson, run: &Scenario, breach: &Breach) -> Finding {
-        if breach.is_final {
+        if breach.is_judged_at_end {
             return Finding::recorded(lesson, run, breach);
         }
         Finding::of(lesson, &retimed(lesson, live_at(run, breach), breach), breach)
@@ -45,7 +45,7 @@ impl Finding {
             Some(VerdictStatus::Broken(event, _)) => *event,
             _ => trace.last(),
         };
-        (finding.link.at, finding.link.notes) = (Some(event.to_string()), notes(breach));
+        (finding.link.cursor_event, finding.link.notes) = (Some(event.to_string()), notes(breach));
         finding.link.origin = None;
         finding
     }
@@ -69,10 +69,10 @@ impl Finding {
 /// Returns `run` as free play, at the moment of `breach`.
 pub(super) fn live_at(run: &Scenario, breach: &Breach) -> Scenario {
     let mut run = run.clone();
-    run.base = run.base.with_param(MODE.0, Some(MODE.1));
+    run.base = run.base.with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1));
     // A later intervention only kept the run going, which free play does anyway.
     run.interventions.retain(|(time, _)| *time <= breach.time);
-    run.base.at = Some(breach.time.max(Time(1)).exact().to_string());
+    run.base.cursor_event = Some(breach.time.max(Time(1)).exact().to_string());
     (run.base.notes, run.base.origin) = (notes(breach), None);
     run
 }
@@ -90,7 +90,7 @@ fn retimed(lesson: &dyn AnyLesson, run: Scenario, breach: &Breach) -> Scenario {
     let trace = lesson.run(&run.link());
     let moved = run.with_faults_at_sending(|name| {
         let message = trace.messages.iter().find(|it| it.name == name)?;
-        Some(message.sent.min(breach.time))
+        Some(message.sent_at.min(breach.time))
     });
     let trace = lesson.run(&moved.link());
     if trace.complaints.is_empty() && has_breach(&trace, breach) { moved } else { run }
@@ -105,5 +105,5 @@ fn has_breach(trace: &Trace, breach: &Breach) -> bool {
 }
 
 fn notes(breach: &Breach) -> Vec<String> {
-    vec![format!("{FOUND}{}", breach.guarantee)]
+    vec![format!("{FINDING_NOTE_PREFIX}{}", breach.guarantee)]
 }

@@ -4,13 +4,13 @@
 //! excuses counts only if the default settings tolerate the same faults: the changed settings are
 //! then its cause.
 
-use super::EVENTS;
+use super::EVENTS_PER_RUN_MAX;
 use super::scenario::Scenario;
 use super::targets::{Target, Targets};
 use super::work::Work;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{AnyIntervention, OptionalCommand};
+use lesson::link::intervention::{AnyIntervention, SubstituteCommand};
 use lesson::run::trace::VerdictStatus;
 use lesson::run::trial::{Breach, Observation, Trial};
 use sim::fault::MessageFault;
@@ -65,7 +65,7 @@ impl<'l> Judge<'l> {
     pub(super) fn new(
         lesson: &'l dyn AnyLesson,
         base: &Link,
-        used: Option<OptionalCommand>,
+        used: Option<SubstituteCommand>,
         wanted: &[String],
     ) -> Self {
         let (targets, work) = (Targets::new(lesson, base, used, wanted), Work::new(lesson, base));
@@ -87,7 +87,7 @@ impl<'l> Judge<'l> {
         weakest: Rank,
     ) -> Option<Failure> {
         self.work.add(trial, 1);
-        let (plain, excused) = (trial.breaches().to_vec(), trial.excused().to_vec());
+        let (plain, excused) = (trial.breaches().to_vec(), trial.excused_breaches().to_vec());
         let mut best: Option<Failure> = None;
         for (breaches, least) in [(plain, Rank::Plain), (excused, Rank::Excused)] {
             for target in &self.targets.all {
@@ -149,7 +149,7 @@ impl<'l> Judge<'l> {
         let mut seen = Observation::default();
         loop {
             let goes_on = trial.step(&mut seen) && seen.time <= deadline;
-            let mut all = trial.breaches().iter().chain(trial.excused());
+            let mut all = trial.breaches().iter().chain(trial.excused_breaches());
             let breach = all.find(|it| it.guarantee == guarantee);
             if breach.is_some() || !goes_on {
                 self.work.add(trial, 1);
@@ -162,7 +162,7 @@ impl<'l> Judge<'l> {
     fn needs_rules(&self, run: &Scenario, guarantee: &str) -> bool {
         let Some(settings) = &self.targets.with_rules_on else { return true };
         let mut holds = true;
-        self.lesson.with_trial(settings, EVENTS, &mut |trial| {
+        self.lesson.with_trial(settings, EVENTS_PER_RUN_MAX, &mut |trial| {
             let run = run.under(settings, trial.cast());
             holds = self.breach_by(trial, &run, guarantee, NO_DEADLINE).is_none();
         });
@@ -212,7 +212,7 @@ impl<'l> Judge<'l> {
         }
         let (guarantee, paces) = (target.name, if target.is_promised { &PACES[..] } else { &[] });
         let mut tolerated = None;
-        self.lesson.with_trial(settings, EVENTS, &mut |trial| {
+        self.lesson.with_trial(settings, EVENTS_PER_RUN_MAX, &mut |trial| {
             let same = run.under(settings, trial.cast());
             let is_valid = same.interventions.len() == run.interventions.len() && same.start(trial);
             let others = paces.iter().map(|pace| at_pace(&same, *pace));

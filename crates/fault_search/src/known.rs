@@ -3,13 +3,13 @@
 //! It is the example of a rule that is off, or an experiment about a guarantee that the settings do
 //! not promise. A promised guarantee has none, because a run that breaks it has other settings.
 
-use super::finding::FOUND;
+use super::finding::FINDING_NOTE_PREFIX;
 use super::targets::{all_guarantees, rules_off};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 use lesson::run::trace::VerdictStatus;
-use lesson::{AnyLesson, Shows};
+use lesson::{AnyLesson, ExperimentPurpose};
 use serde::{Deserialize, Serialize};
 use sim::sorted::sort_by_key;
 
@@ -25,8 +25,8 @@ pub struct KnownRun {
 impl KnownRun {
     /// Returns the example of `rule`, which is told like a finding.
     pub(super) fn without_rule(base: &Link, rule: &Rule) -> KnownRun {
-        let notes = vec![format!("{FOUND}{}", rule.breaks)];
-        let link = Link { at: None, notes, origin: None, ..example(base, rule) };
+        let notes = vec![format!("{FINDING_NOTE_PREFIX}{}", rule.breaks)];
+        let link = Link { cursor_event: None, notes, origin: None, ..example(base, rule) };
         KnownRun { link, guarantee: rule.breaks.to_string() }
     }
 
@@ -55,9 +55,12 @@ fn closest_experiment(lesson: &dyn AnyLesson, base: &Link, guarantee: &str) -> O
         all.into_iter().find(|verdict| verdict.name == guarantee)?.promised.err()
     };
     let own_reason = reason(base);
-    let claims =
-        lesson.experiments().iter().filter(|experiment| experiment.shows != Shows::Mistake);
-    let mut links: Vec<Link> = claims.map(|experiment| experiment.opening(&base.pattern)).collect();
+    let claims = lesson
+        .experiments()
+        .iter()
+        .filter(|experiment| experiment.purpose != ExperimentPurpose::Mistake);
+    let mut links: Vec<Link> =
+        claims.map(|experiment| experiment.opening_link(&base.pattern)).collect();
     let lacks_rule = |link: &Link| rules_off(lesson, link).iter().any(|it| it.breaks == guarantee);
     links.retain(|link| reason(link).is_some() && !lacks_rule(link));
     sort_by_key(&mut links, |link| {

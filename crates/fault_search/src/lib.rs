@@ -19,19 +19,21 @@ mod shrink;
 mod targets;
 mod work;
 
-pub use finding::{FOUND, Finding};
+pub use finding::{FINDING_NOTE_PREFIX, Finding};
 pub use known::KnownRun;
 pub use nemesis::Nemesis;
 pub use scenario::Scenario;
 pub use shortening::Shortening;
-pub use targets::{given_up, keeps_every_rule, link_to_search, promised_by, rules_off};
+pub use targets::{
+    guarantees_given_up, keeps_every_rule, link_to_search, promised_guarantees, rules_off,
+};
 
 use inapplicable::inapplicable;
 use judge::{Judge, Rank};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::link::intervention::OptionalCommand;
-use lesson::live::{MODE, is_live};
+use lesson::link::intervention::SubstituteCommand;
+use lesson::live::{LIVE_MODE_PARAM, is_live};
 use lesson::run::trace::Verdict;
 use lesson::run::trial::{Observation, Trial};
 use lesson::{AnyLesson, with_thousands_separators};
@@ -42,21 +44,21 @@ use targets::{rules_to_expose, used_option};
 use work::WORK_PER_RUN;
 
 /// Number of runs that **Break it** tries, unless they take more work than it allows.
-pub const RUNS: u32 = 5_000;
+pub const DEFAULT_RUNS: u32 = 5_000;
 
 /// The faults that the search uses, for prose.
-pub const FAULTS_TRIED: &str = "crashes, pauses, network splits, slow disks, drifting clocks, \
+pub const FAULTS_TRIED_TEXT: &str = "crashes, pauses, network splits, slow disks, drifting clocks, \
                                 and lost, late or repeated messages";
 
 /// The sentence that says which violations do not count.
-pub const NOT_COUNTED: &str = "A violation does not count if its faults go beyond what the \
+pub const NOT_COUNTED_TEXT: &str = "A violation does not count if its faults go beyond what the \
                                pattern assumes, unless the default settings tolerate them.";
 
 /// The sentence for a search that reached its limit of work before its number of runs.
-pub const FEWER_RUNS: &str = "Runs with these settings take long, so the search tried fewer.";
+pub const FEWER_RUNS_TEXT: &str = "Runs with these settings take long, so the search tried fewer.";
 
 /// Event limit of each run.
-pub const EVENTS: u32 = 4_000;
+pub const EVENTS_PER_RUN_MAX: u32 = 4_000;
 
 /// The work beyond its budget that a search may use to shorten a failure.
 const WORK_TO_SHRINK: u64 = 1_500 * WORK_PER_RUN;
@@ -76,7 +78,7 @@ const SHRINKS_MAX: u32 = 6;
 
 /// The progress or the result of a search.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
-pub struct Searched {
+pub struct SearchProgress {
     /// Number of runs that were tried, up to and including the first failing one.
     pub runs: u32,
     /// The simplest failing run so far.
@@ -93,7 +95,7 @@ pub struct Searched {
     pub known: Option<KnownRun>,
 }
 
-impl Searched {
+impl SearchProgress {
     /// Returns the number of runs as text: "5,000 runs".
     pub fn runs_text(&self) -> String {
         let noun = if self.runs == 1 { "run" } else { "runs" };
@@ -120,14 +122,14 @@ impl Searched {
 
     /// Returns why `guarantee` was not tested. `unused` is the optional command, if the link does
     /// not use it.
-    fn why_untested(&self, guarantee: &Verdict, unused: Option<OptionalCommand>) -> String {
+    fn why_untested(&self, guarantee: &Verdict, unused: Option<SubstituteCommand>) -> String {
         if guarantee.when == "sometimes" {
             return "It is a goal that a run can reach or miss, but not break.".to_string();
         }
         if let Err(why) = &guarantee.promised {
             return format!("Not guaranteed here: {}.", why.trim_end_matches('.'));
         }
-        if let Some(OptionalCommand { verb, .. }) =
+        if let Some(SubstituteCommand { verb, .. }) =
             unused.filter(|option| option.guarantee == guarantee.name)
         {
             return format!("The search uses the command “{verb}” only if your run has one.");
@@ -145,7 +147,7 @@ pub struct Search<'l> {
     lesson: &'l dyn AnyLesson,
     base: Link,
     /// The pattern's optional command, if the search draws it.
-    option: Option<OptionalCommand>,
+    option: Option<SubstituteCommand>,
     judge: Judge<'l>,
     /// The guarantees that these settings leave unjudged.
     inapplicable: Vec<&'static str>,
@@ -168,7 +170,7 @@ pub struct Search<'l> {
     best: Option<(Rank, u32)>,
     /// The weakest rank that is still of interest.
     weakest: Rank,
-    progress: Searched,
+    progress: SearchProgress,
 }
 
 impl<'l> Search<'l> {
@@ -179,11 +181,15 @@ impl<'l> Search<'l> {
     /// It tries fewer runs if they are costly, and a few more if it expects a failure.
     pub fn new(lesson: &'l dyn AnyLesson, link: &Link, guarantees: &[String], runs: u32) -> Self {
         let base = settings_of(link);
-        let story = Link { skips: Vec::new(), ..base.clone() };
+        let story = Link { skipped_script_lines: Vec::new(), ..base.clone() };
         let interventions = link.given.iter().chain(&link.interventions).cloned().collect();
-        let own = Link { interventions, skips: link.skips.clone(), ..base.clone() };
+        let own = Link {
+            interventions,
+            skipped_script_lines: link.skipped_script_lines.clone(),
+            ..base.clone()
+        };
         let own = Some(own).filter(|own| !is_live(link) && *own != story);
-        let is_wanted = |option: &OptionalCommand| guarantees == [option.guarantee];
+        let is_wanted = |option: &SubstituteCommand| guarantees == [option.guarantee];
         let option = used_option(lesson, link).or(lesson.optional_command().filter(is_wanted));
         let mut rules = rules_to_expose(lesson, &base);
         rules.retain(|rule| guarantees.is_empty() || guarantees.iter().any(|it| it == rule.breaks));
@@ -205,20 +211,20 @@ impl<'l> Search<'l> {
             shrinker: None,
             best: None,
             weakest: Rank::Blameless,
-            progress: Searched { is_cut_short: true, ..Searched::default() },
+            progress: SearchProgress { is_cut_short: true, ..SearchProgress::default() },
         }
     }
 
     /// Searches to the end.
-    pub fn finish(mut self) -> Searched {
+    pub fn finish(mut self) -> SearchProgress {
         self.advance(&|| true)
     }
 
     /// Simulates at least one run, and further ones while `has_time` returns true.
-    pub fn advance(&mut self, has_time: &dyn Fn() -> bool) -> Searched {
+    pub fn advance(&mut self, has_time: &dyn Fn() -> bool) -> SearchProgress {
         let (lesson, base) = (self.lesson, self.base.clone());
         let mut has_simulator = false;
-        lesson.with_trial(&base, EVENTS, &mut |trial| {
+        lesson.with_trial(&base, EVENTS_PER_RUN_MAX, &mut |trial| {
             has_simulator = true;
             while !self.is_over() {
                 self.step(trial);
@@ -271,7 +277,7 @@ impl<'l> Search<'l> {
         if has_work_left && shrinker.step(trial, &self.judge) {
             return;
         }
-        let finding = if shrinker.run.base.skips == self.base.skips {
+        let finding = if shrinker.run.base.skipped_script_lines == self.base.skipped_script_lines {
             Finding::new(self.lesson, &shrinker.run, &shrinker.failure.breach)
         } else {
             Finding::recorded(self.lesson, &shrinker.run, &shrinker.failure.breach)
@@ -344,7 +350,7 @@ impl<'l> Search<'l> {
             self.progress.runs = self.tried;
         }
         if self.progress.is_cut_short {
-            self.progress.is_cut_short = trial.size().events >= EVENTS.into();
+            self.progress.is_cut_short = trial.size().events >= EVENTS_PER_RUN_MAX.into();
         }
         run
     }
@@ -352,6 +358,7 @@ impl<'l> Search<'l> {
 
 /// Returns the settings and rules of `link`, without its script and its interventions.
 fn settings_of(link: &Link) -> Link {
-    let (params, skips) = (link.params.clone(), vec!["all".to_string()]);
-    Link { params, skips, ..Link::of(&link.pattern) }.with_param(MODE.0, None)
+    let (params, skipped_script_lines) = (link.params.clone(), vec!["all".to_string()]);
+    Link { params, skipped_script_lines, ..Link::of(&link.pattern) }
+        .with_param(LIVE_MODE_PARAM.0, None)
 }

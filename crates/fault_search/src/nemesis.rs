@@ -12,10 +12,10 @@ use super::scenario::Scenario;
 use super::targets::used_option;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::link::intervention::{AnyIntervention, CommandSpec, OptionalCommand};
+use lesson::link::intervention::{AnyIntervention, CommandSpec, SubstituteCommand};
 use lesson::live::Dice;
 use lesson::run::trace::NodeInfo;
-use lesson::run::trial::{Observation, Sent, Trial};
+use lesson::run::trial::{Observation, ObservedMessage, Trial};
 use sim::fault::{MessageFault, MessageName};
 use sim::time::{NodeId, Span, TRUE_RATE_PPM, Time};
 
@@ -44,7 +44,7 @@ impl Nemesis {
     pub(crate) fn with_option(
         lesson: &dyn AnyLesson,
         base: &Link,
-        option: Option<OptionalCommand>,
+        option: Option<SubstituteCommand>,
         trial: &mut dyn Trial,
     ) -> Nemesis {
         let values = lesson.params().resolve(&base.params).0;
@@ -195,7 +195,7 @@ impl<'r> Run<'r> {
     /// Adds `intervention` to the run, unless the pattern refuses a request with these random
     /// arguments.
     fn add(&mut self, time: u64, intervention: AnyIntervention) {
-        if self.trial.post(Time(time), &intervention) {
+        if self.trial.schedule(Time(time), &intervention) {
             self.interventions.push((Time(time), intervention));
         }
     }
@@ -267,7 +267,7 @@ impl<'r> Run<'r> {
     fn wrong_clock(&mut self) {
         let node = self.any_node();
         let time = if self.dice.one_in(2) { 0 } else { self.moment() };
-        let change = if self.trial.keeps_time(node) && self.dice.one_in(2) {
+        let change = if self.trial.reads_wall_clock(node) && self.dice.one_in(2) {
             let sign = if self.dice.one_in(2) { -1 } else { 1 };
             AnyIntervention::Clock(node.into(), sign * self.duration().cast_signed(), TRUE_RATE_PPM)
         } else {
@@ -303,7 +303,7 @@ impl<'r> Run<'r> {
     }
 
     /// Drops, delays or duplicates a message, or leaves it alone.
-    fn tamper(&mut self, now: u64, Sent { name, kind }: Sent) {
+    fn tamper(&mut self, now: u64, ObservedMessage { name, kind }: ObservedMessage) {
         let Rates { loss, delay, copy, .. } = self.rates(kind);
         if self.happens(loss) {
             return self.add(now, AnyIntervention::Message(name, MessageFault::Drop));

@@ -74,7 +74,7 @@ impl Scenario {
         trial.restart(&self.base);
         self.interventions
             .iter()
-            .filter(|(time, intervention)| !trial.post(*time, intervention))
+            .filter(|(time, intervention)| !trial.schedule(*time, intervention))
             .count()
             == 0
     }

@@ -98,7 +98,11 @@ impl Shrinker {
         let is_last =
             matches!(self.pass, Pass::Remove(1)) && self.run.interventions.len() <= PAIRS_UP_TO;
         let time = self.failure.breach.time.0;
-        Time(if is_last || self.failure.breach.is_final { u64::MAX } else { time + time / 4 })
+        Time(if is_last || self.failure.breach.is_judged_at_end {
+            u64::MAX
+        } else {
+            time + time / 4
+        })
     }
 
     fn positions(&self) -> usize {

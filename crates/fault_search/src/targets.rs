@@ -6,7 +6,7 @@
 
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::link::intervention::OptionalCommand;
+use lesson::link::intervention::SubstituteCommand;
 use lesson::run::trace::Verdict;
 use lesson::{AnyLesson, Group};
 use std::cell::Cell;
@@ -24,20 +24,20 @@ fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
 }
 
 /// Returns the names of the guarantees that the settings of `link` promise.
-pub fn promised_by(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static str> {
+pub fn promised_guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'static str> {
     let all = guarantees(lesson, link).into_iter();
     all.filter(|verdict| verdict.promised.is_ok()).map(|verdict| verdict.name).collect()
 }
 
 /// Returns the guarantees that the settings of `before` promise, and those of `now` do not.
-pub fn given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdict> {
-    let (promised, mut all) = (promised_by(lesson, before), guarantees(lesson, now));
+pub fn guarantees_given_up(lesson: &dyn AnyLesson, before: &Link, now: &Link) -> Vec<Verdict> {
+    let (promised, mut all) = (promised_guarantees(lesson, before), guarantees(lesson, now));
     all.retain(|verdict| verdict.promised.is_err() && promised.contains(&verdict.name));
     all
 }
 
 /// Returns the pattern's optional command, if `link` uses it.
-pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<OptionalCommand> {
+pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<SubstituteCommand> {
     lesson.optional_command().filter(|command| command.is_used_in(link))
 }
 
@@ -45,7 +45,7 @@ pub(super) fn used_option(lesson: &dyn AnyLesson, link: &Link) -> Option<Optiona
 /// its interventions change which commands are drawn.
 pub fn link_to_search(lesson: &dyn AnyLesson, link: &Link) -> Link {
     match used_option(lesson, link) {
-        Some(_) => Link { at: None, ..link.clone() },
+        Some(_) => Link { cursor_event: None, ..link.clone() },
         None => Link { params: link.params.clone(), ..Link::of(&link.pattern) },
     }
 }
@@ -74,7 +74,7 @@ pub(super) fn rules_to_expose(lesson: &dyn AnyLesson, link: &Link) -> Vec<&'stat
 /// Whether `link` switches no rule off, and chooses no broken variant.
 pub fn keeps_every_rule(lesson: &dyn AnyLesson, link: &Link) -> bool {
     let params = lesson.params();
-    let own = params.differing(&params.resolve(&link.params).0);
+    let own = params.non_default_pairs(&params.resolve(&link.params).0);
     let mut changed = own.iter().filter_map(|it| params.get(&it.0));
     changed.all(|param| param.group != Group::Mistake) && rules_off(lesson, link).is_empty()
 }
@@ -109,15 +109,16 @@ impl Targets {
     pub(super) fn new(
         lesson: &dyn AnyLesson,
         base: &Link,
-        used: Option<OptionalCommand>,
+        used: Option<SubstituteCommand>,
         wanted: &[String],
     ) -> Self {
         let off = rules_off(lesson, base);
         let to_expose = rules_to_expose(lesson, base);
-        let by_default = promised_by(lesson, &Link::of(&base.pattern));
-        let with_rules = promised_by(lesson, &with_rules_on(base, &off));
+        let by_default = promised_guarantees(lesson, &Link::of(&base.pattern));
+        let with_rules = promised_guarantees(lesson, &with_rules_on(base, &off));
         let references = references(lesson, base);
-        let promises: Vec<_> = references.iter().map(|it| promised_by(lesson, it)).collect();
+        let promises: Vec<_> =
+            references.iter().map(|it| promised_guarantees(lesson, it)).collect();
         let mut verdicts = guarantees(lesson, base);
         // Only free play shows a violation as it happens, and it has no end.
         let statements = lesson.statements();
@@ -169,7 +170,8 @@ impl Targets {
 /// network and the seed stay, because they are the conditions of the test. So do broken rules.
 fn references(lesson: &dyn AnyLesson, base: &Link) -> Vec<Link> {
     let params = lesson.params();
-    let own = Link { params: params.differing(&params.resolve(&base.params).0), ..base.clone() };
+    let own =
+        Link { params: params.non_default_pairs(&params.resolve(&base.params).0), ..base.clone() };
     let is_choice = |name: &&str| {
         params.get(name).is_some_and(|it| matches!(it.group, Group::Pattern | Group::More))
     };

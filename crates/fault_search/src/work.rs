@@ -28,20 +28,21 @@ impl Work {
             (Value::Number(count), Value::Number(usual)) if usual > 1 => count.max(0) / usual,
             _ => 0,
         };
-        let factor = params.applying(&values).map(factor).max().unwrap_or(0).min(100) as u64;
+        let factor = params.applicable(&values).map(factor).max().unwrap_or(0).min(100) as u64;
         Work { done: Cell::new(0), surcharge: 450 * factor.saturating_sub(5) }
     }
 
     /// Adds the run that `trial` has just simulated, `times` times.
     pub(super) fn add(&self, trial: &dyn Trial, times: u64) {
-        let RunSize { events, messages, bytes, state, history } = trial.size();
+        let RunSize { events, messages, bytes, state_values, history_values } = trial.size();
         let nodes = trial.cast().len().max(1) as u64;
         let steps = events * (30 * nodes + self.surcharge);
         // Timers and the lookahead tend to scan the cluster. The contents of a message tend to be
         // merged into a state, and compared with the history.
         let scans = 1_100 * events.saturating_sub(messages);
-        let merges = 10 * bytes + 80 * bytes / nodes + 35 * history * bytes / messages.max(1);
-        self.done.set(self.done.get() + (steps + scans + merges + 120 * state) * times);
+        let merges =
+            10 * bytes + 80 * bytes / nodes + 35 * history_values * bytes / messages.max(1);
+        self.done.set(self.done.get() + (steps + scans + merges + 120 * state_values) * times);
     }
 
     /// Returns the work that counts against the budget after `runs` runs. Work beyond their

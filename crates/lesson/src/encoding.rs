@@ -10,7 +10,7 @@ const WINDOWS_1252: [char; 32] = [
 
 /// Decodes `bytes` as UTF-8, or as UTF-16 with or without a byte order mark. Falls back to
 /// Windows-1252, which Western European spreadsheets write.
-pub fn text_of(bytes: &[u8]) -> String {
+pub fn decode_text(bytes: &[u8]) -> String {
     let decode_utf16 = |bytes: &[u8], to_unit: fn([u8; 2]) -> u16| {
         let (pairs, _) = bytes.as_chunks::<2>();
         let units: Vec<u16> = pairs.iter().map(|pair| to_unit(*pair)).collect();
@@ -69,14 +69,14 @@ fn decode_windows_1252(byte: u8) -> char {
 
 #[cfg(test)]
 mod tests {
-    use super::text_of;
+    use super::decode_text;
 
     const TEXT: &str = "Zoë,“5 € – so”\n";
 
     #[test]
     fn a_bad_byte_affects_only_itself_or_its_line() {
-        assert_eq!(text_of(b"z\xc3\xbcrich \xff\n"), "zürich \u{fffd}\n");
-        assert_eq!(text_of(b"z\xc3\xbcrich\nZo\xeb, J\xf6rg\n"), "zürich\nZoë, Jörg\n");
+        assert_eq!(decode_text(b"z\xc3\xbcrich \xff\n"), "zürich \u{fffd}\n");
+        assert_eq!(decode_text(b"z\xc3\xbcrich\nZo\xeb, J\xf6rg\n"), "zürich\nZoë, Jörg\n");
     }
 
     #[test]
@@ -91,10 +91,10 @@ mod tests {
             ("UTF-16, the high byte first", [0xfe, 0xff].into_iter().chain(high()).collect()),
             ("Windows-1252", windows),
         ] {
-            assert_eq!(text_of(&bytes), TEXT, "{how}");
+            assert_eq!(decode_text(&bytes), TEXT, "{how}");
         }
         let plain = "Zoe,5 EUR: done\n";
         let bytes: Vec<u8> = plain.encode_utf16().flat_map(u16::to_be_bytes).collect();
-        assert_eq!(text_of(&bytes), plain, "UTF-16 without a mark");
+        assert_eq!(decode_text(&bytes), plain, "UTF-16 without a mark");
     }
 }

@@ -18,32 +18,40 @@ pub struct Profile {
     /// fields separated by `|`: the pattern's name, a teaser, the duration in minutes, and the link
     /// query of the first chapter. Patterns that are adjacent on the learning path and have the
     /// same question share a column.
-    pub home: &'static str,
+    pub home_card: &'static str,
     /// This pattern's rows in the table "Which pattern when?". Each row is preceded by a line
     /// `# rank N`, where N is its sort key among the rows of all patterns.
-    pub which: &'static str,
+    pub which_pattern_rows: &'static str,
     /// The recap cards that close the story, one line for each chapter. A line has the id of the
     /// story part that the card pictures, a title and a text.
-    pub recap: &'static str,
+    pub recap_cards: &'static str,
     /// The closing page: interview questions, advice, misconceptions and figures.
-    pub closing: &'static str,
+    pub closing_page: &'static str,
 }
 
 impl Profile {
     /// Creates a profile with only a card on the home page, last on the learning path.
-    pub const fn new(name: &'static str, home: &'static str) -> Profile {
-        Profile { name, aliases: &[], path_rank: u32::MAX, home, which: "", recap: "", closing: "" }
+    pub const fn new(name: &'static str, home_card: &'static str) -> Profile {
+        Profile {
+            name,
+            aliases: &[],
+            path_rank: u32::MAX,
+            home_card,
+            which_pattern_rows: "",
+            recap_cards: "",
+            closing_page: "",
+        }
     }
 
-    /// Whether `home` has a question, followed by a card for this pattern.
+    /// Whether `home_card` has a question, followed by a card for this pattern.
     pub const fn has_card(&self) -> bool {
-        let (question, card) = split_line(self.home);
+        let (question, card) = split_line(self.home_card);
         let Some(fields) = strip_prefix(card, self.name) else { return false };
         strip_prefix(question, "# question | ").is_some() && strip_prefix(fields, " | ").is_some()
     }
 
     /// Whether the pattern's name is that of the crate `package`, with `-` for `_`.
-    pub const fn is_named(&self, package: &str) -> bool {
+    pub const fn matches_crate_name(&self, package: &str) -> bool {
         let (mut name, mut package) = (self.name.as_bytes(), package.as_bytes());
         while let ([a, name_rest @ ..], [b, package_rest @ ..]) = (name, package) {
             if *a != if *b == b'_' { b'-' } else { *b } {
@@ -89,7 +97,7 @@ const fn strip_prefix<'t>(text: &'t str, prefix: &str) -> Option<&'t str> {
 #[macro_export]
 macro_rules! entry_point {
     ($pattern:ty) => {
-        $crate::entry_point!($pattern, $crate::live::Plain);
+        $crate::entry_point!($pattern, $crate::live::DefaultPlay);
     };
     ($pattern:ty, $play:ty) => {
         pub type Pattern = $pattern;
@@ -98,7 +106,7 @@ macro_rules! entry_point {
         pub fn lesson() -> &'static dyn $crate::lesson::AnyLesson {
             fn erased() -> &'static dyn $crate::lesson::AnyLesson {
                 static LESSON: &dyn $crate::lesson::AnyLesson =
-                    &$crate::lesson::Entry::<Pattern>::with_parts(
+                    &$crate::lesson::LessonAdapter::<Pattern>::with_parts(
                         prove,
                         play,
                         || ADAPTIVE.get(),
@@ -114,22 +122,23 @@ macro_rules! entry_point {
             );
             $crate::split_point!(
                 concat!(env!("CARGO_CRATE_NAME"), "_checks"),
-                fn prove(check: &$crate::lesson::Check) -> Box<dyn $crate::lesson::Checking> =
+                fn prove(check: &$crate::Check) -> Box<dyn $crate::AnyRunningCheck> =
                     begin_check
             );
             $crate::split_point!(
                 concat!(env!("CARGO_CRATE_NAME"), "_live"),
-                fn play() -> $crate::live::Engine = $crate::live::engine::<Pattern, $play>
+                fn play() -> $crate::live::LiveEntryPoints =
+                    $crate::live::live_entry_points::<Pattern, $play>
             );
 
             type Derive = fn(&$crate::link::Link, u32) -> $crate::run::IncrementalRun;
             const ADAPTIVE: $crate::split::Chunk<Derive> = $crate::chunk!(
                 concat!(env!("CARGO_CRATE_NAME"), "_adaptive"),
                 Derive,
-                $crate::run::recorder::derive::<Pattern>
+                $crate::run::recorder::start_recording::<Pattern>
             );
 
-            fn begin_check(check: &$crate::lesson::Check) -> Box<dyn $crate::lesson::Checking> {
+            fn begin_check(check: &$crate::Check) -> Box<dyn $crate::AnyRunningCheck> {
                 <Pattern as $crate::lesson::Lesson>::begin_check(check)
             }
 
@@ -156,8 +165,8 @@ mod tests {
     fn names_are_compared_exactly() {
         let profile = Profile::new("ring", "");
         let names = ["ring", "Ring", "rin", "rings"];
-        assert_eq!(names.map(|name| profile.is_named(name)), [true, false, false, false]);
-        assert!(Profile::new("hash-ring", "").is_named("hash_ring"));
-        assert!(!Profile::new("hash_ring", "").is_named("hash_ring"));
+        assert_eq!(names.map(|name| profile.matches_crate_name(name)), [true, false, false, false]);
+        assert!(Profile::new("hash-ring", "").matches_crate_name("hash_ring"));
+        assert!(!Profile::new("hash_ring", "").matches_crate_name("hash_ring"));
     }
 }

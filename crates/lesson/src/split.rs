@@ -13,7 +13,7 @@ thread_local! {
 
 /// Sets the function that says whether this thread has loaded a chunk, such as `quorum-live`.
 /// Without one, every chunk counts as loaded.
-pub fn set_probe(is_loaded: fn(&str) -> bool) {
+pub fn set_is_loaded_hook(is_loaded: fn(&str) -> bool) {
     IS_LOADED.set(is_loaded);
 }
 

@@ -17,11 +17,11 @@ const FLAG: &str = "only here";
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Difference {
     /// Events that only the first execution has.
-    pub first: Vec<u32>,
+    pub only_in_first: Vec<u32>,
     /// Events that only the second execution has.
-    pub second: Vec<u32>,
+    pub only_in_second: Vec<u32>,
     /// Number of events that both executions have.
-    pub shared: usize,
+    pub shared_count: usize,
 }
 
 /// Returns the events that only one of two executions has. Two events are equal if they have the
@@ -34,22 +34,22 @@ pub fn compare(first: &Execution, second: &Execution) -> Difference {
     while let (Some(left), Some(right)) = (a.first(), b.first()) {
         match one.key(*left).cmp(&other.key(*right)) {
             Ordering::Less => {
-                difference.first.push(*left);
+                difference.only_in_first.push(*left);
                 a = &a[1..];
             }
             Ordering::Greater => {
-                difference.second.push(*right);
+                difference.only_in_second.push(*right);
                 b = &b[1..];
             }
             Ordering::Equal => {
-                difference.shared += 1;
+                difference.shared_count += 1;
                 (a, b) = (&a[1..], &b[1..]);
             }
         }
     }
-    difference.first.extend(a);
-    difference.second.extend(b);
-    for only in [&mut difference.first, &mut difference.second] {
+    difference.only_in_first.extend(a);
+    difference.only_in_second.extend(b);
+    for only in [&mut difference.only_in_first, &mut difference.only_in_second] {
         sort_by(only, Ord::cmp);
     }
     difference
@@ -78,14 +78,14 @@ impl<'e> SortedEvents<'e> {
 }
 
 /// Returns the execution's trace with a flag on each event in `only`.
-pub fn flagged(execution: &Execution, only: &[u32]) -> Rc<Trace> {
-    let mut imported = ImportedRun::of(&execution.trace);
+pub fn trace_with_flags(execution: &Execution, only: &[u32]) -> Rc<Trace> {
+    let mut imported = ImportedRun::from_trace(&execution.trace);
     for at in only {
         let record = &mut imported.records[*at as usize];
         let Some(node) = record.node else { continue };
         let flag = Some(FLAG.to_string());
         let text = String::new();
-        record.notes.push(EventNote { node, fact: "", text, flag, tone: Tone::Warn });
+        record.notes.push(EventNote { node, fact_id: "", text, flag, tone: Tone::Warn });
     }
-    Rc::new(imported.trace())
+    Rc::new(imported.into_trace())
 }

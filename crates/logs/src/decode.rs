@@ -28,7 +28,7 @@ pub(super) async fn decode(bytes: &[u8], notes: &mut Notes) -> Result<String, St
     if let Some((_, advice)) = SIGNATURES.iter().find(|(start, _)| bytes.starts_with(start)) {
         return Err(format!("The file is {advice}."));
     }
-    let text = encoding::text_of(bytes);
+    let text = encoding::decode_text(bytes);
     yield_now().await;
     let text = normalize_newlines(text);
     yield_now().await;
@@ -75,7 +75,7 @@ fn is_binary(text: &str) -> bool {
 
 /// Decodes a file in any supported encoding, and converts all line endings to `\n`.
 pub fn text_of(bytes: &[u8]) -> String {
-    normalize_newlines(encoding::text_of(bytes))
+    normalize_newlines(encoding::decode_text(bytes))
 }
 
 /// Converts all line endings to `\n`.

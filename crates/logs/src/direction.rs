@@ -112,9 +112,9 @@ pub(super) fn role(entry: &Entry) -> Role {
     roles.find(|role| *role != Role::Unknown).unwrap_or_else(|| {
         // The message ID may itself contain a direction word, as "received-1" does. Both ends may
         // quote the ID, so remove it from the text before looking for the direction.
-        let is_quoted = entry.message.len() > 3 && entry.text != entry.message;
-        if is_quoted && role_of_text(&entry.message) != Role::Unknown {
-            return role_of_text(&entry.text.replace(&entry.message, " "));
+        let is_quoted = entry.message_id.len() > 3 && entry.text != entry.message_id;
+        if is_quoted && role_of_text(&entry.message_id) != Role::Unknown {
+            return role_of_text(&entry.text.replace(&entry.message_id, " "));
         }
         role_of_text(&entry.text)
     })

@@ -47,11 +47,12 @@ impl Draft {
         if files.starts.len() < 2 {
             return vec![self];
         }
-        let unordered = self.entries.iter().filter(|it| it.clock.is_some() || it.when.is_empty());
+        let unordered =
+            self.entries.iter().filter(|it| it.clock.is_some() || it.timestamp.is_empty());
         let mut keys: Vec<_> =
             unordered.map(|it| (&it.host, it.own_count(), files.index(it.line))).collect();
         sort_by(&mut keys, Ord::cmp);
-        let is_timed = self.entries.iter().any(|it| !it.when.is_empty());
+        let is_timed = self.entries.iter().any(|it| !it.timestamp.is_empty());
         let conflicts = keys.windows(2).any(|two| {
             let [(host, own, file), (other_host, other_own, other_file)] = [two[0], two[1]];
             (host, own) == (other_host, other_own)

@@ -23,14 +23,14 @@ pub struct Entry {
     /// The event's text.
     pub text: String,
     /// The timestamp as written, or an empty string.
-    pub when: String,
+    pub timestamp: String,
     /// The vector clock, as (host name, count) pairs. If the clock is written as a list, such as
     /// `[1, 0]`, the host names are empty until its positions are matched to hosts.
     pub clock: Option<Vec<(String, u64)>>,
     /// The message ID, which pairs a send with its receipts, or an empty string.
-    pub message: String,
+    pub message_id: String,
     /// The request ID, or an empty string.
-    pub request: String,
+    pub request_id: String,
     /// All other fields, as (name, value) pairs.
     pub fields: Vec<(String, String)>,
 }
@@ -69,8 +69,8 @@ impl Entry {
             Meaning::Time => {
                 let is_number = value.bytes().all(|it| it.is_ascii_digit() || b".,-".contains(&it));
                 let unit = is_number.then(|| unit_of(name)).flatten().unwrap_or_default();
-                let space = if self.when.is_empty() { "" } else { " " };
-                self.when.extend([space, &value, unit]);
+                let space = if self.timestamp.is_empty() { "" } else { " " };
+                self.timestamp.extend([space, &value, unit]);
             }
             _ => {
                 match meaning {
@@ -80,8 +80,8 @@ impl Entry {
                             format!("the ID “{trimmed}” usually means none, so it gives no arrows.")
                         });
                     }
-                    Meaning::Message => self.message = trimmed.to_string(),
-                    Meaning::Request => self.request = trimmed.to_string(),
+                    Meaning::Message => self.message_id = trimmed.to_string(),
+                    Meaning::Request => self.request_id = trimmed.to_string(),
                     _ => {}
                 }
                 self.fields.push((name.to_string(), value));

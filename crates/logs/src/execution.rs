@@ -42,7 +42,7 @@ pub struct Execution {
     /// The trace. Its first event is a synthetic start.
     pub trace: Rc<Trace>,
     /// The details of each event, indexed by its event number in the trace.
-    pub told: Vec<EventDetails>,
+    pub event_details: Vec<EventDetails>,
     /// The log's contradictions, and everything that was guessed, dropped or cut.
     pub notes: Vec<Note>,
 }
@@ -60,7 +60,7 @@ impl Execution {
         details: Vec<EventDetails>,
         notes: Vec<Note>,
     ) -> Execution {
-        Execution { name, trace: Rc::new(imported.trace()), told: details, notes }
+        Execution { name, trace: Rc::new(imported.into_trace()), event_details: details, notes }
     }
 }
 
@@ -121,14 +121,14 @@ async fn build(
     if let Some(times) = times.as_ref().filter(|_| !has_clocks) {
         sort_lanes(&mut partial.lanes, times, &entries, &mut notes);
     }
-    if !has_clocks && entries.len() > 1 && entries.iter().all(|it| is_blank(&it.when)) {
+    if !has_clocks && entries.len() > 1 && entries.iter().all(|it| is_blank(&it.timestamp)) {
         notes.add_general(
             "No times were found, so the order comes from the log's lines and arrows.",
         );
     }
     let file_order: Vec<i64> = (0..entries.len() as i64).collect();
     let chronology = times.as_ref().unwrap_or(&file_order);
-    let has_ids = entries.iter().any(|it| !it.message.is_empty() || !it.request.is_empty());
+    let has_ids = entries.iter().any(|it| !it.message_id.is_empty() || !it.request_id.is_empty());
     let is_connected = has_clocks || has_ids || has_all_edges || !edges.is_empty();
     // Match sends to receipts by their content only if the log has nothing better to link events.
     let key = if is_connected { Key::Id } else { Key::Content };
@@ -181,7 +181,7 @@ fn strip_event_numbers(entries: &mut [Entry]) -> Option<Vec<u32>> {
     let all: Option<Vec<(u32, String, String)>> = entries.iter().map(parts).collect();
     let mut numbers = Vec::with_capacity(entries.len());
     for (entry, (number, when, text)) in entries.iter_mut().zip(all?) {
-        (entry.when, entry.text) = (when, text);
+        (entry.timestamp, entry.text) = (when, text);
         numbers.push(number);
     }
     Some(numbers)

@@ -10,7 +10,7 @@ use ::export::csv::{self, BOM};
 use ::export::host_clocks::{HostClocks, event_hosts, host_names, single_line};
 use ::export::json::Document;
 use lesson::link::Link;
-use lesson::run::trace::{Ending, Trace};
+use lesson::run::trace::{MessageOutcome, Trace};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt::Write;
@@ -43,17 +43,21 @@ pub fn json(execution: &Execution) -> Result<String, String> {
         let earlier = predecessors_without_arrow(trace, at);
         earlier.filter(move |it| trace.record(at).cause != Some(*it)).map(move |it| (at, it))
     });
-    serde_json::to_string(&Logged { document, logged: &execution.told, follows: follows.collect() })
-        .map_err(|why| why.to_string())
+    serde_json::to_string(&Logged {
+        document,
+        logged: &execution.event_details,
+        follows: follows.collect(),
+    })
+    .map_err(|why| why.to_string())
 }
 
 /// Returns the ShiViz log, or an error message for the user.
 pub fn shiviz(execution: &Execution) -> Result<String, String> {
-    let is_timed = execution.told.iter().any(|details| !details.when.is_empty());
+    let is_timed = execution.event_details.iter().any(|details| !details.when.is_empty());
     let mut out = format!("{}\n\n", if is_timed { TIMED } else { UNTIMED });
     for_each_event(execution, |at, host, clock| {
         let text = text(execution, at);
-        let when = execution.told[at as usize].when.replace(']', ")");
+        let when = execution.event_details[at as usize].when.replace(']', ")");
         // Writing to a String cannot fail.
         let _ = if is_timed {
             writeln!(out, "[{when}] {text}\n{host} {clock}")
@@ -67,20 +71,20 @@ pub fn shiviz(execution: &Execution) -> Result<String, String> {
 
 /// Returns CSV with a byte order mark and a column for each field of the log. A cell that a
 /// spreadsheet would evaluate as a formula gets a leading apostrophe.
-pub fn table(execution: &Execution) -> Result<String, String> {
+pub fn csv(execution: &Execution) -> Result<String, String> {
     let row = |cells: [&str; 4], more: &[&str]| {
         let cells: Vec<String> = cells.iter().chain(more).map(|cell| cell.to_string()).collect();
         csv::line(&cells)
     };
     let mut names: Vec<&str> = Vec::new();
-    for (name, _) in execution.told.iter().flat_map(|details| &details.fields) {
+    for (name, _) in execution.event_details.iter().flat_map(|details| &details.fields) {
         if names.len() < FIELDS_MAX && !names.contains(&name.as_str()) {
             names.push(name);
         }
     }
     let mut out = format!("{BOM}{}", row(["time", "host", "event", "clock"], &names));
     for_each_event(execution, |at, host, clock| {
-        let EventDetails { when, fields, .. } = &execution.told[at as usize];
+        let EventDetails { when, fields, .. } = &execution.event_details[at as usize];
         let field = |name: &&str| fields.iter().find(|it| it.0 == *name).map_or("", |it| &it.1);
         let more: Vec<&str> = names.iter().map(field).collect();
         out.push_str(&row([when, host, &text(execution, at), clock], &more));
@@ -94,7 +98,8 @@ fn text(execution: &Execution, at: u32) -> String {
     let record = execution.trace.record(at);
     // Leave out the marks that the importer added, such as the one for an error. They are derived
     // again when the export is read. Only these notes have a `fact`.
-    let notes = record.notes.iter().filter(|note| note.fact.is_empty()).map(|it| it.text.as_str());
+    let notes =
+        record.notes.iter().filter(|note| note.fact_id.is_empty()).map(|it| it.text.as_str());
     let texts: Vec<&str> = std::iter::once(record.text.as_str()).chain(notes).collect();
     single_line(texts.join(" ").trim())
 }
@@ -103,10 +108,14 @@ fn text(execution: &Execution, at: u32) -> String {
 /// log's clocks state such an order if the sending event was not logged.
 fn predecessors_without_arrow(trace: &Trace, at: u32) -> impl Iterator<Item = u32> {
     let record = trace.record(at);
-    let all = record.cause.into_iter().chain(trace.merged(at).iter().map(|(_, earlier)| *earlier));
+    let all = record
+        .cause
+        .into_iter()
+        .chain(trace.extra_causal_edges(at).iter().map(|(_, earlier)| *earlier));
     all.filter(move |earlier| {
         let earlier = trace.record(*earlier);
-        let arrives = |id: &u32| trace.messages[*id as usize].ending == Ending::Arrived(at);
+        let arrives =
+            |id: &u32| trace.messages[*id as usize].outcome == MessageOutcome::Arrived(at);
         earlier.node.zip(record.node).is_some_and(|(from, to)| from != to)
             && !earlier.sent.iter().any(arrives)
     })
@@ -134,7 +143,7 @@ fn for_each_event(
     // The messages that arrive at each event.
     let mut arrived: Vec<Vec<u32>> = vec![Vec::new(); trace.records.len()];
     for (id, message) in (0..).zip(&trace.messages) {
-        if let Ending::Arrived(event) = message.ending {
+        if let MessageOutcome::Arrived(event) = message.outcome {
             arrived[event as usize].push(id);
         }
     }

@@ -36,7 +36,7 @@ pub struct Expressions {
     /// Matches one event.
     pub event: String,
     /// Matches the separator between two executions.
-    pub between: String,
+    pub execution_separator: String,
 }
 
 /// A search with JavaScript regular expressions, which the caller runs.
@@ -58,23 +58,23 @@ pub struct Search {
 
 /// The result of a [`Search`].
 #[derive(Clone, Debug, Default, Deserialize)]
-pub struct Found {
+pub struct SearchMatches {
     /// The executions, in order.
-    pub parts: Vec<Part>,
+    pub parts: Vec<ExecutionMatches>,
 }
 
 /// The JSON reply of the page's search worker.
 #[derive(Clone, Debug, Default, Deserialize)]
 pub struct Answer {
     /// The result, if the search ran.
-    pub found: Option<Found>,
+    pub found: Option<SearchMatches>,
     /// The error, if an expression is invalid.
     pub wrong: Option<String>,
 }
 
 /// The matches in one execution.
 #[derive(Clone, Debug, Default, Deserialize)]
-pub struct Part {
+pub struct ExecutionMatches {
     /// The execution's name, from the capture group `trace` of the separator before it.
     pub name: String,
     /// The line on which the execution starts.
@@ -135,11 +135,13 @@ fn header(text: &str) -> (Expressions, usize) {
     let between = if is_separator { second } else { "" };
     match (is_event, between.contains("(?<trace>")) {
         (true, _) if second.is_empty() || !between.is_empty() => {
-            (Expressions { event: first.to_string(), between: between.to_string() }, 2)
+            (Expressions { event: first.to_string(), execution_separator: between.to_string() }, 2)
         }
-        (true, _) => (Expressions { event: first.to_string(), between: String::new() }, 1),
+        (true, _) => {
+            (Expressions { event: first.to_string(), execution_separator: String::new() }, 1)
+        }
         (false, true) if first.is_empty() => {
-            (Expressions { event: String::new(), between: between.to_string() }, 2)
+            (Expressions { event: String::new(), execution_separator: between.to_string() }, 2)
         }
         (false, _) => (Expressions::default(), 0),
     }
@@ -196,8 +198,9 @@ impl Search {
             return Err(missing_group_error("event"));
         }
         let default = if rest.lines().any(is_banner) { BANNER } else { "" };
-        let between =
-            [typed.between.trim(), &from_header.between].into_iter().find(|it| !it.is_empty());
+        let between = [typed.execution_separator.trim(), &from_header.execution_separator]
+            .into_iter()
+            .find(|it| !it.is_empty());
         Ok(Search {
             text: rest.to_string(),
             line: skipped as u32 + 1,
@@ -217,7 +220,7 @@ impl Search {
     }
 
     /// Converts the search's result to a log. The error is a message for the user.
-    pub fn log(&self, found: Found) -> Result<Log, String> {
+    pub fn log(&self, found: SearchMatches) -> Result<Log, String> {
         block_on(async {
             let mut notes = Notes::default();
             let drafts = self.drafts(found, &mut notes).await?;
@@ -231,7 +234,7 @@ impl Search {
 
     pub(super) async fn drafts(
         &self,
-        found: Found,
+        found: SearchMatches,
         notes: &mut Notes,
     ) -> Result<Vec<Draft>, String> {
         self.report_unmatched(&found, notes).await;
@@ -258,7 +261,7 @@ impl Search {
     }
 
     /// Reports the lines that belong to no match, and those after the last match that is read.
-    async fn report_unmatched(&self, found: &Found, notes: &mut Notes) {
+    async fn report_unmatched(&self, found: &SearchMatches, notes: &mut Notes) {
         let mut matches = found.parts.iter().flat_map(|part| &part.matches).peekable();
         let (mut part, mut unread) = (0, 0);
         for (line, text) in (self.line..).zip(self.text.lines()) {

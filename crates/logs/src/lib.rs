@@ -5,7 +5,7 @@
 //! 1. `decode` turns each file into text.
 //! 2. `formats` detects the format and parses the text. The result is typically a table, the spans
 //!    of a distributed trace, or a `Search`. A `Search` asks the caller to run a regular expression
-//!    and to return the matches as `Found`.
+//!    and to return the matches as `SearchMatches`.
 //! 3. The rows, spans or matches become a `Draft`, which holds events that are not yet ordered. For
 //!    a table, `columns` first decides what each column means.
 //! 4. The draft's times are converted, its message arrows are derived, and its events are ordered.
@@ -61,12 +61,14 @@ pub use columns::{Columns, Meaning};
 pub use decode::{normalize_newlines, text_of};
 pub use entry::Entry;
 pub use execution::{EventDetails, Execution};
-pub use expression::{Answer, Expressions, Found, Match, Part, Search, suggest_expression};
-pub use limits::{BYTES_MAX, CLOCKS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
+pub use expression::{
+    Answer, ExecutionMatches, Expressions, Match, Search, SearchMatches, suggest_expression,
+};
+pub use limits::{BYTES_MAX, CLOCK_HOSTS_MAX, EVENTS_MAX, HOSTS_MAX, size_error};
 pub use marks::Mark;
 pub use notes::Note;
-pub use read_text::{Input, guessed};
-pub use reader::{LogReader, Progress, Source};
+pub use read_text::{Input, read_guessing_columns};
+pub use reader::{LogFile, LogReader, Progress};
 
 use limits::FIELDS_MAX;
 

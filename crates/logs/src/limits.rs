@@ -17,7 +17,7 @@ pub const HOSTS_MAX: usize = 10_000;
 /// Maximum number of distinct field names. Further fields are left out.
 pub(super) const FIELDS_MAX: usize = 200;
 /// Maximum number of hosts for which vector clocks are shown beside the events.
-pub const CLOCKS_MAX: usize = 64;
+pub const CLOCK_HOSTS_MAX: usize = 64;
 /// Maximum number of executions in one log. Later ones are left out.
 pub(super) const EXECUTIONS_MAX: usize = 1_000;
 

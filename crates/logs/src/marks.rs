@@ -44,7 +44,7 @@ impl Mark {
 
     /// Whether `record` has this mark.
     pub fn is_on(self, record: &Record) -> bool {
-        record.notes.iter().any(|note| note.fact == self.label())
+        record.notes.iter().any(|note| note.fact_id == self.label())
     }
 
     /// Returns the events of `execution` that have this mark.
@@ -57,7 +57,7 @@ impl Mark {
         let Some(node) = record.node else { return };
         record.notes.push(EventNote {
             node,
-            fact: self.label(),
+            fact_id: self.label(),
             text: self.sentence().to_string(),
             flag: Some(self.label().to_string()),
             tone: if self == Mark::Error { Tone::Bad } else { Tone::Warn },

@@ -103,7 +103,7 @@ pub(super) fn mention<'e>(
     key: Key,
 ) -> Option<Mention<'e>> {
     let (entry, host) = (&entries[at], hosts.of_entry[at]);
-    if key == Key::Id && entry.message.is_empty() {
+    if key == Key::Id && entry.message_id.is_empty() {
         return None;
     }
     let mut role = role(entry);
@@ -112,7 +112,7 @@ pub(super) fn mention<'e>(
         Role::Send => address(entry, &RECEIVERS, "to"),
         Role::Receive => address(entry, &SENDERS, "from"),
         Role::Neither if !is_retry => return None,
-        Role::Unknown if !is_retry && key == Key::Id && is_default_number(&entry.message) => {
+        Role::Unknown if !is_retry && key == Key::Id && is_default_number(&entry.message_id) => {
             return None;
         }
         Role::Neither | Role::Unknown => None,
@@ -123,7 +123,7 @@ pub(super) fn mention<'e>(
         role = if peer.is_some() { Role::Receive } else { role };
     }
     let key = match key {
-        Key::Id => Cow::Borrowed(entry.message.as_str()),
+        Key::Id => Cow::Borrowed(entry.message_id.as_str()),
         Key::Content => Cow::Owned(content(entry, peer.and(address)?)),
     };
     Some(Mention { entry: at as u32, host, text: &entry.text, key, role, peer, is_retry })

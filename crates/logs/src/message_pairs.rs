@@ -321,7 +321,7 @@ impl Pairs {
         ] {
             sort_by_key(events, |at| *at);
             for entry in events.iter().map(|at| &entries[*at as usize]) {
-                notes.add_remark(problem, entry.line, || match entry.message.as_str() {
+                notes.add_remark(problem, entry.line, || match entry.message_id.as_str() {
                     "" => format!("this message {problem}."),
                     id => format!("message “{}” {problem}.", excerpt(id)),
                 });

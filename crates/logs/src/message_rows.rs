@@ -23,7 +23,7 @@ pub(super) const TO_ITSELF: &str = "goes from a host to itself, so it has no arr
 pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[String]) -> bool {
     // Clear the message ID, so that these events are not paired again by ID. The row already gives
     // both ends, and its ID may be unique only per sender.
-    let row = Entry { message: String::new(), ..row };
+    let row = Entry { message_id: String::new(), ..row };
     let from = draft.entries.len() as u32;
     draft.entries.push(Entry { text: format!("{SENDS}{}", row.text), ..row.clone() });
     if is_lost(&row) {
@@ -45,8 +45,8 @@ pub(super) fn add_message(draft: &mut Draft, row: Entry, to: &str, senders: &[St
         let receipt = if !is_delivered {
             Entry { clock: None, ..row.clone() }
         } else if draft.entries.len() < RECORDS_MAX {
-            let (text, when) = (prefix(&row.text).into(), prefix(&row.when).into());
-            Entry { line: row.line, text, when, ..Entry::default() }
+            let (text, timestamp) = (prefix(&row.text).into(), prefix(&row.timestamp).into());
+            Entry { line: row.line, text, timestamp, ..Entry::default() }
         } else {
             draft.omitted += 1;
             continue;
@@ -97,7 +97,7 @@ pub(super) async fn lost_sends(entries: &[Entry]) -> Vec<u32> {
     for (at, entry) in entries.iter().enumerate() {
         checkpoint(at).await;
         // Skip sends that have a message ID. Pairing by ID decides whether those were received.
-        let is_send = entry.message.is_empty() && entry.text.starts_with(SENDS);
+        let is_send = entry.message_id.is_empty() && entry.text.starts_with(SENDS);
         let is_receiver = |name: &str| matches!(rank(name), Some((Meaning::Receiver, _)));
         if is_send && is_lost(entry) && entry.fields.iter().any(|(name, _)| is_receiver(name)) {
             lost.push(at as u32);

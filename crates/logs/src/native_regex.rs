@@ -2,7 +2,7 @@
 //! `--log`. The expression is translated from JavaScript syntax to that of the `regex` crate, so
 //! lookaround and backreferences are errors. The browser runs the same search in JavaScript.
 
-use super::{Found, Match, Part, Search};
+use super::{ExecutionMatches, Match, Search, SearchMatches};
 use regex::{Regex, RegexBuilder};
 
 /// Compiles an expression in JavaScript syntax. Lookaround and backreferences are errors.
@@ -48,7 +48,7 @@ fn newlines(text: &str) -> u32 {
 }
 
 /// Returns the matches of `search`, or a message for the user.
-pub(crate) fn find(search: &Search) -> Result<Found, String> {
+pub(crate) fn find(search: &Search) -> Result<SearchMatches, String> {
     let (text, event) = (search.text.as_str(), compile(&search.event)?);
     let (mut starts, mut ends) = (vec![(String::new(), 0)], Vec::new());
     if !search.between.is_empty() {
@@ -66,7 +66,8 @@ pub(crate) fn find(search: &Search) -> Result<Found, String> {
     };
     let mut parts = Vec::new();
     for ((name, start), end) in starts.into_iter().zip(ends) {
-        let mut part = Part { name, line: line_at(start), ..Part::default() };
+        let mut part =
+            ExecutionMatches { name, line: line_at(start), ..ExecutionMatches::default() };
         let mut all = event.captures_iter(&text[start..end]);
         for found in all.by_ref().take(search.most) {
             let whole = found.get_match();
@@ -77,5 +78,5 @@ pub(crate) fn find(search: &Search) -> Result<Found, String> {
         part.more = all.next().is_some();
         parts.push(part);
     }
-    Ok(Found { parts })
+    Ok(SearchMatches { parts })
 }

@@ -23,7 +23,7 @@ pub struct Note {
     /// "Line 5: ".
     pub text: String,
     /// Whether the note reports a contradiction in the log, as opposed to a remark.
-    pub is_wrong: bool,
+    pub is_contradiction: bool,
     /// The name of the file that contains the line, if the log consists of several files.
     pub file: Option<String>,
 }
@@ -35,7 +35,7 @@ impl Note {
             Some((name, file)) if name == FILE => self.may_be_about(file),
             _ => true,
         };
-        let mut events = (0..).zip(&execution.told).filter(|_| self.line > 0);
+        let mut events = (0..).zip(&execution.event_details).filter(|_| self.line > 0);
         events.find(|(_, it)| it.line == self.line && in_file(&it.fields)).map(|(at, _)| at)
     }
 
@@ -166,14 +166,19 @@ impl Notes {
         let remark = |(line, text): (u32, String)| {
             let (line, file) = self.files.locate(line);
             let prefix = file.map_or(String::new(), |file| format!("in “{file}”, "));
-            Note { line, text: prefix + &text, is_wrong: false, file: file.map(String::from) }
+            Note {
+                line,
+                text: prefix + &text,
+                is_contradiction: false,
+                file: file.map(String::from),
+            }
         };
         let mut contradictions = self.contradictions;
         if self.unlisted > 0 {
             let more = count_of(self.unlisted, "more contradiction");
             contradictions.push((0, format!("Not listed: {more}.")));
         }
-        let contradiction = |it| Note { is_wrong: true, ..remark(it) };
+        let contradiction = |it| Note { is_contradiction: true, ..remark(it) };
         let mut all: Vec<Note> = contradictions.into_iter().map(contradiction).collect();
         all.extend(self.general.into_iter().map(|text| remark((0, text))));
         for RemarkGroup { mut listed, count, .. } in self.groups {

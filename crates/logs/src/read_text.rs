@@ -40,7 +40,7 @@ impl Columns {
 
 /// Reads a table or JSON log that [`Input::of`] refuses, by guessing the meanings of its columns
 /// from their contents. The log's notes state the guesses.
-pub fn guessed(text: &str) -> Option<Log> {
+pub fn read_guessing_columns(text: &str) -> Option<Log> {
     match read(text, &Expressions::default(), Guess::Columns, None).ok()? {
         Input::Log(log) => log.columns.is_some().then_some(log),
         Input::Search(_) => None,

@@ -5,7 +5,7 @@
 
 use super::columns::Columns;
 use super::columns::host::Origin;
-use super::expression::{Expressions, Found, Search};
+use super::expression::{Expressions, Search, SearchMatches};
 use super::file_lanes::lane_names;
 use super::formats::{self, Guess, Parsed};
 use super::merge_files::Merger;
@@ -19,15 +19,15 @@ use std::task::{Context, Poll, Waker};
 
 /// A file to read.
 #[derive(Clone, Debug)]
-pub struct Source {
+pub struct LogFile {
     name: String,
     bytes: Rc<Vec<u8>>,
 }
 
-impl Source {
+impl LogFile {
     /// Wraps the contents of the file `name`, in any encoding.
-    pub fn new(name: String, bytes: Vec<u8>) -> Source {
-        Source { name, bytes: Rc::new(bytes) }
+    pub fn new(name: String, bytes: Vec<u8>) -> LogFile {
+        LogFile { name, bytes: Rc::new(bytes) }
     }
 
     /// Returns the file's name.
@@ -36,7 +36,7 @@ impl Source {
     }
 
     /// Returns the start of the file as text, or `None` if the file is binary.
-    pub fn start(&self) -> Option<String> {
+    pub fn leading_text(&self) -> Option<String> {
         let start = &self.bytes[..self.bytes.len().min(64 * 1024)];
         block_on(decode::decode(start, &mut Notes::default())).ok()
     }
@@ -48,7 +48,7 @@ pub enum Progress {
     /// More work remains.
     Pending,
     /// The caller must run this regular expression search and pass the result to
-    /// [`LogReader::answer`].
+    /// [`LogReader::provide_matches`].
     Search(Rc<Search>),
     /// The log, or a message for the user. The reader must not be advanced again.
     Done(Result<Log, String>),
@@ -59,7 +59,7 @@ pub enum Progress {
 #[derive(Default)]
 struct Mailbox {
     search: Option<Rc<Search>>,
-    answer: Option<Result<Found, String>>,
+    answer: Option<Result<SearchMatches, String>>,
 }
 
 /// An incremental reader of log files. `merge_files.rs` decides how several files are combined.
@@ -71,7 +71,7 @@ pub struct LogReader {
 impl LogReader {
     /// Prepares to read `sources`. `typed` holds the regular expressions that the user entered, if
     /// any. If `columns` is `None`, the meanings of the columns are inferred.
-    pub fn new(sources: Vec<Source>, typed: Expressions, columns: Option<Columns>) -> LogReader {
+    pub fn new(sources: Vec<LogFile>, typed: Expressions, columns: Option<Columns>) -> LogReader {
         let mailbox = Rc::new(RefCell::default());
         let work = read(sources, typed, columns, mailbox.clone());
         LogReader { work: Box::pin(work), mailbox }
@@ -94,7 +94,7 @@ impl LogReader {
     }
 
     /// Provides the result of the search that [`LogReader::advance`] requested.
-    pub fn answer(&mut self, found: Result<Found, String>) {
+    pub fn provide_matches(&mut self, found: Result<SearchMatches, String>) {
         self.mailbox.borrow_mut().answer = Some(found);
     }
 
@@ -104,7 +104,9 @@ impl LogReader {
         loop {
             match self.advance(|| true) {
                 Progress::Pending => {}
-                Progress::Search(search) => self.answer(super::native_regex::find(&search)),
+                Progress::Search(search) => {
+                    self.provide_matches(super::native_regex::find(&search))
+                }
                 Progress::Done(log) => return log,
             }
         }
@@ -112,7 +114,7 @@ impl LogReader {
 }
 
 async fn read(
-    sources: Vec<Source>,
+    sources: Vec<LogFile>,
     typed: Expressions,
     columns: Option<Columns>,
     mailbox: Rc<RefCell<Mailbox>>,
@@ -127,7 +129,7 @@ async fn read(
     // far, so it stays 0 if none can be read.
     let (mut merger, mut files, mut offset) = (Merger::default(), Files::default(), 0);
     let mut refused: Vec<(Vec<&str>, String)> = Vec::new();
-    let lanes = lane_names(&sources.iter().map(Source::name).collect::<Vec<&str>>());
+    let lanes = lane_names(&sources.iter().map(LogFile::name).collect::<Vec<&str>>());
     for (source, lane) in sources.iter().zip(&lanes) {
         let (mut notes, mut lines) = (Notes::default(), 0);
         let parsed = async {
@@ -177,7 +179,10 @@ async fn read(
     merger.finish(columns).await
 }
 
-async fn request_search(mailbox: &RefCell<Mailbox>, search: Rc<Search>) -> Result<Found, String> {
+async fn request_search(
+    mailbox: &RefCell<Mailbox>,
+    search: Rc<Search>,
+) -> Result<SearchMatches, String> {
     mailbox.borrow_mut().search = Some(search);
     loop {
         yield_now().await;

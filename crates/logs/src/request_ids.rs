@@ -15,7 +15,7 @@ pub(super) fn request_hops(
     times: &[i64],
     notes: &mut Notes,
 ) -> Vec<Edge> {
-    let key = |at: u32| (entries[at as usize].request.as_str(), times[at as usize]);
+    let key = |at: u32| (entries[at as usize].request_id.as_str(), times[at as usize]);
     let mut with_request: Vec<u32> =
         (0..entries.len() as u32).filter(|at| !key(*at).0.is_empty()).collect();
     sort_by(&mut with_request, |a, b| key(*a).cmp(&key(*b)));

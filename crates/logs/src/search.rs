@@ -12,7 +12,7 @@ pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
     let trace = &execution.trace;
     let contains = |text: &str| text.to_lowercase().contains(&wanted);
     let is_match = |at: &u32| {
-        let (record, details) = (trace.record(*at), &execution.told[*at as usize]);
+        let (record, details) = (trace.record(*at), &execution.event_details[*at as usize]);
         contains(&record.text)
             || record.node.is_some_and(|node| contains(trace.name(node)))
             || contains(&details.when)
@@ -24,7 +24,7 @@ pub fn matching_events(execution: &Execution, text: &str) -> Vec<u32> {
 
 /// Returns the next event after event `at` in the sorted list `found`. If `is_back` is set, returns
 /// the previous one instead. Wraps around at the ends.
-pub fn next(found: &[u32], at: u32, is_back: bool) -> Option<u32> {
+pub fn adjacent_match(found: &[u32], at: u32, is_back: bool) -> Option<u32> {
     if is_back {
         found.iter().rfind(|other| **other < at).or(found.last())
     } else {

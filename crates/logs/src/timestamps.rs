@@ -4,7 +4,7 @@
 //! A vector clock that the log itself states is kept, because it may count events that were not
 //! logged.
 
-use crate::CLOCKS_MAX;
+use crate::CLOCK_HOSTS_MAX;
 use lesson::run::Trace;
 use lesson::run::imported::ImportedRun;
 use sim::time::NodeId;
@@ -19,7 +19,7 @@ pub fn vector_clock(trace: &Trace, event: u32) -> Vec<(NodeId, u64)> {
         return trace.clock_nodes().iter().copied().zip(stated).collect();
     }
     let mut counts = vec![0; trace.cast.len()];
-    for host in trace.past(event).iter().filter_map(|at| trace.record(*at).node) {
+    for host in trace.causal_past(event).iter().filter_map(|at| trace.record(*at).node) {
         counts[host.index()] += 1;
     }
     (0..).map(NodeId).zip(counts).collect()
@@ -41,15 +41,15 @@ pub fn lamport_timestamp(trace: &Trace, event: u32) -> u32 {
 /// Returns a copy of `trace` in which every event has its vector clock, so that the diagram can
 /// show and compare them. Returns `None` if the log has its own clocks, or is too large.
 pub fn with_vector_clocks(trace: &Trace) -> Option<Trace> {
-    let is_small = trace.cast.len() <= CLOCKS_MAX && trace.last() <= EVENTS_MAX;
+    let is_small = trace.cast.len() <= CLOCK_HOSTS_MAX && trace.last() <= EVENTS_MAX;
     if !is_small || !trace.clock_nodes().is_empty() {
         return None;
     }
-    let mut run = ImportedRun::of(trace);
+    let mut run = ImportedRun::from_trace(trace);
     for (at, record) in (0..).zip(&mut run.records).filter(|(_, record)| record.node.is_some()) {
         let known = vector_clock(trace, at).into_iter().filter(|(_, count)| *count > 0);
         record.clock = Some(known.collect());
     }
-    run.keepers = (0..).map(NodeId).take(trace.cast.len()).collect();
-    Some(run.trace())
+    run.clock_nodes = (0..).map(NodeId).take(trace.cast.len()).collect();
+    Some(run.into_trace())
 }

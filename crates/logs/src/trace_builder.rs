@@ -2,7 +2,7 @@
 //! with an extra record, "The log begins.", followed by a record for each event. The arrows between
 //! events become messages, with labels such as "a call".
 
-use super::CLOCKS_MAX;
+use super::CLOCK_HOSTS_MAX;
 use super::clocks::PartialOrder;
 use super::edge::EdgeKind;
 use super::entry::{Entry, excerpt};
@@ -12,7 +12,7 @@ use super::marks::{Mark, is_error};
 use super::notes::{FILE, Files};
 use super::time_slices::{checkpoint, yield_now};
 use lesson::run::imported::ImportedRun;
-use lesson::run::trace::{Ending, Message, MessageRole, NodeInfo, Record, RecordKind};
+use lesson::run::trace::{Message, MessageOutcome, MessageRole, NodeInfo, Record, RecordKind};
 use sim::fault::MessageName;
 use sim::lines::Lines;
 use sim::sorted::sort_by_key;
@@ -71,13 +71,17 @@ impl TraceBuilder<'_> {
                 let time = Time(us).max(records[records.len() - 1].time);
                 let latest =
                     if is_global { &mut last_global } else { &mut last_at_host[host as usize] };
-                let before = Some(std::mem::replace(latest, number));
+                let previous_at_node = Some(std::mem::replace(latest, number));
                 records.push(if is_global {
-                    Record { time, before, ..blank_record(&entry.text, RecordKind::Fault) }
+                    Record {
+                        time,
+                        previous_at_node,
+                        ..blank_record(&entry.text, RecordKind::Fault)
+                    }
                 } else {
                     Record {
                         time,
-                        before,
+                        previous_at_node,
                         node: Some(NodeId(host as u16)),
                         clock: self.clock(*at),
                         ..blank_record(&entry.text, RecordKind::Timer)
@@ -98,7 +102,7 @@ impl TraceBuilder<'_> {
             Mark::NeverReceived.add_to(&mut records[record_of[*send as usize] as usize]);
         }
         yield_now().await;
-        let (messages, merges) = self.connect(&mut records, &record_of).await;
+        let (messages, extra_causal_edges) = self.connect(&mut records, &record_of).await;
         let has_clocks = records.iter().any(|record| record.clock.is_some());
         let nodes = (0..self.hosts.count as u16).map(NodeId).filter(|_| has_clocks);
         let imported = ImportedRun {
@@ -106,8 +110,8 @@ impl TraceBuilder<'_> {
             records,
             messages,
             fault_intervals: Vec::new(),
-            merges,
-            keepers: nodes.collect(),
+            extra_causal_edges,
+            clock_nodes: nodes.collect(),
             is_timed: self.times.is_some(),
         };
         (imported, details)
@@ -116,11 +120,11 @@ impl TraceBuilder<'_> {
     fn details(&self, entry: &Entry) -> EventDetails {
         let (line, file) = self.files.locate(entry.line);
         let fields = entry.fields.iter().cloned().chain(file.map(file_field)).collect();
-        EventDetails { line, when: entry.when.clone(), fields }
+        EventDetails { line, when: entry.timestamp.clone(), fields }
     }
 
     fn clock(&self, at: u32) -> Option<sim::VectorClock> {
-        let is_small = self.hosts.count <= CLOCKS_MAX;
+        let is_small = self.hosts.count <= CLOCK_HOSTS_MAX;
         self.entries[at as usize].clock.as_ref().filter(|_| is_small)?;
         let clock = &self.order.clocks[at as usize];
         Some(clock.iter().map(|(host, count)| (NodeId(*host as u16), *count)).collect())
@@ -159,7 +163,7 @@ impl TraceBuilder<'_> {
             records[from as usize].sent.push(id);
             let pair =
                 (self.hosts.of_entry[edge.from as usize], self.hosts.of_entry[edge.to as usize]);
-            let name = &self.entries[edge.to as usize].message;
+            let name = &self.entries[edge.to as usize].message_id;
             messages.push(Message {
                 name: MessageName {
                     from: NodeId(pair.0 as u16),
@@ -179,10 +183,10 @@ impl TraceBuilder<'_> {
                 },
                 is_routine: false,
                 sent_by: from,
-                sent: records[from as usize].time,
-                held: None,
+                sent_at: records[from as usize].time,
+                held_at: None,
                 copy_of: None,
-                ending: Ending::Arrived(to),
+                outcome: MessageOutcome::Arrived(to),
             });
         }
         sort_by_key(&mut merges, |merge| *merge);
@@ -208,7 +212,7 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         node: None,
         text: text.to_string(),
         cause: None,
-        before: None,
+        previous_at_node: None,
         message: None,
         sent: Vec::new(),
         notes: Vec::new(),
@@ -217,7 +221,7 @@ fn blank_record(text: &str, kind: RecordKind) -> Record {
         intervention: None,
         lines: Lines::NONE,
         breaks: Vec::new(),
-        chain: 0,
+        running_digest: 0,
     }
 }
 

@@ -27,8 +27,8 @@ pub(super) struct LeftOut {
 impl LeftOut {
     /// Whether the other end of the message at `entry` may be among them.
     pub(super) fn may_pair_with(&self, entry: &Entry) -> bool {
-        let is_paired_by_content = entry.message.is_empty() && !self.ids.is_empty();
-        self.has_unread || is_paired_by_content || self.ids.binary_search(&entry.message).is_ok()
+        let is_paired_by_content = entry.message_id.is_empty() && !self.ids.is_empty();
+        self.has_unread || is_paired_by_content || self.ids.binary_search(&entry.message_id).is_ok()
     }
 }
 
@@ -49,7 +49,7 @@ pub(super) async fn truncate(draft: &mut Draft, files: &Files) -> Result<LeftOut
         let selection =
             Selection::new(&ranks(&draft.entries, &hosts, times.as_deref(), files), &hosts);
         if times.is_some_and(|it| it[selection.last].is_some()) {
-            let end = excerpt(&draft.entries[selection.last].when);
+            let end = excerpt(&draft.entries[selection.last].timestamp);
             remarks += &format!(" All lanes are cut at the time “{end}”.");
         }
         if selection.late_hosts > 0 {
@@ -154,7 +154,7 @@ async fn remove(draft: &mut Draft, is_kept: &[bool]) -> Vec<String> {
         if is_kept[at] {
             draft.entries.push(entry);
         } else {
-            ids.push(entry.message);
+            ids.push(entry.message_id);
         }
     }
     let renumbered = |edge: &Edge| {

@@ -88,7 +88,7 @@ macro_rules! forward_one {
             $value.checks_for(self)
         }
 
-        fn excuse(
+        fn broken_assumption(
             &self,
             world: &$crate::base::sim::World<Self>,
             guarantee: &'static str,

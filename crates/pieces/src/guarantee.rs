@@ -163,7 +163,7 @@ impl<P: Protocol> Guarantees<P> {
         ids.iter().map(|id| guarantee_check(id).expect("the id of a declared guarantee")).collect()
     }
 
-    /// Implements [`Protocol::excuse`].
+    /// Implements [`Protocol::broken_assumption`].
     pub fn excuse(&self, protocol: &P, world: &World<P>, id: &str) -> Option<String> {
         let guarantee = self.all.iter().find(|it| it.phrase.id == id)?;
         (guarantee.excuse)(protocol, world)

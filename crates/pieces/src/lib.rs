@@ -26,7 +26,7 @@ pub use describe::{MessageKind, NoteKind, answer, fact, question, request};
 pub use experiment::Experiments;
 pub use guarantee::{Guarantee, Guarantees, rule};
 pub use lesson::Experiment;
-pub use mishap::mishap;
+pub use mishap::disturbed_message;
 pub use tables::{ModelChecks, Tables};
 
 /// The path by which the macros reach `lesson` from any crate.

@@ -2,14 +2,16 @@
 //! names the message and its nodes.
 
 use lesson::Moment;
-use sim::{DeliveryStatus, Envelope, Loss, MessageFault, Outcome, Protocol};
+use sim::{DeliveryStatus, Envelope, LossReason, MessageFault, Outcome, Protocol};
 
 /// Returns the message that this step loses or disturbs, with a predicate such as "is duplicated".
 /// A fault for a message that has yet to be sent has none.
-pub fn mishap<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<(&'m Envelope<P>, String)> {
-    let envelope = now.envelopes.get(now.step.envelope? as usize)?;
+pub fn disturbed_message<'m, P: Protocol>(
+    now: &Moment<'m, P>,
+) -> Option<(&'m Envelope<P>, String)> {
+    let envelope = now.envelopes.get(now.step.envelope_index? as usize)?;
     let predicate = match (now.step.applied.outcome, now.step.message_fault) {
-        (Outcome::Lost(_), _) => loss(envelope.journey).to_string(),
+        (Outcome::Lost(_), _) => loss(envelope.status).to_string(),
         (Outcome::Done, Some((_, fault))) => message_fault(fault),
         _ => return None,
     };
@@ -18,8 +20,8 @@ pub fn mishap<'m, P: Protocol>(now: &Moment<'m, P>) -> Option<(&'m Envelope<P>, 
 
 fn loss(status: DeliveryStatus) -> &'static str {
     match status {
-        DeliveryStatus::Lost(_, Loss::Cut) => "is lost, because the connection was cut",
-        DeliveryStatus::Lost(_, Loss::Down) => "is lost, because the receiver is down",
+        DeliveryStatus::Lost(_, LossReason::Cut) => "is lost, because the connection was cut",
+        DeliveryStatus::Lost(_, LossReason::Down) => "is lost, because the receiver is down",
         _ => "is lost in the network",
     }
 }

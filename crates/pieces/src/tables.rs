@@ -2,7 +2,7 @@
 //! of model checks.
 
 use crate::{Experiments, Guarantees};
-use lesson::statement::{Quantity, Statements};
+use lesson::statement::{MetricStatement, Statements};
 use lesson::{AlternateAnswer, Check, Phrase, Phrases};
 use sim::Protocol;
 
@@ -32,7 +32,7 @@ impl Tables {
     pub const fn new<P: Protocol>(guarantees: Guarantees<P>) -> Tables {
         let Guarantees { phrases, exported, statements, .. } = guarantees;
         Tables {
-            phrases: Phrases { guarantees: phrases, ..Phrases::exported(exported) },
+            phrases: Phrases { guarantees: phrases, ..Phrases::from_export_names(exported) },
             statements: Statements::new(statements, &[]),
             experiments: &[],
             checks: &[],
@@ -52,7 +52,7 @@ impl Tables {
     }
 
     /// Adds the sentences that state the values of metrics.
-    pub const fn quantities(mut self, quantities: &'static [Quantity]) -> Tables {
+    pub const fn quantities(mut self, quantities: &'static [MetricStatement]) -> Tables {
         let Statements { facts, crash_parts, .. } = self.statements;
         self.statements = Statements::new(self.statements.guarantees, quantities);
         self.statements.crash_parts = crash_parts;

@@ -1,7 +1,7 @@
 //! Stock effects and columns for a pattern's trade-offs. They compare a metric, and take their
 //! sentences from its quantity.
 
-use lesson::kit::trade_offs::{Column, Effect, Figure, Outcome, Played, Source, Tell, Unit};
+use lesson::kit::trade_offs::{Column, Effect, Figure, Outcome, OutcomeFn, Played, Source, Unit};
 use lesson::kit::words::capitalize;
 use lesson::{Lesson, statement};
 use std::marker::PhantomData;
@@ -10,7 +10,7 @@ use std::marker::PhantomData;
 pub struct Scenario<L> {
     title: String,
     query: String,
-    tell: Tell,
+    tell: OutcomeFn,
     lesson: PhantomData<L>,
 }
 
@@ -21,8 +21,9 @@ impl<L: Lesson> Scenario<L> {
         Scenario { title: title.into(), query: query.into(), tell: tell::<L>, lesson: PhantomData }
     }
 
-    /// Replaces the function that says how a side ends, for example by one that calls [`at_last`].
-    pub fn told_by(self, tell: Tell) -> Scenario<L> {
+    /// Replaces the function that says how a side ends, for example by one that calls
+    /// [`outcome_at_last_note`].
+    pub fn with_outcome_fn(self, tell: OutcomeFn) -> Scenario<L> {
         Scenario { tell, ..self }
     }
 
@@ -43,12 +44,12 @@ impl<L: Lesson> Scenario<L> {
 }
 
 /// States the figure of `run` at its last note with this fact, or else at its end.
-pub fn at_last<L: Lesson>(run: &Played<'_>, fact: &str) -> Outcome {
+pub fn outcome_at_last_note<L: Lesson>(run: &Played<'_>, fact: &str) -> Outcome {
     outcome::<L>(run, run.last(fact).unwrap_or(run.end()))
 }
 
 fn metric<L: Lesson>(name: &'static str) -> Figure {
-    let unit = match L::statements().quantity(name).map(|quantity| quantity.unit) {
+    let unit = match L::statements().metric_statement(name).map(|quantity| quantity.unit) {
         Some(statement::Unit::Count(one, many)) => Unit::Count(one, many),
         Some(statement::Unit::Millis) => Unit::Millis,
         Some(statement::Unit::Dollars) => Unit::Dollars,
@@ -69,9 +70,9 @@ fn outcome<L: Lesson>(run: &Played<'_>, event: u32) -> Outcome {
 
 fn statement<L: Lesson>(run: &Played<'_>) -> Option<String> {
     let Source::Metric(name) = &run.figure.source else { return None };
-    let quantity = L::statements().quantity(name)?;
+    let quantity = L::statements().metric_statement(name)?;
     match run.value() {
         Some(value) => Some(quantity.describe(value)),
-        None => quantity.unmeasured().map(String::from),
+        None => quantity.text_if_unmeasured().map(String::from),
     }
 }

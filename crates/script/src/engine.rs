@@ -15,7 +15,7 @@ pub enum Operation {
 
 /// The end of an [`Operation`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Exit {
+pub struct OperationResult {
     /// The text that the engine wrote, or `None` after a trap.
     pub output: Option<String>,
     /// The value of the exported global `fuel`. It is negative if the steps ran out.
@@ -30,5 +30,5 @@ pub trait Engine {
     /// Copies `input` to the address that the export `buffer` returns, and calls the export
     /// `run(operation, node, input length, fuel)`. That returns the length of the output, which is
     /// at the same address.
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit;
+    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult;
 }

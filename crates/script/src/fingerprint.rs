@@ -35,7 +35,7 @@ pub struct Vocabulary<'v> {
     /// The fields of the requests and their answers.
     pub fields: Vec<&'v str>,
     /// The state that the lab watches, such as `("disk", "term")`.
-    pub watched: Vec<(&'v str, &'v str)>,
+    pub watched_state: Vec<(&'v str, &'v str)>,
 }
 
 #[derive(Copy, Clone, PartialEq)]
@@ -204,7 +204,7 @@ impl<'s> Statement<'s, '_> {
     fn field(&mut self, name: &'s str) {
         let parameter = self.items.iter().find(|it| matches!(it, Item::Variable(_)));
         let is_prescribed = match self.items.last() {
-            Some(Item::Fixed(object)) => self.vocabulary.watched.contains(&(object, name)),
+            Some(Item::Fixed(object)) => self.vocabulary.watched_state.contains(&(object, name)),
             last => self.is_request && last == parameter && self.vocabulary.fields.contains(&name),
         };
         let is_fixed = is_prescribed || is_in(name, "from type length");

@@ -29,7 +29,7 @@ mod tokens;
 mod wire;
 
 pub use diagnosis::{Diagnosis, Warning};
-pub use engine::{Engine, Exit, Operation};
+pub use engine::{Engine, Operation, OperationResult};
 pub use error::{Error, ErrorKind};
 pub use fingerprint::{Vocabulary, fingerprint};
 pub use outline::{Handler, Outline};

@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outline {
-    /// The initial `disk`, as JSON.
-    pub disk: Rc<str>,
-    /// The initial `memory`, as JSON.
-    pub memory: Rc<str>,
+    /// The initial `initial_disk`, as JSON.
+    pub initial_disk: Rc<str>,
+    /// The initial `initial_memory`, as JSON.
+    pub initial_memory: Rc<str>,
     /// The handlers in the order of their registration. A timer is an index into this list.
     pub handlers: Vec<Handler>,
 }

@@ -36,7 +36,7 @@ impl Program {
     }
 
     /// Returns the nodes that run the program, followed by the other names.
-    pub fn names(&self) -> &[String] {
+    pub fn node_names(&self) -> &[String] {
         &self.0.names
     }
 

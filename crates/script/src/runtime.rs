@@ -163,7 +163,10 @@ impl Runtime {
             match answer.outcome {
                 Outcome::Done(Err(error)) if error.kind == ErrorKind::Exception => {
                     let watched = self.watched_answer(call, &rolls, WATCH_FUEL);
-                    return Err(with_advice(error, watched.and_then(|answer| answer.advice)));
+                    return Err(with_advice(
+                        error,
+                        watched.and_then(|answer| answer.explained_error),
+                    ));
                 }
                 Outcome::Done(result) => return result,
                 Outcome::Roll(_) if steps > limits::CALL_STEPS => {
@@ -191,7 +194,7 @@ impl Runtime {
         }
         let (output, steps) = self.run(Operation::Call, image, &input, fuel);
         let size = output.len();
-        let name_count = self.program.as_ref().map_or(0, |program| program.names().len());
+        let name_count = self.program.as_ref().map_or(0, |program| program.node_names().len());
         let handler_count = match &self.outlines[call.node] {
             Some(Ok(outline)) => outline.handlers.len(),
             _ => 0,

@@ -51,12 +51,12 @@ pub enum Action {
         fields: Rc<str>,
     },
     /// From `after`: sets or replaces a timer, with a wait in `least..=most` milliseconds.
-    Arm {
+    SetTimer {
         timer: u8,
         least: u32,
         most: u32,
     },
-    Cancel {
+    CancelTimer {
         timer: u8,
     },
     /// From `log`: one line without control characters.

@@ -26,7 +26,7 @@ pub(crate) struct Answer {
     /// The warnings, and the log lines of a call that failed. `None` if there are none.
     pub diagnosis: Option<Rc<Diagnosis>>,
     /// The better account of the error of a watched handler.
-    pub advice: Option<Rc<Error>>,
+    pub explained_error: Option<Rc<Error>>,
 }
 
 #[derive(Clone)]
@@ -46,7 +46,7 @@ pub(crate) struct Bounds {
 /// Returns `[node, node count, names…]`, a line break, and the source.
 pub(crate) fn load_input(program: &Program, node: usize) -> String {
     let mut text = format!("[{node},{}", program.node_count());
-    for name in program.names() {
+    for name in program.node_names() {
         text.push(',');
         push_quoted(&mut text, name);
     }
@@ -125,14 +125,14 @@ pub(crate) fn parse_outline(output: &str) -> Result<Outline, Error> {
         return Err(parse_error(end));
     }
     let mut parse = || {
-        let (disk, memory) = (values.text()?.into(), values.text()?.into());
+        let (initial_disk, initial_memory) = (values.text()?.into(), values.text()?.into());
         let mut handlers = Vec::new();
         while let Some(name) = values.text() {
             let period = Some(values.number()?).filter(|&period| period > 0);
             let (first_line, last_line) = (values.number()?, values.number()?);
             handlers.push(Handler { name: name.into(), period, first_line, last_line });
         }
-        Some(Outline { disk, memory, handlers })
+        Some(Outline { initial_disk, initial_memory, handlers })
     };
     parse().ok_or_else(garbled)
 }
@@ -154,7 +154,7 @@ pub(crate) fn parse_answer(output: &str, steps: u32, bounds: Bounds) -> Answer {
         }
     };
     let diagnosis = (diagnosis != Diagnosis::default()).then(|| Rc::new(diagnosis));
-    Answer { outcome, read_clock, steps, diagnosis, advice: parse_advice(end) }
+    Answer { outcome, read_clock, steps, diagnosis, explained_error: parse_advice(end) }
 }
 
 /// Reads the effects and the warnings, as far as they are complete. Returns the disk and the
@@ -174,9 +174,13 @@ fn parse_entries(
             },
             "arm" => {
                 let (timer, least) = (values.timer(bounds)?, values.number()?);
-                Action::Arm { timer, least, most: values.number().filter(|&most| most >= least)? }
+                Action::SetTimer {
+                    timer,
+                    least,
+                    most: values.number().filter(|&most| most >= least)?,
+                }
             }
-            "cancel" => Action::Cancel { timer: values.timer(bounds)? },
+            "cancel" => Action::CancelTimer { timer: values.timer(bounds)? },
             "log" => Action::Log(printable(values.text()?).into()),
             "warn" => {
                 let (text, is_routine) = (printable(values.text()?).into(), values.text()? == "1");

@@ -32,7 +32,7 @@ use lesson::run::Trace;
 use lesson::run::cut::Cut;
 use lesson::run::digest::{self, DigestMatch};
 use lesson::storyboard::Storyboard;
-use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Values};
+use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, StudyDefaults, Values};
 use sim::NodeId;
 use sim::sorted::SortedMap;
 use std::rc::Rc;
@@ -51,25 +51,27 @@ pub use teaching::{draft, notes};
 pub use {settings::rehearsal, settings::showing, teaching::code_grading};
 
 pub use acting::announcements::Announcements;
-pub use acting::branch::CRAWL;
+pub use acting::branch::CRAWL_SPEED_PERCENT;
 pub use acting::crash_points::CrashPoint;
 pub use acting::free_play::LiveClock;
-pub use inspection::causality::{Agreement, Clocks, Related};
-pub use inspection::columns::{Column, Pair};
+pub use inspection::causality::{Agreement, ClockComparison, EventRelation};
+pub use inspection::columns::{Column, CounterComparison};
 pub use inspection::selection::Emphasis;
 pub use opening::canonical_link::canonical_link;
 pub use opening::embed::Embed;
 pub use opening::open::Route;
 pub use playback::SPEEDS;
-pub use reducer::action::{Action, Guess, Kind};
+pub use reducer::action::{Action, Guess, SelectionKind};
 pub use story::{experiments::link_to as experiment_link, passages::Passage, stops, what_if};
 
-pub use acting::tasks::{Authors, Credit};
-pub use opening::reason::Reason;
+pub use acting::tasks::{AuthorBoundaries, AuthorshipTracker};
+pub use opening::reason::GuideReference;
 pub use opening::shared_view::SharedView;
 pub use playback::live_picture::LivePicture;
-pub use playback::{clip, displayed_run::Viewing, footage, narrator::Narrator, narrator::Subtitle};
-pub use reducer::{mode::Mode, undo::Undo};
+pub use playback::{
+    clip, displayed_run::ViewOptions, footage, narrator::NarrationSource, narrator::Subtitle,
+};
+pub use reducer::{mode::Mode, undo::UndoHistory};
 
 /// The value of `at` that stands for the end of the story: `at=end`.
 const END: &str = "end";
@@ -83,7 +85,7 @@ pub struct Declarations {
     /// Its experiments.
     pub experiments: &'static [Experiment],
     /// Its suggestions for what to compare and measure.
-    pub study: Study,
+    pub study: StudyDefaults,
     /// Its commands under the parameter values in `values`.
     pub commands: Vec<CommandSpec>,
     /// The effective parameter values.
@@ -117,26 +119,26 @@ pub struct Session {
     /// The answers to the story's questions, by the name of the story part.
     pub guesses: SortedMap<&'static str, Guess>,
     /// The result of comparing the run with the digest in a shared link.
-    pub shared: Option<DigestMatch>,
+    pub digest_match: Option<DigestMatch>,
     /// The run before the last change, and the first event at which the current run differs from
     /// it, if there is one.
     pub previous: Option<(Rc<Trace>, Option<u32>)>,
     /// Whether the previous run is drawn behind the current one.
     pub shows_previous_run: bool,
     /// The event that the selected event is compared with.
-    pub compared: Option<u32>,
+    pub compared_event: Option<u32>,
     /// The node that the selected node is compared with.
-    pub beside: Option<NodeId>,
+    pub compared_node: Option<NodeId>,
     /// The cut: a line across the diagram's lanes that selects a global state.
     pub cut: Option<Cut>,
     /// The clock of free play. `None` for any other run.
     pub live: Option<LiveClock>,
     /// The link at which the user left the guided story to see the run without it.
-    pub story: Option<Rc<Link>>,
+    pub story_return_link: Option<Rc<Link>>,
     /// The exercise that the run belongs to.
     pub exercise: Option<Rc<Exercise>>,
     /// The reason why the exercise rejected the last action, if it did.
-    pub refused: Option<String>,
+    pub refusal_reason: Option<String>,
     authorship: Authorship,
     lacks_promise: bool,
     /// The cue that the learner has given the scene of free play.
@@ -144,7 +146,7 @@ pub struct Session {
     /// The index of the operator whose rows are shown in place of the selected node's menu.
     pub shown_operator: Option<usize>,
     /// The setting whose picture **All values** shows, while that is open.
-    pub shown_values: Option<&'static str>,
+    pub all_values_setting: Option<&'static str>,
     /// The run before the latest change of settings.
     before: Option<Rc<change::Before>>,
     choices: settings::Choices,
@@ -201,18 +203,18 @@ impl PartialEq for Session {
             selected,
             hovered,
             guesses,
-            shared,
+            digest_match,
             previous,
             shows_previous_run,
-            compared,
-            beside,
+            compared_event,
+            compared_node,
             cut,
             live,
-            story,
-            refused,
+            story_return_link,
+            refusal_reason,
             cue,
             shown_operator,
-            shown_values,
+            all_values_setting,
             before,
             choices,
             pacing,
@@ -256,19 +258,19 @@ impl PartialEq for Session {
             && *selected == other.selected
             && *shown_operator == other.shown_operator
             && *cue == other.cue
-            && *shown_values == other.shown_values
+            && *all_values_setting == other.all_values_setting
             && *hovered == other.hovered
             && *guesses == other.guesses
-            && *shared == other.shared
+            && *digest_match == other.digest_match
             && previous.is_some() == other.previous.is_some()
             && before.is_some() == other.before.is_some()
             && *shows_previous_run == other.shows_previous_run
-            && *compared == other.compared
-            && *beside == other.beside
+            && *compared_event == other.compared_event
+            && *compared_node == other.compared_node
             && *cut == other.cut
             && *live == other.live
-            && *story == other.story
-            && *refused == other.refused
+            && *story_return_link == other.story_return_link
+            && *refusal_reason == other.refusal_reason
             && choices.note == other.choices.note
             && *link == other.link
     }
@@ -284,7 +286,7 @@ impl Session {
     /// already implies, such as its initial settings.
     pub fn address(&self) -> Link {
         match &self.exercise {
-            Some(exercise) => (reducer::on_demand::later().brief)(exercise, &self.link),
+            Some(exercise) => (reducer::on_demand::later().shortest_link)(exercise, &self.link),
             None => self.link.clone(),
         }
     }
@@ -294,7 +296,7 @@ impl Session {
     pub fn share(&self) -> Link {
         let mut link = self.address();
         link.run = self.live.is_none().then(|| digest::for_link(&self.trace));
-        link.at = self.moment_under_way().or(link.at);
+        link.cursor_event = self.moment_under_way().or(link.cursor_event);
         link
     }
 }

@@ -12,12 +12,14 @@ use super::fault::Fault;
 use super::protocol::{Effect, PendingActivity, Protocol};
 use super::search::in_flight::{Packet, add, take};
 use super::search::reduction::{Reduction, SymmetryReduction};
-pub use super::search::{Explored, Move, Search, Violation};
-use super::search::{Local, Memoized, SearchState, Space, Start, compute_successors};
+use super::search::{
+    InitialState, MemoizableSpace, Memoized, SearchState, Space, compute_successors,
+};
+pub use super::search::{Move, Search, SearchOutcome, Violation};
 use super::sorted::SortedMap;
 use super::symmetry::{Renaming, Symmetry};
 use super::time::{NodeId, Time};
-use super::world::{Applied, Event, Status};
+use super::world::{AppliedEvent, Event, Status};
 use std::rc::Rc;
 
 /// A protocol to model check, and the bounds of the search.
@@ -30,11 +32,11 @@ pub struct Checker<P: Protocol> {
     /// A fixed prefix of moves that leads to the state where the search starts. Each move is given
     /// by its [`Move::code`] or its [`Move::describe`]. The prefix does not count against the
     /// bounds below. To select one of a node's timers, add its `Debug` form: `timer.A.Retry`.
-    pub opening: &'static [&'static str],
+    pub opening_moves: &'static [&'static str],
     /// Maximum total number of crashes.
     pub crashes: u8,
     /// Maximum number of crashes per node.
-    pub crashes_each: u8,
+    pub max_crashes_per_node: u8,
     /// Maximum total number of restarts.
     pub restarts: u8,
     /// Maximum number of dropped messages.
@@ -42,12 +44,12 @@ pub struct Checker<P: Protocol> {
     /// Maximum number of duplicated messages.
     pub duplicates: u8,
     /// Whether a delivered message stays in the network.
-    pub mail: DeliveryMode,
+    pub delivery_mode: DeliveryMode,
     /// Whether timers may fire.
-    pub timers: bool,
+    pub timers_enabled: bool,
     /// Maximum total number of timer firings, or `u8::MAX` for no limit. Periodic timers need a
     /// limit, because they would otherwise make the search infinite.
-    pub timeouts: u8,
+    pub max_timer_firings: u8,
     /// Maximum number of distinct states to explore.
     pub states_max: u32,
 }
@@ -57,11 +59,11 @@ pub struct Checker<P: Protocol> {
 pub enum DeliveryMode {
     /// Delivery removes the message. Drops and duplicates are separate moves, limited by `drops`
     /// and `duplicates`.
-    Taken,
+    Consumed,
     /// A sent message stays in the network forever, and may be delivered any number of times. This
     /// models any loss, duplication and delay. Resending a message adds nothing, so the state space
     /// stays finite even if timers resend forever. The system never becomes quiescent.
-    Kept,
+    Redeliverable,
 }
 
 /// The multiset of messages in flight.
@@ -75,7 +77,7 @@ type State<P> = SearchState<P, InFlight<P>, BudgetUsage>;
 pub struct BudgetUsage {
     commands: u8,
     crashes: u8,
-    /// Crashes per node. Tracked only if `crashes_each` is below `u8::MAX`.
+    /// Crashes per node. Tracked only if `max_crashes_per_node` is below `u8::MAX`.
     crashed: SortedMap<NodeId, u8>,
     restarts: u8,
     drops: u8,
@@ -90,15 +92,15 @@ impl<P: Protocol> Checker<P> {
         Checker {
             protocol,
             commands,
-            opening: &[],
+            opening_moves: &[],
             crashes: 0,
-            crashes_each: u8::MAX,
+            max_crashes_per_node: u8::MAX,
             restarts: 0,
             drops: 0,
             duplicates: 0,
-            mail: DeliveryMode::Taken,
-            timers: true,
-            timeouts: u8::MAX,
+            delivery_mode: DeliveryMode::Consumed,
+            timers_enabled: true,
+            max_timer_firings: u8::MAX,
             states_max: 1_000_000,
         }
     }
@@ -109,19 +111,19 @@ impl<P: Protocol> Checker<P> {
     /// # Panics
     ///
     /// If a move of the opening is not enabled when its turn comes.
-    fn play_opening(&self, start: State<P>) -> Vec<Start<Self>> {
+    fn play_opening(&self, start: State<P>) -> Vec<InitialState<Self>> {
         let any = u8::MAX;
         let unbounded = Checker {
             crashes: any,
-            crashes_each: any,
+            max_crashes_per_node: any,
             restarts: any,
             drops: any,
             duplicates: any,
-            timeouts: any,
+            max_timer_firings: any,
             ..self.clone()
         };
         let mut all = vec![(Vec::new(), start)];
-        for code in self.opening {
+        for code in self.opening_moves {
             let mut next = Vec::new();
             for (mut prefix, state) in all {
                 let mut moves = unbounded.moves(&state).into_iter();
@@ -134,8 +136,8 @@ impl<P: Protocol> Checker<P> {
             all = next;
         }
         for (_, state) in &mut all {
-            let commands = state.rest.commands;
-            *state.rest_mut() = BudgetUsage { commands, ..BudgetUsage::default() };
+            let commands = state.other_state.commands;
+            *state.other_state_mut() = BudgetUsage { commands, ..BudgetUsage::default() };
         }
         all
     }
@@ -145,11 +147,13 @@ impl<P: Protocol> Checker<P> {
     fn spend(&self, usage: &mut Rc<BudgetUsage>, event: &Event<P>) {
         match event {
             Event::Command { .. } => Rc::make_mut(usage).commands += 1,
-            Event::Timer { .. } if self.timeouts < u8::MAX => Rc::make_mut(usage).timeouts += 1,
+            Event::Timer { .. } if self.max_timer_firings < u8::MAX => {
+                Rc::make_mut(usage).timeouts += 1
+            }
             Event::Fault(Fault::Crash(node)) => {
                 let usage = Rc::make_mut(usage);
                 usage.crashes += 1;
-                if self.crashes_each < u8::MAX {
+                if self.max_crashes_per_node < u8::MAX {
                     *usage.crashed.entry(*node).or_insert(0) += 1;
                 }
             }
@@ -160,13 +164,13 @@ impl<P: Protocol> Checker<P> {
 
     /// Runs the search. Checks the guarantees named in `only`. If `only` is empty, checks all
     /// guarantees that the protocol guarantees under its settings.
-    pub fn explore(&self, only: &[&str]) -> Explored<P> {
+    pub fn explore(&self, only: &[&str]) -> SearchOutcome<P> {
         Search::new(Memoized::new(self.clone()), only).finish()
     }
 
     /// Like [`explore`](Self::explore), but treats states as equal if they differ only in the names
     /// of [interchangeable nodes](Protocol::symmetry). It finds the same counterexample, if any.
-    pub fn explore_reduced(&self, only: &[&str]) -> Explored<P> {
+    pub fn explore_reduced(&self, only: &[&str]) -> SearchOutcome<P> {
         self.clone().reduced_search(only).finish()
     }
 
@@ -174,7 +178,7 @@ impl<P: Protocol> Checker<P> {
     pub fn reduced_search(self, only: &[&str]) -> Search<Memoized<Self>> {
         let reduction = self.symmetry().map(|symmetry| {
             let rename_usage = |usage: &mut BudgetUsage, _: &_, renaming: &Renaming| {
-                renaming.keys(&mut usage.crashed);
+                renaming.rename_keys(&mut usage.crashed);
             };
             Box::new(SymmetryReduction::new(symmetry, rename_messages, rename_usage))
                 as Box<dyn Reduction<_>>
@@ -201,8 +205,8 @@ fn rename_messages<P: Protocol>(
 ) {
     for (packet, copies) in std::mem::take(in_flight) {
         let (mut from, mut to, mut message) = (*packet).clone();
-        renaming.node(&mut from);
-        renaming.node(&mut to);
+        renaming.rename_id(&mut from);
+        renaming.rename_id(&mut to);
         (symmetry.rename_message)(&mut message, renaming);
         let is_same = packet.matches(from, to, &message);
         let packet = if is_same { packet } else { Packet::new(from, to, &message) };
@@ -222,8 +226,8 @@ impl<P: Protocol> Space for Checker<P> {
         &self.protocol
     }
 
-    fn starts(&self) -> Vec<Start<Self>> {
-        let start = SearchState::start(&self.protocol);
+    fn initial_states(&self) -> Vec<InitialState<Self>> {
+        let start = SearchState::before_boot(&self.protocol);
         let all = self.successors(&start, &Move::Event(Event::Start));
         all.into_iter().flat_map(|state| self.play_opening(state)).collect()
     }
@@ -231,7 +235,7 @@ impl<P: Protocol> Space for Checker<P> {
     /// Firing a background (periodic) timer counts as idle.
     fn is_idle(&self, mv: &Move<P>) -> bool {
         let Move::Event(Event::Timer { timer, .. }) = mv else { return false };
-        self.protocol.background(PendingActivity::Timer(timer))
+        self.protocol.is_background(PendingActivity::Timer(timer))
     }
 
     fn states_max(&self) -> u32 {
@@ -239,15 +243,15 @@ impl<P: Protocol> Space for Checker<P> {
     }
 
     fn moves(&self, state: &State<P>) -> Vec<Move<P>> {
-        let (world, usage) = (&state.world, &state.rest);
-        let mut moves = Vec::with_capacity(2 * (state.mail.len() + world.slots().len()));
+        let (world, usage) = (&state.world, &state.other_state);
+        let mut moves = Vec::with_capacity(2 * (state.in_flight.len() + world.slots().len()));
         if let Some((node, command)) = self.commands.get(usize::from(usage.commands))
             && world.is_up(*node)
         {
             let command = command.clone();
             moves.push(Move::Event(Event::Command { node: *node, command }));
         }
-        for packet in state.mail.keys() {
+        for packet in state.in_flight.keys() {
             let (from, to, ref message) = **packet;
             moves.push(Move::Event(Event::Deliver { from, to, message: message.clone() }));
             if usage.drops < self.drops {
@@ -258,14 +262,15 @@ impl<P: Protocol> Space for Checker<P> {
             }
         }
         for (id, slot) in (0..).map(NodeId).zip(world.slots()) {
-            if let Some(token) = slot.forcing.front() {
+            if let Some(token) = slot.pending_fsyncs.front() {
                 moves.push(Move::Event(Event::Fsynced { node: id, token: *token }));
             }
-            let may_fire = self.timers && usage.timeouts < self.timeouts;
+            let may_fire = self.timers_enabled && usage.timeouts < self.max_timer_firings;
             let timers = slot.timers.iter().filter(|_| may_fire);
             moves.extend(timers.map(|t| Move::Event(Event::Timer { node: id, timer: *t })));
             let node_crashes = usage.crashed.get(&id).copied().unwrap_or(0);
-            let may_crash = usage.crashes < self.crashes && node_crashes < self.crashes_each;
+            let may_crash =
+                usage.crashes < self.crashes && node_crashes < self.max_crashes_per_node;
             if may_crash && slot.status != Status::Down {
                 moves.push(Move::Event(Event::Fault(Fault::Crash(id))));
             }
@@ -281,48 +286,50 @@ impl<P: Protocol> Space for Checker<P> {
     }
 }
 
-impl<P: Protocol> Local for Checker<P> {
+impl<P: Protocol> MemoizableSpace for Checker<P> {
     /// Returns the time of a move, which is normally 0. If the protocol compares timestamps, each
     /// command uses its index as its time, so that later commands get later timestamps. Commands
     /// have a fixed order, so this adds no states.
-    fn when(&self, state: &State<P>, mv: &Move<P>) -> Time {
+    fn time_of_move(&self, state: &State<P>, mv: &Move<P>) -> Time {
         match mv {
-            Move::Event(Event::Command { .. }) if self.protocol.goes_by_clocks() => {
-                Time(state.rest.commands.into())
+            Move::Event(Event::Command { .. }) if self.protocol.timestamps_commands() => {
+                Time(state.other_state.commands.into())
             }
             _ => Time(0),
         }
     }
 
-    fn spends(&self, mv: &Move<P>, _: &Applied<P>) -> bool {
+    fn changes_other_state(&self, mv: &Move<P>, _: &AppliedEvent<P>) -> bool {
         !matches!(mv, Move::Event(Event::Deliver { .. } | Event::Fsynced { .. }))
     }
 
     /// Updates the messages in flight and the budgets after a move.
-    fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
+    fn apply_outside_world(&self, state: &mut State<P>, mv: &Move<P>, applied: &AppliedEvent<P>) {
         match mv {
             Move::Drop(from, to, message) => {
-                take(state.mail_mut(), |packet| packet.matches(*from, *to, message));
-                state.rest_mut().drops += 1;
+                take(state.in_flight_mut(), |packet| packet.matches(*from, *to, message));
+                state.other_state_mut().drops += 1;
             }
             Move::Duplicate(from, to, message) => {
-                add(state.mail_mut(), Packet::new(*from, *to, message));
-                state.rest_mut().duplicates += 1;
+                add(state.in_flight_mut(), Packet::new(*from, *to, message));
+                state.other_state_mut().duplicates += 1;
             }
-            Move::Event(event) => self.spend(&mut state.rest, event),
+            Move::Event(event) => self.spend(&mut state.other_state, event),
             Move::Tick(_) => unreachable!("the untimed checker has no ticks"),
         }
-        if let (Move::Event(Event::Deliver { from, to, message }), DeliveryMode::Taken) =
-            (mv, self.mail)
+        if let (Move::Event(Event::Deliver { from, to, message }), DeliveryMode::Consumed) =
+            (mv, self.delivery_mode)
         {
-            take(state.mail_mut(), |packet| packet.matches(*from, *to, message));
+            take(state.in_flight_mut(), |packet| packet.matches(*from, *to, message));
         }
         for (from, effect) in &applied.effects {
             if let Effect::Send { to, message } = effect {
                 let key = Packet::new(*from, *to, message);
-                match self.mail {
-                    DeliveryMode::Kept if state.mail.contains_key(&key) => {}
-                    DeliveryMode::Taken | DeliveryMode::Kept => add(state.mail_mut(), key),
+                match self.delivery_mode {
+                    DeliveryMode::Redeliverable if state.in_flight.contains_key(&key) => {}
+                    DeliveryMode::Consumed | DeliveryMode::Redeliverable => {
+                        add(state.in_flight_mut(), key)
+                    }
                 }
             }
         }

@@ -62,7 +62,7 @@ pub enum MessageFault {
 
 /// A message fault that has taken effect.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Disturbance {
+pub struct AppliedMessageFault {
     /// The message.
     pub name: MessageName,
     /// The fault.
@@ -70,7 +70,7 @@ pub struct Disturbance {
     /// The time at which the original message was sent.
     pub sent: Time,
     /// The time at which the message or its new copy now arrives. `None` if it is lost or held.
-    pub due: Option<Time>,
+    pub arrives_at: Option<Time>,
 }
 
 /// A user's action at one moment of a run.

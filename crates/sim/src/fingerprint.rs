@@ -88,7 +88,7 @@ fingerprints! {
     struct Time { 0 }
     struct LocalTime { 0 }
     struct Span { 0 }
-    struct OpId { at, number }
+    struct OpId { node, number }
     struct Dot<K> { who, count }
     struct OrderedClock<K: Ord> { 0 }
     struct VectorClock<K: Ord> { 0 }

@@ -37,14 +37,17 @@ pub use fault::{Fault, Intervention, MessageFault, MessageName};
 pub use lines::Lines;
 pub use network::{Delay, Network};
 pub use protocol::{
-    Context, Effect, GuaranteeCheck, Input, OpId, PendingActivity, Protocol, Role, Scope, When,
+    Context, Effect, GuaranteeCheck, GuaranteeScope, Input, OpId, PendingActivity, Protocol, Role,
+    When,
 };
 pub use random::Random;
-pub use search::{Explored, Move, Search, Space, Violation};
-pub use simulation::{DeliveryStatus, End, Envelope, Limits, Loss, Simulation, Step};
+pub use search::{Move, Search, SearchOutcome, Space, Violation};
+pub use simulation::{
+    DeliveryStatus, Envelope, Limits, LossReason, RunEndReason, Simulation, Step,
+};
 pub use sorted::{SortedMap, SortedSet};
 pub use symmetry::{Renaming, Symmetry};
 pub use time::{Clock, LocalTime, NodeId, Span, Time};
 pub use timed_checker::TimedChecker;
 pub use vector::{Dot, OrderedClock, VectorClock};
-pub use world::{Applied, Event, NodeSlot, Outcome, Status, World};
+pub use world::{AppliedEvent, Event, NodeSlot, Outcome, Status, World};

@@ -27,19 +27,19 @@ pub trait Model {
     type Answer: Clone + PartialEq;
 
     /// Returns the initial state.
-    fn start(&self) -> Self::State;
+    fn initial_state(&self) -> Self::State;
     /// Returns the state after `call`, and the correct answer.
     fn step(&self, state: &Self::State, call: &Self::Call) -> (Self::State, Self::Answer);
     /// Whether `call` could be the cause of another operation's `answer`. For example, a write
     /// explains a read that returns the written value. The search skips a call with an unknown
     /// outcome unless it explains some answer in the history. Returning `true` is always correct,
     /// only slower.
-    fn explains(&self, _call: &Self::Call, _answer: &Self::Answer) -> bool {
+    fn could_cause(&self, _call: &Self::Call, _answer: &Self::Answer) -> bool {
         true
     }
     /// Whether `call` is read-only in every state. Knowing this makes the search much faster.
     /// Returning `false` is always correct, only slower.
-    fn only_looks(&self, _call: &Self::Call) -> bool {
+    fn is_read_only(&self, _call: &Self::Call) -> bool {
         false
     }
 }
@@ -50,7 +50,7 @@ pub struct Operation<C, A> {
     /// The request.
     pub call: C,
     /// The invocation's position in the order of all invocations and responses.
-    pub invoked: u32,
+    pub invocation_index: u32,
     /// The response's position and its answer. `None` if it is unknown whether the call took
     /// effect.
     pub returned: Option<(u32, A)>,
@@ -64,7 +64,7 @@ pub enum Verdict {
     /// The history is not linearizable. Holds the indices of some operations that have no valid
     /// order, no matter when or whether the others took effect. This set is minimal, unless
     /// minimizing ran out of steps.
-    Not(Vec<usize>),
+    NotLinearizable(Vec<usize>),
     /// The search reached its step limit without a result.
     Unknown,
 }
@@ -83,17 +83,17 @@ pub fn check_linearizable<M: Model>(model: &M, history: &History<M>, bound: u32)
     let mut steps_left = bound;
     match is_linearizable(model, history, &keep_all, &mut steps_left) {
         Some(true) => Verdict::Linearizable,
-        Some(false) => Verdict::Not(minimize(model, history, bound.saturating_mul(5))),
+        Some(false) => Verdict::NotLinearizable(minimize(model, history, bound.saturating_mul(5))),
         None => Verdict::Unknown,
     }
 }
 
 /// Fast path: whether no calls overlap and every answer is correct, so that no search is needed.
 fn is_valid_sequential<M: Model>(model: &M, history: &History<M>) -> bool {
-    let (mut state, mut last_return) = (model.start(), None);
+    let (mut state, mut last_return) = (model.initial_state(), None);
     history.iter().all(|op| {
         let Some((returned, observed)) = &op.returned else { return false };
-        let is_next = Some(op.invoked) > last_return;
+        let is_next = Some(op.invocation_index) > last_return;
         let (after, answer) = model.step(&state, &op.call);
         (state, last_return) = (after, Some(*returned));
         is_next && answer == *observed
@@ -112,19 +112,20 @@ fn is_linearizable<M: Model>(
         let kept = history.iter().zip(kept).filter(|(_, kept)| **kept);
         kept.filter_map(|(op, _)| op.returned.as_ref().map(|(_, answer)| answer))
     };
-    let explains = |call| answers().any(|answer| model.explains(call, answer));
+    let explains = |call| answers().any(|answer| model.could_cause(call, answer));
     let mut ops: Vec<Operation<M::Call, M::Answer>> = Vec::with_capacity(history.len());
     for (op, kept) in history.iter().zip(kept) {
         let returned = op.returned.as_ref().filter(|_| *kept);
         if returned.is_some() || explains(&op.call) {
-            let (call, invoked) = (op.call.clone(), if *kept { op.invoked } else { 0 });
-            ops.push(Operation { call, invoked, returned: returned.cloned() });
+            let (call, invocation_index) =
+                (op.call.clone(), if *kept { op.invocation_index } else { 0 });
+            ops.push(Operation { call, invocation_index, returned: returned.cloned() });
         }
     }
-    sort_by_key(&mut ops, |op| op.invoked);
+    sort_by_key(&mut ops, |op| op.invocation_index);
     // A segment may have several valid orders that end in different states. Carry all of those
     // states into the next segment.
-    let mut states = SortedSet::from([model.start()]);
+    let mut states = SortedSet::from([model.initial_state()]);
     for ops in segments(&ops) {
         let mut after = SortedSet::new();
         for state in states {
@@ -144,7 +145,7 @@ fn segments<C, A>(ops: &[Operation<C, A>]) -> impl Iterator<Item = &[Operation<C
     std::iter::from_fn(move || {
         let mut open_until = 0;
         let is_cut = |(at, op): (usize, &Operation<C, A>)| {
-            let is_cut = at > 0 && op.invoked > open_until;
+            let is_cut = at > 0 && op.invocation_index > open_until;
             open_until = open_until.max(op.returned.as_ref().map_or(u32::MAX, |(at, _)| *at));
             is_cut
         };
@@ -193,7 +194,7 @@ impl<M: Model> Search<'_, M> {
                 }
                 let mut taken = taken.clone();
                 taken[at / 64] |= 1 << (at % 64);
-                if op.returned.is_some() && self.model.only_looks(&op.call) {
+                if op.returned.is_some() && self.model.is_read_only(&op.call) {
                     // If a read-only call gets the right answer here, linearize it now and skip the
                     // alternatives. It changes no state, so this rules out no valid order.
                     //
@@ -225,7 +226,7 @@ impl<M: Model> Search<'_, M> {
             if taken[at / 64] >> (at % 64) & 1 == 1 {
                 continue;
             }
-            if op.invoked > first_return {
+            if op.invocation_index > first_return {
                 break;
             }
             if let Some((returned, _)) = op.returned {
@@ -234,7 +235,7 @@ impl<M: Model> Search<'_, M> {
             }
             next.push(at);
         }
-        next.retain(|at| self.ops[*at].invoked < first_return);
+        next.retain(|at| self.ops[*at].invocation_index < first_return);
         (next, finished)
     }
 }
@@ -297,7 +298,7 @@ pub mod oracle;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::below;
+    use crate::random::uniform_below;
 
     /// Asserts the verdict for a history written as comma-separated operations. `w1 0-3` is a write
     /// of 1 that is invoked at time 0 and returns at time 3. `r1 2-5` is a read that saw 1. `w1 0-`
@@ -312,11 +313,11 @@ mod tests {
                 _ => (RegisterCall::Read, Some(value)),
             };
             let returned = to.parse().ok().map(|to: u32| (to, answer));
-            Operation { call, invoked: from.parse().unwrap(), returned }
+            Operation { call, invocation_index: from.parse().unwrap(), returned }
         };
         let history: Vec<_> = text.split(", ").map(op).collect();
         assert_eq!(
-            check_linearizable(&Register { start: 0 }, &history, 100_000),
+            check_linearizable(&Register { initial_value: 0 }, &history, 100_000),
             expected,
             "{text}"
         );
@@ -324,16 +325,16 @@ mod tests {
 
     #[test]
     fn registers() {
-        use Verdict::{Linearizable, Not};
+        use Verdict::{Linearizable, NotLinearizable};
         check("w1 1-2, r1 3-4", Linearizable);
-        check("w1 1-2, r0 3-4", Not(vec![0, 1]));
-        check("w1 1-6, r1 2-3, r0 4-5", Not(vec![1, 2]));
+        check("w1 1-2, r0 3-4", NotLinearizable(vec![0, 1]));
+        check("w1 1-6, r1 2-3, r0 4-5", NotLinearizable(vec![1, 2]));
         check("w1 1-6, r0 2-3, r1 4-5", Linearizable);
         check("w1 1-, r0 2-3, r1 4-5, r1 6-7", Linearizable);
-        check("w1 1-, r1 2-3, r0 4-5", Not(vec![1, 2]));
-        check("w1 1-2, w2 3-12, r2 4-5, r1 6-7, r2 8-9", Not(vec![2, 3, 4]));
-        check("w1 1-4, w2 2-3, r1 5-6, r2 7-8", Not(vec![1, 2, 3]));
-        check("r7 1-2", Not(vec![0]));
+        check("w1 1-, r1 2-3, r0 4-5", NotLinearizable(vec![1, 2]));
+        check("w1 1-2, w2 3-12, r2 4-5, r1 6-7, r2 8-9", NotLinearizable(vec![2, 3, 4]));
+        check("w1 1-4, w2 2-3, r1 5-6, r2 7-8", NotLinearizable(vec![1, 2, 3]));
+        check("r7 1-2", NotLinearizable(vec![0]));
         check("w1 1-4, w2 2-3, r1 5-6, r1 7-8", Linearizable);
         // The second write of 1 would change nothing if linearized before the write of 2. It must
         // come after that write, or the read could not see 1.
@@ -343,11 +344,12 @@ mod tests {
 
     #[test]
     fn register_verdicts_match_brute_force() {
-        let call = |rng: &mut _| match below(rng, 5) {
+        let call = |rng: &mut _| match uniform_below(rng, 5) {
             0..3 => RegisterCall::Read,
-            _ => RegisterCall::Write(below(rng, 3) as u8),
+            _ => RegisterCall::Write(uniform_below(rng, 3) as u8),
         };
-        let (yes, no) = oracle::compare(&Register { start: 0 }, call, 4_000);
+        let (yes, no) =
+            oracle::assert_matches_brute_force(&Register { initial_value: 0 }, call, 4_000);
         assert!(yes > 1_000 && no > 200, "{yes} have an order, {no} have none");
     }
 
@@ -355,12 +357,15 @@ mod tests {
     fn reaching_the_step_limit_gives_unknown() {
         let write = |value: u8| Operation {
             call: RegisterCall::Write(value),
-            invoked: 1,
+            invocation_index: 1,
             returned: Some((100, None)),
         };
         let mut history: Vec<_> = (1..12).map(write).collect();
-        let (invoked, returned) = (200, Some((201, Some(77))));
-        history.push(Operation { call: RegisterCall::Read, invoked, returned });
-        assert_eq!(check_linearizable(&Register { start: 0 }, &history, 50), Verdict::Unknown);
+        let (invocation_index, returned) = (200, Some((201, Some(77))));
+        history.push(Operation { call: RegisterCall::Read, invocation_index, returned });
+        assert_eq!(
+            check_linearizable(&Register { initial_value: 0 }, &history, 50),
+            Verdict::Unknown
+        );
     }
 }

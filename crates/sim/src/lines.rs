@@ -34,7 +34,7 @@ impl Lines {
     }
 
     /// Whether the two sets intersect.
-    pub const fn meets(self, others: Lines) -> bool {
+    pub const fn intersects(self, others: Lines) -> bool {
         self.0 & others.0 != 0
     }
 
@@ -45,7 +45,7 @@ impl Lines {
 
     /// Returns the line numbers in ascending order.
     pub fn numbers(self) -> impl DoubleEndedIterator<Item = u8> {
-        (0..64).filter(move |number| self.meets(Lines::at(*number)))
+        (0..64).filter(move |number| self.intersects(Lines::at(*number)))
     }
 }
 
@@ -64,7 +64,9 @@ mod tests {
         let some = Lines::at(0).with(Lines::at(63)).with(Lines::at(5));
         assert_eq!(some.numbers().collect::<Vec<_>>(), [0, 5, 63]);
         assert_eq!(some.numbers().next_back(), Some(63));
-        assert!(some.meets(Lines::at(5)) && !some.without(Lines::at(5)).meets(Lines::at(5)));
+        assert!(
+            some.intersects(Lines::at(5)) && !some.without(Lines::at(5)).intersects(Lines::at(5))
+        );
         assert!(Lines::NONE.is_empty() && some.without(some).is_empty());
         assert_eq!(format!("{some:?}"), "{0, 5, 63}");
     }

@@ -2,7 +2,7 @@
 //! long delays, the loss and duplication rates, and disk latency. `simulation/delivery.rs` applies
 //! it to each message.
 
-use super::random::{below, unit};
+use super::random::{uniform_below, uniform_fraction};
 use super::time::Span;
 use rand_pcg::Pcg32;
 
@@ -20,7 +20,7 @@ pub enum Delay {
     /// A mixture: the first distribution with the given probability (0 to 1), otherwise the second.
     Mix(f64, Box<Delay>, Box<Delay>),
     /// A constant plus a draw from the inner distribution.
-    Plus(Span, Box<Delay>),
+    Shifted(Span, Box<Delay>),
 }
 
 /// Cap on exponential and Pareto delays: one hour.
@@ -32,20 +32,20 @@ impl Delay {
         match self {
             Delay::Constant(span) => *span,
             Delay::Uniform(least, most) => {
-                Span(least.0 + below(rng, most.0.saturating_sub(least.0) + 1))
+                Span(least.0 + uniform_below(rng, most.0.saturating_sub(least.0) + 1))
             }
-            Delay::Exponential(mean) => span(exponential(*mean, unit(rng))),
+            Delay::Exponential(mean) => span(exponential(*mean, uniform_fraction(rng))),
             Delay::Pareto { least, alpha } => {
-                span(libm::pow(unit(rng), -1.0 / alpha) * least.0 as f64)
+                span(libm::pow(uniform_fraction(rng), -1.0 / alpha) * least.0 as f64)
             }
             Delay::Mix(share, first, second) => {
-                if unit(rng) < *share {
+                if uniform_fraction(rng) < *share {
                     first.draw(rng)
                 } else {
                     second.draw(rng)
                 }
             }
-            Delay::Plus(more, rest) => Span(more.0 + rest.draw(rng).0),
+            Delay::Shifted(more, rest) => Span(more.0 + rest.draw(rng).0),
         }
     }
 
@@ -57,7 +57,7 @@ impl Delay {
         };
         for spans in spans.chunks_mut(BATCH) {
             let draws = &mut [0.0; BATCH][..spans.len()];
-            draws.fill_with(|| unit(rng));
+            draws.fill_with(|| uniform_fraction(rng));
             draws.iter_mut().for_each(|draw| *draw = exponential(*mean, *draw));
             spans.iter_mut().zip(draws).for_each(|(it, draw)| *it = span(*draw));
         }
@@ -80,8 +80,9 @@ fn span(us: f64) -> Span {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Network {
     /// The delay distribution for each leg, which is a class of messages. Indexed by the result of
-    /// [`Protocol::leg`](super::Protocol::leg). An index past the end uses the last distribution.
-    pub legs: Vec<Delay>,
+    /// [`Protocol::delay_class`](super::Protocol::delay_class). An index past the end uses the last
+    /// distribution.
+    pub delays_by_class: Vec<Delay>,
     /// Probability that a message is lost, in parts per million.
     pub loss_ppm: u32,
     /// Probability that a message arrives twice, in parts per million.
@@ -95,22 +96,25 @@ impl Network {
     /// latency.
     pub fn calm(delay: Delay) -> Network {
         let force = Delay::Constant(Span(0));
-        Network { legs: vec![delay], loss_ppm: 0, duplication_ppm: 0, force }
+        Network { delays_by_class: vec![delay], loss_ppm: 0, duplication_ppm: 0, force }
     }
 
     /// Returns the delay distribution of `leg`.
-    pub fn leg(&self, leg: usize) -> &Delay {
-        self.legs.get(leg).or(self.legs.last()).expect("a network has at least one leg")
+    pub fn delay_for_class(&self, leg: usize) -> &Delay {
+        self.delays_by_class
+            .get(leg)
+            .or(self.delays_by_class.last())
+            .expect("a network has at least one leg")
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::random::{Random, Tag};
+    use crate::random::{Random, StreamPurpose};
 
     fn mean_ms(delay: &Delay) -> f64 {
-        let mut rng = Random::stream(1, Tag::Test, [0; 3]);
+        let mut rng = Random::stream(1, StreamPurpose::Test, [0; 3]);
         (0..200_000).map(|_| delay.draw(&mut rng).as_ms()).sum::<f64>() / 200_000.0
     }
 
@@ -124,7 +128,7 @@ mod tests {
             (Delay::Exponential(Span::ms(5)), 5.0),
             (pareto.clone(), 0.2611),
             (Delay::Mix(0.9122, Box::new(pareto), Box::new(tail)), 0.2910),
-            (Delay::Plus(Span::ms(75), Box::new(Delay::Constant(Span::ms(1)))), 76.0),
+            (Delay::Shifted(Span::ms(75), Box::new(Delay::Constant(Span::ms(1)))), 76.0),
         ] {
             let measured = mean_ms(&delay);
             assert!((measured - mean).abs() < 0.01 * mean, "{delay:?}: {measured} ≠ {mean}");
@@ -134,7 +138,7 @@ mod tests {
     #[test]
     fn batched_draws_equal_sequential_draws() {
         for delay in [Delay::Exponential(Span::ms(5)), Delay::Uniform(Span(0), Span::ms(9))] {
-            let mut rng = Random::stream(1, Tag::Test, [0; 3]);
+            let mut rng = Random::stream(1, StreamPurpose::Test, [0; 3]);
             let mut again = rng.clone();
             for count in [1, 16, 18, 40] {
                 let mut spans = vec![Span(0); count];

@@ -6,9 +6,9 @@ mod context;
 mod guarantee_check;
 
 pub use context::Context;
-pub use guarantee_check::{GuaranteeCheck, Scope, When, judged, promised};
+pub use guarantee_check::{GuaranteeCheck, GuaranteeScope, When, always_promised, no_check_limit};
 
-use super::fault::{Disturbance, Fault};
+use super::fault::{AppliedMessageFault, Fault};
 use super::lines::Lines;
 use super::search::hash;
 use super::symmetry::Symmetry;
@@ -46,7 +46,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Returns the [kinds](Role::kind) of node that stand for people, each with their device. With
     /// `("user", "phone")`, a fault reads "Ana's phone crashes".
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[]
     }
 
@@ -74,7 +74,12 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Records in the history a message fault that took effect at true time `now`. Only the
     /// simulator calls this, and not for random losses and duplicates.
-    fn on_message_fault(_history: &mut Self::History, _now: Time, _disturbance: &Disturbance) {}
+    fn on_message_fault(
+        _history: &mut Self::History,
+        _now: Time,
+        _disturbance: &AppliedMessageFault,
+    ) {
+    }
 
     /// Returns the pseudocode lines that the learner has switched off.
     fn switched_off(&self) -> Lines {
@@ -97,7 +102,7 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     /// Whether nodes timestamp user commands with their clocks and compare those timestamps. If so,
     /// the untimed [`Checker`](super::Checker) gives each command a later time than the previous
     /// one. Otherwise that checker's time is always 0.
-    fn goes_by_clocks(&self) -> bool {
+    fn timestamps_commands(&self) -> bool {
         false
     }
 
@@ -109,14 +114,14 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
 
     /// Explains why `property` is no longer guaranteed, if a fault in this run went beyond what the
     /// settings assume.
-    fn excuse(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
+    fn broken_assumption(&self, _world: &World<Self>, _guarantee: &'static str) -> Option<String> {
         None
     }
 
     /// Whether delivering `message` to `to` could restore `property`, which does not hold in
     /// `world`. A violation is reported only when no such message is left in flight. For example,
     /// money in an undelivered message is not missing yet. Applies to guarantees with
-    /// `When::Always` and `Scope::World`.
+    /// `When::Always` and `GuaranteeScope::World`.
     fn may_restore(
         &self,
         _world: &World<Self>,
@@ -131,48 +136,54 @@ pub trait Protocol: Clone + Eq + Hash + Debug + Sized + 'static {
     fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>>;
 
     /// Returns the class (leg) of `message`, which selects its delay distribution: an index into
-    /// [`Network::legs`].
+    /// [`Network::delays_by_class`].
     ///
-    /// [`Network::legs`]: super::Network::legs
-    fn leg(&self, _message: &Self::Message) -> usize {
+    /// [`Network::delays_by_class`]: super::Network::delays_by_class
+    fn delay_class(&self, _message: &Self::Message) -> usize {
         0
     }
 
     /// Returns how long the run continues after the last intervention, once only background
     /// activity is pending in `world`. The maximum is `Limits::settle`, and `None` selects that
     /// maximum. Return `None` while the protocol can still make progress.
-    fn rests(&self, _world: &World<Self>) -> Option<Span> {
+    fn settle_time(&self, _world: &World<Self>) -> Option<Span> {
         None
     }
 
-    /// Like [`rests`](Self::rests), for the lab's runs. Those continue for as long as it takes to
-    /// repair a violation, so this can be shorter.
-    fn rests_if_stuck(&self, world: &World<Self>) -> Option<Span> {
-        self.rests(world)
+    /// Like [`settle_time`](Self::settle_time), for the lab's runs. Those continue for as long as
+    /// it takes to repair a violation, so this can be shorter.
+    fn settle_time_if_stuck(&self, world: &World<Self>) -> Option<Span> {
+        self.settle_time(world)
     }
 
     /// Whether background activity may repair a violation of `property` after the time that
-    /// [`rests`](Self::rests) allows. If not, the simulator does not look ahead for such a repair.
+    /// [`settle_time`](Self::settle_time) allows. If not, the simulator does not look ahead for
+    /// such a repair.
     fn can_recover(&self, _guarantee: &'static str) -> bool {
         true
     }
 
     /// Whether a timer or message is periodic background activity, such as a heartbeat or gossip. A
     /// run may end when only background activity is pending.
-    fn background(&self, _routine: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, _routine: PendingActivity<'_, Self>) -> bool {
         false
     }
 
-    /// Like [`background`](Self::background), for a timer of `node` in the lab's runs. A retry is
-    /// background activity while a fault blocks it, and a routine timeout is not if it is about to
-    /// detect a fault.
+    /// Like [`is_background`](Self::is_background), for a timer of `node` in the lab's runs. A
+    /// retry is background activity while a fault blocks it, and a routine timeout is not if it is
+    /// about to detect a fault.
     fn is_background_now(&self, _world: &World<Self>, _node: NodeId, timer: &Self::Timer) -> bool {
-        self.background(PendingActivity::Timer(timer))
+        self.is_background(PendingActivity::Timer(timer))
     }
 
     /// Returns how long the lab's runs must continue after `timer` of `node` fires in `world`, if
     /// it ends or detects a fault and background activity does the rest.
-    fn aftermath(&self, _world: &World<Self>, _node: NodeId, _timer: &Self::Timer) -> Option<Span> {
+    fn run_time_after_timer(
+        &self,
+        _world: &World<Self>,
+        _node: NodeId,
+        _timer: &Self::Timer,
+    ) -> Option<Span> {
         None
     }
 }
@@ -201,7 +212,7 @@ pub struct Role {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct OpId {
     /// The node that received the request.
-    pub at: NodeId,
+    pub node: NodeId,
     /// The sequence number at that node, starting at 1. The node's counter must survive crashes.
     /// Otherwise numbers are reused, and a late reply to an old operation is mistaken for the reply
     /// to a new one.
@@ -229,12 +240,12 @@ pub enum Effect<P: Protocol> {
     /// Sends a message. A node may send to itself, with the usual network delay.
     Send { to: NodeId, message: P::Message },
     /// Sets a timer to fire between `least` and `most` from now, on the node's own clock.
-    Arm { timer: P::Timer, least: Span, most: Span },
+    SetTimer { timer: P::Timer, least: Span, most: Span },
     /// Cancels a timer.
-    Disarm(P::Timer),
+    CancelTimer(P::Timer),
     /// Requests an fsync, identified by this token. The node receives
     /// [`Input::Fsynced`] once the write is durable.
-    Force(u64),
+    Fsync(u64),
     /// Announces an observation, which is shown to the user and recorded in the history.
     Note(P::Note),
 }

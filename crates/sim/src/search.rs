@@ -24,23 +24,23 @@ pub mod worker;
 pub use interning::FastHasher;
 pub use interning::hash;
 pub(super) use memoize::compute_successors;
-pub use memoize::{Local, Memoized};
+pub use memoize::{MemoizableSpace, Memoized};
 pub use state::{SearchState, State};
 
-use super::protocol::{GuaranteeCheck, Protocol, Scope, When};
+use super::protocol::{GuaranteeCheck, GuaranteeScope, Protocol, When};
 use super::sorted::SortedMap;
 use super::time::{NodeId, Time};
 use super::world::Event;
 use interning::{Index, hash_key, keys_equal};
 use reduction::Reduction;
-use state::Parts;
+use state::InternedStateParts;
 use std::cell::LazyCell;
 use std::hash::Hash;
 
 pub use reduction::oracle::assert_symmetric;
 
 /// An initial state, with the moves that led to it.
-pub type Start<S> = (Vec<Move<<S as Space>::Protocol>>, State<S>);
+pub type InitialState<S> = (Vec<Move<<S as Space>::Protocol>>, State<S>);
 
 /// A state space: initial states and the moves between states.
 pub trait Space: Sized {
@@ -56,7 +56,7 @@ pub trait Space: Sized {
     fn protocol(&self) -> &Self::Protocol;
     /// Returns the initial states, in which every node has booted, each with the moves that led to
     /// it.
-    fn starts(&self) -> Vec<Start<Self>>;
+    fn initial_states(&self) -> Vec<InitialState<Self>>;
     /// Returns the enabled moves, without duplicates. The result and its order must be
     /// deterministic.
     fn moves(&self, state: &State<Self>) -> Vec<Move<Self::Protocol>>;
@@ -65,7 +65,12 @@ pub trait Space: Sized {
     fn successors(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Vec<State<Self>>;
     /// Adds all successors of a state to `next`, and returns whether all its moves are idle. `key`
     /// lists the ids of the state's components in `parts`.
-    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
+    fn add_successors(
+        &self,
+        parts: &mut InternedStateParts<Self>,
+        key: &[u32],
+        next: &mut Successors,
+    ) -> bool {
         let state = parts.state(key);
         let moves = self.moves(&state);
         for (number, mv) in (0..).zip(&moves) {
@@ -115,7 +120,7 @@ pub enum Move<P: Protocol> {
 
 /// The result of a search.
 #[derive(Debug)]
-pub struct Explored<P: Protocol> {
+pub struct SearchOutcome<P: Protocol> {
     /// Number of distinct states visited.
     pub states: u32,
     /// Greatest search depth reached, in moves.
@@ -125,7 +130,7 @@ pub struct Explored<P: Protocol> {
     /// The first violation found, with a shortest path to it.
     pub violation: Option<Violation<P>>,
     /// The `Sometimes` guarantees that some state satisfies.
-    pub reached: Vec<&'static str>,
+    pub reached_guarantees: Vec<&'static str>,
 }
 
 /// A violated guarantee and its shortest counterexample.
@@ -143,7 +148,7 @@ pub struct Violation<P: Protocol> {
 pub struct Search<S: Space> {
     space: S,
     guarantee_checks: Vec<GuaranteeCheck<S::Protocol>>,
-    parts: Parts<S>,
+    parts: InternedStateParts<S>,
     index: Index,
     /// The symmetry reduction, if any.
     reduction: Option<Box<dyn Reduction<S>>>,
@@ -161,7 +166,7 @@ pub struct Search<S: Space> {
     /// Maximum number of distinct states to explore.
     states_max: u32,
     /// The results so far.
-    pub explored: Explored<S::Protocol>,
+    pub explored: SearchOutcome<S::Protocol>,
 }
 
 /// A state's entry in the BFS tree.
@@ -186,15 +191,20 @@ impl<S: Space> Search<S> {
     ) -> Self {
         let mut guarantee_checks = space.protocol().guarantee_checks();
         guarantee_checks.retain(|guarantee| match only {
-            [] => (guarantee.promised)(space.protocol()).is_ok(),
+            [] => (guarantee.check_promised)(space.protocol()).is_ok(),
             _ => only.contains(&guarantee.name),
         });
-        let explored =
-            Explored { states: 0, depth: 0, complete: true, violation: None, reached: Vec::new() };
-        let starts = space.starts();
+        let explored = SearchOutcome {
+            states: 0,
+            depth: 0,
+            complete: true,
+            violation: None,
+            reached_guarantees: Vec::new(),
+        };
+        let starts = space.initial_states();
         let mut search = Search {
             states_max: space.states_max(),
-            parts: Parts::new(space.protocol()),
+            parts: InternedStateParts::new(space.protocol()),
             space,
             guarantee_checks,
             index: Index::default(),
@@ -216,19 +226,19 @@ impl<S: Space> Search<S> {
     }
 
     /// Overrides the space's limit on distinct states.
-    pub fn allow(&mut self, states: u32) {
+    pub fn set_states_max(&mut self, states: u32) {
         self.states_max = states;
     }
 
     /// Runs the search to completion.
-    pub fn finish(mut self) -> Explored<S::Protocol> {
-        while !self.go(u32::MAX) {}
+    pub fn finish(mut self) -> SearchOutcome<S::Protocol> {
+        while !self.advance(u32::MAX) {}
         self.explored
     }
 
     /// Continues until the number of visited states has grown by about `more`. Returns true if the
     /// search has finished.
-    pub fn go(&mut self, more: u32) -> bool {
+    pub fn advance(&mut self, more: u32) -> bool {
         let target = self.explored.states.saturating_add(more);
         while self.explored.violation.is_none() {
             if self.explored.states >= target {
@@ -252,8 +262,8 @@ impl<S: Space> Search<S> {
         let (width, depth) = (self.parts.width(), self.visited[id as usize].depth + 1);
         let mut next = std::mem::take(&mut self.successors);
         let key = &self.keys[id as usize * width..][..width];
-        if self.space.follow(&mut self.parts, key, &mut next) {
-            self.check_guarantees(When::Finally, Scope::World, id);
+        if self.space.add_successors(&mut self.parts, key, &mut next) {
+            self.check_guarantees(When::Finally, GuaranteeScope::World, id);
         }
         for (number, key) in next.moves.drain(..).zip(next.keys.chunks(width)) {
             self.visit(key, Some((id, number)), depth);
@@ -289,18 +299,22 @@ impl<S: Space> Search<S> {
         self.check_guarantees(When::Always, scope, id);
     }
 
-    /// Marks the history of the state `key` as checked. Returns `Scope::History` if it is new, and
-    /// otherwise `Scope::World`. See `violated`.
-    fn scope(&mut self, key: &[u32]) -> Scope {
+    /// Marks the history of the state `key` as checked. Returns `GuaranteeScope::History` if it is
+    /// new, and otherwise `GuaranteeScope::World`. See `violated`.
+    fn scope(&mut self, key: &[u32]) -> GuaranteeScope {
         // A key ends with the ids of the history, the messages and the remaining state.
         let history = key[key.len() - 3];
-        let scope = if history < self.histories_checked { Scope::World } else { Scope::History };
+        let scope = if history < self.histories_checked {
+            GuaranteeScope::World
+        } else {
+            GuaranteeScope::History
+        };
         self.histories_checked = self.histories_checked.max(history + 1);
         scope
     }
 
     /// Records the violation in state `id`, if there is one.
-    fn check_guarantees(&mut self, when: When, scope: Scope, id: u32) {
+    fn check_guarantees(&mut self, when: When, scope: GuaranteeScope, id: u32) {
         if let Some((guarantee, why)) = self.violated(when, scope, id) {
             self.explored.violation = Some(Violation { guarantee, why, path: self.path(id) });
         }
@@ -310,9 +324,14 @@ impl<S: Space> Search<S> {
     /// a description. With `When::Always`, also records which `Sometimes` guarantees hold.
     ///
     /// Guarantees that read only the history need checking once per distinct history. Pass
-    /// `Scope::History` to include them, or `Scope::World` to skip them. `When::Finally` ignores
-    /// `scope`.
-    fn violated(&mut self, when: When, scope: Scope, id: u32) -> Option<(&'static str, String)> {
+    /// `GuaranteeScope::History` to include them, or `GuaranteeScope::World` to skip them.
+    /// `When::Finally` ignores `scope`.
+    fn violated(
+        &mut self,
+        when: When,
+        scope: GuaranteeScope,
+        id: u32,
+    ) -> Option<(&'static str, String)> {
         let width = self.parts.width();
         let key = &self.keys[id as usize * width..][..width];
         let world = LazyCell::new(|| self.parts.world(key));
@@ -320,14 +339,18 @@ impl<S: Space> Search<S> {
             let applies = match (guarantee.when, when) {
                 (When::Finally, When::Finally) => true,
                 (When::Finally, _) | (_, When::Finally) => false,
-                (When::Sometimes, _) if self.explored.reached.contains(&guarantee.name) => false,
-                _ => guarantee.scope == Scope::World || scope == Scope::History,
+                (When::Sometimes, _)
+                    if self.explored.reached_guarantees.contains(&guarantee.name) =>
+                {
+                    false
+                }
+                _ => guarantee.scope == GuaranteeScope::World || scope == GuaranteeScope::History,
             };
             if !applies {
                 continue;
             }
             match ((guarantee.holds)(self.space.protocol(), &world), guarantee.when) {
-                (Ok(()), When::Sometimes) => self.explored.reached.push(guarantee.name),
+                (Ok(()), When::Sometimes) => self.explored.reached_guarantees.push(guarantee.name),
                 (Err(_), When::Always) if self.may_be_restored(guarantee.name, key) => {}
                 (Err(why), When::Always | When::Finally) => return Some((guarantee.name, why)),
                 _ => {}

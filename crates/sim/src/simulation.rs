@@ -13,15 +13,15 @@ mod lookahead;
 mod node_events;
 mod run_end;
 
-pub use delivery::{DeliveryStatus, Envelope, Loss};
+pub use delivery::{DeliveryStatus, Envelope, LossReason};
 
-use super::fault::{Disturbance, Fault, Intervention, MessageFault, MessageName};
+use super::fault::{AppliedMessageFault, Fault, Intervention, MessageFault, MessageName};
 use super::network::Network;
 use super::protocol::{Effect, Protocol};
-use super::random::{Random, Tag};
+use super::random::{Random, StreamPurpose};
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
-use super::world::{Applied, Event, Outcome, Status, World};
+use super::world::{AppliedEvent, Event, Outcome, Status, World};
 use event_queue::{EventQueue, INITIAL_CAPACITY, Key};
 use rand_pcg::Pcg32;
 
@@ -40,26 +40,29 @@ pub struct Limits {
 
 /// The reason why a run ended.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum End {
+pub enum RunEndReason {
     /// No event is pending.
-    Quiet,
+    NothingPending,
     /// Only background timers and messages are left, and the cluster had time to settle.
     Settled,
     /// No event is scheduled, but some messages are held by the user or queued at a paused node.
-    Waiting,
+    MessagesHeld,
     /// The step limit was reached.
-    Events,
+    EventLimit,
     /// The message limit was reached.
-    Messages,
+    MessageLimit,
     /// The time limit was reached.
-    Time,
+    TimeLimit,
 }
 
-impl End {
+impl RunEndReason {
     /// Whether the run is over, and was not cut off at a limit. A message that is still held, or
     /// queued at a paused node, never arrives.
     pub fn is_final(self) -> bool {
-        matches!(self, End::Quiet | End::Settled | End::Waiting)
+        matches!(
+            self,
+            RunEndReason::NothingPending | RunEndReason::Settled | RunEndReason::MessagesHeld
+        )
     }
 }
 
@@ -75,16 +78,17 @@ pub struct Step<P: Protocol> {
     /// The message fault that the step applied, if any.
     pub message_fault: Option<(MessageName, MessageFault)>,
     /// The index of the message that arrived, was lost or was the target of the message fault.
-    pub envelope: Option<u32>,
+    pub envelope_index: Option<u32>,
     /// The step that caused this one. It sent the message, armed the timer, requested the fsync or
     /// triggered the intervention.
     pub cause: Option<u32>,
-    /// For an intervention, the identifying `number` that was passed to [`Simulation::post`].
+    /// For an intervention, the identifying `number` that was passed to
+    /// [`Simulation::schedule_intervention`].
     pub intervention: Option<u32>,
     /// The step's effects and outcome.
-    pub applied: Applied<P>,
+    pub applied: AppliedEvent<P>,
     /// The indices of the messages that the step sent, in order, including duplicates.
-    pub sent: Vec<u32>,
+    pub sent_envelopes: Vec<u32>,
 }
 
 impl<P: Protocol> Step<P> {
@@ -107,7 +111,7 @@ pub enum Priority {
     /// An intervention from the story's script.
     Script,
     /// A user's intervention.
-    Person,
+    User,
 }
 
 #[derive(Clone, Debug)]
@@ -147,7 +151,7 @@ pub struct Simulation<'p, P: Protocol> {
     now: Time,
     last_intervention: Time,
     last_mid_step_crash: Time,
-    /// The time at which the last `Protocol::aftermath` is over.
+    /// The time at which the last `Protocol::run_time_after_timer` is over.
     aftermath_until: Time,
     steps: u32,
     queue: EventQueue<Item<P>>,
@@ -156,13 +160,13 @@ pub struct Simulation<'p, P: Protocol> {
     ordinals: SortedMap<(NodeId, NodeId), u32>,
     pending_faults: SortedMap<MessageName, Vec<MessageFault>>,
     /// The message faults that have taken effect, each with the index of its step.
-    disturbances: Vec<(u32, Disturbance)>,
+    disturbances: Vec<(u32, AppliedMessageFault)>,
     backlogs: Vec<Vec<Item<P>>>,
     node_rngs: Vec<Random>,
     draws: Vec<u64>,
     /// Set by `hold_new_messages`.
     holds_new_messages: bool,
-    /// Set by `run_until_stuck`.
+    /// Set by `enable_lookahead`.
     runs_until_stuck: bool,
     /// The time up to which the run was extended beyond its settling time.
     extended_until: Time,
@@ -243,7 +247,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
     /// Returns the time at which `timer` of `node` was armed, and the time at which it is due. A
     /// timer that is queued at a paused node is due now.
-    pub fn armed(&self, node: NodeId, timer: P::Timer) -> Option<(Time, Time)> {
+    pub fn armed_and_due_times(&self, node: NodeId, timer: P::Timer) -> Option<(Time, Time)> {
         let armed = self.timers.get(&(node, timer))?;
         Some((armed.start, armed.key.map_or(self.now, |key| key.0)))
     }
@@ -254,7 +258,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Returns the message faults that have taken effect, each with the index of its step.
-    pub fn disturbances(&self) -> &[(u32, Disturbance)] {
+    pub fn applied_message_faults(&self) -> &[(u32, AppliedMessageFault)] {
         &self.disturbances
     }
 
@@ -266,7 +270,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     /// Schedules `intervention` at `time`, with `priority` among simultaneous events. A time in the
     /// past means now. `number` is reported back in [`Step::intervention`]. `cause` is the step
     /// that triggered the intervention.
-    pub fn post(
+    pub fn schedule_intervention(
         &mut self,
         (time, priority): (Time, Priority),
         intervention: Intervention<P>,
@@ -281,7 +285,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
     }
 
     /// Executes the next step, or returns the reason why the run has ended.
-    pub fn step(&mut self) -> Result<Step<P>, End> {
+    pub fn step(&mut self) -> Result<Step<P>, RunEndReason> {
         if self.steps == 0 {
             let applied = self.apply(&Event::Start, NodeId(0));
             return Ok(self.finish(Some(Event::Start), None, None, None, applied));
@@ -316,30 +320,34 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.world.clone().apply(self.protocol, &event, key.0, random);
     }
 
-    fn check_limits(&self) -> Result<(), End> {
+    fn check_limits(&self) -> Result<(), RunEndReason> {
         if self.steps >= self.limits.events {
-            return Err(End::Events);
+            return Err(RunEndReason::EventLimit);
         }
         if self.envelopes.len() >= self.limits.messages as usize {
-            return Err(End::Messages);
+            return Err(RunEndReason::MessageLimit);
         }
         Ok(())
     }
 
-    fn next(&mut self) -> Result<(Key, Item<P>), End> {
+    fn next(&mut self) -> Result<(Key, Item<P>), RunEndReason> {
         self.check_limits()?;
         let Some((key, _)) = self.queue.first() else {
             let stuck = |envelope: &Envelope<P>| {
-                matches!(envelope.journey, DeliveryStatus::Held | DeliveryStatus::Waiting)
+                matches!(envelope.status, DeliveryStatus::Held | DeliveryStatus::QueuedAtPausedNode)
             };
             let stuck = self.envelopes.iter().any(stuck);
-            return Err(if stuck { End::Waiting } else { End::Quiet });
+            return Err(if stuck {
+                RunEndReason::MessagesHeld
+            } else {
+                RunEndReason::NothingPending
+            });
         };
         if key.0 > self.limits.time {
-            return Err(End::Time);
+            return Err(RunEndReason::TimeLimit);
         }
         if self.has_settled(key) {
-            return Err(End::Settled);
+            return Err(RunEndReason::Settled);
         }
         Ok(self.queue.pop().expect("checked above"))
     }
@@ -391,11 +399,11 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             Intervention::Fault(fault) => Event::Fault(fault),
             Intervention::MessageFault(name, message_fault) => {
                 let (outcome, sent) = self.apply_message_fault(name, message_fault);
-                let applied = Applied::without_effects(outcome);
+                let applied = AppliedEvent::without_effects(outcome);
                 let mut step = self.finish(None, None, cause, Some(number), applied);
                 step.message_fault = Some((name, message_fault));
-                step.envelope = self.find(name);
-                step.sent = sent;
+                step.envelope_index = self.find(name);
+                step.sent_envelopes = sent;
                 return step;
             }
         };
@@ -426,7 +434,7 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         self.queue.schedule(time, priority, item)
     }
 
-    fn apply(&mut self, event: &Event<P>, node: NodeId) -> Applied<P> {
+    fn apply(&mut self, event: &Event<P>, node: NodeId) -> AppliedEvent<P> {
         let random = &mut self.node_rngs[node.index()];
         self.world.apply(self.protocol, event, self.now, random)
     }
@@ -438,15 +446,15 @@ impl<'p, P: Protocol> Simulation<'p, P> {
         message_id: Option<u32>,
         cause: Option<u32>,
         intervention: Option<u32>,
-        applied: Applied<P>,
+        applied: AppliedEvent<P>,
     ) -> Step<P> {
-        let mut sent = Vec::new();
+        let mut sent_envelopes = Vec::new();
         for (node, effect) in &applied.effects {
             match effect {
-                Effect::Send { to, message } => self.send(*node, *to, message, &mut sent),
-                Effect::Arm { timer, least, most } => self.arm(*node, *timer, *least, *most),
-                Effect::Disarm(timer) => self.disarm(*node, *timer),
-                Effect::Force(token) => {
+                Effect::Send { to, message } => self.send(*node, *to, message, &mut sent_envelopes),
+                Effect::SetTimer { timer, least, most } => self.arm(*node, *timer, *least, *most),
+                Effect::CancelTimer(timer) => self.disarm(*node, *timer),
+                Effect::Fsync(token) => {
                     self.request_fsync(*node, *token);
                 }
                 Effect::Note(_) => {}
@@ -463,16 +471,16 @@ impl<'p, P: Protocol> Simulation<'p, P> {
             time: self.now,
             event,
             message_fault: None,
-            envelope: message_id,
+            envelope_index: message_id,
             cause,
             intervention,
             applied,
-            sent,
+            sent_envelopes,
         }
     }
 
     /// Returns a fresh random stream for the simulator's next draw on behalf of `node`.
-    fn draw(&mut self, tag: Tag, node: NodeId) -> Pcg32 {
+    fn draw(&mut self, tag: StreamPurpose, node: NodeId) -> Pcg32 {
         let count = &mut self.draws[node.index()];
         *count += 1;
         Random::stream(self.seed, tag, [u64::from(node.0), *count, 0])
@@ -481,6 +489,6 @@ impl<'p, P: Protocol> Simulation<'p, P> {
 
 /// Creates one random stream per node.
 fn node_rngs(seed: u64, nodes: usize) -> Vec<Random> {
-    let stream = |id| Random::Seeded(Random::stream(seed, Tag::Node, [id, 0, 0]));
+    let stream = |id| Random::Seeded(Random::stream(seed, StreamPurpose::Node, [id, 0, 0]));
     (0..nodes as u64).map(stream).collect()
 }

@@ -69,7 +69,7 @@ impl Renaming {
 
     /// Renames one node.
     #[inline]
-    pub fn node(&self, id: &mut NodeId) {
+    pub fn rename_id(&self, id: &mut NodeId) {
         if let Some(Some(name)) = self.names.get(id.index()) {
             self.is_used.set(true);
             *id = *name;
@@ -77,19 +77,19 @@ impl Renaming {
     }
 
     /// Returns the new name of a member of a collection, or `None` if it is to be omitted.
-    pub fn member(&self, mut id: NodeId) -> Option<NodeId> {
-        self.node(&mut id);
+    pub fn renamed_member(&self, mut id: NodeId) -> Option<NodeId> {
+        self.rename_id(&mut id);
         Some(id).filter(|id| self.anonymous != Some(*id))
     }
 
     /// Renames the members of a set.
-    pub fn set(&self, set: &mut SortedSet<NodeId>) {
-        *set = set.iter().filter_map(|id| self.member(*id)).collect();
+    pub fn rename_set(&self, set: &mut SortedSet<NodeId>) {
+        *set = set.iter().filter_map(|id| self.renamed_member(*id)).collect();
     }
 
     /// Renames the keys of a map.
-    pub fn keys<V>(&self, map: &mut SortedMap<NodeId, V>) {
+    pub fn rename_keys<V>(&self, map: &mut SortedMap<NodeId, V>) {
         let entries = std::mem::take(map).into_iter();
-        *map = entries.filter_map(|(id, value)| Some((self.member(id)?, value))).collect();
+        *map = entries.filter_map(|(id, value)| Some((self.renamed_member(id)?, value))).collect();
     }
 }

@@ -5,7 +5,7 @@ mod clock;
 mod format;
 
 pub use clock::{Clock, TRUE_RATE_PPM};
-pub use format::{Exact, Percent, parse_us};
+pub use format::{ExactDuration, Percent, parse_us};
 
 use serde::Serialize;
 

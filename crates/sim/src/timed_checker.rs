@@ -19,11 +19,12 @@ use super::fault::Fault;
 use super::protocol::{Effect, Protocol};
 use super::search::in_flight::{Packet, add, take};
 use super::search::{
-    Explored, Local, Memoized, Move, Search, SearchState, Space, Start, compute_successors,
+    InitialState, MemoizableSpace, Memoized, Move, Search, SearchOutcome, SearchState, Space,
+    compute_successors,
 };
 use super::sorted::SortedMap;
 use super::time::{LocalTime, NodeId, Span, Time};
-use super::world::{Applied, Event, Status, World};
+use super::world::{AppliedEvent, Event, Status, World};
 
 /// A protocol to model check in discrete time, and the bounds of the search.
 #[derive(Clone, Debug)]
@@ -37,12 +38,12 @@ pub struct TimedChecker<P: Protocol> {
     /// The last tick.
     pub ticks: u32,
     /// Maximum delay of a message or an fsync, in ticks.
-    pub longest: u32,
+    pub max_delay_ticks: u32,
     /// The clock rates to try for each listed node, in parts per million. Other nodes keep the
     /// clock that the protocol gives them.
-    pub rates: Vec<(NodeId, Vec<u32>)>,
+    pub clock_rates: Vec<(NodeId, Vec<u32>)>,
     /// The nodes that may crash or pause. Empty means all nodes.
-    pub failing: Vec<NodeId>,
+    pub fallible_nodes: Vec<NodeId>,
     /// Maximum total number of crashes.
     pub crashes: u8,
     /// Maximum total number of restarts.
@@ -92,9 +93,9 @@ impl<P: Protocol> TimedChecker<P> {
             commands,
             tick: Span::seconds(1),
             ticks: 10,
-            longest: 0,
-            rates: Vec::new(),
-            failing: Vec::new(),
+            max_delay_ticks: 0,
+            clock_rates: Vec::new(),
+            fallible_nodes: Vec::new(),
             crashes: 0,
             restarts: 0,
             drops: 0,
@@ -105,7 +106,7 @@ impl<P: Protocol> TimedChecker<P> {
 
     /// Runs the search. Checks the guarantees named in `only`, or all promised guarantees if `only`
     /// is empty.
-    pub fn explore(&self, only: &[&str]) -> Explored<P> {
+    pub fn explore(&self, only: &[&str]) -> SearchOutcome<P> {
         Search::new(Memoized::new(self.clone()), only).finish()
     }
 
@@ -118,12 +119,12 @@ impl<P: Protocol> TimedChecker<P> {
         u32::try_from(time.0.div_ceil(self.tick.0.max(1))).unwrap_or(u32::MAX)
     }
 
-    /// Returns every combination of the clock rates in `rates`. Each combination is a list of
+    /// Returns every combination of the clock rates in `clock_rates`. Each combination is a list of
     /// `Fault::Clock` to apply before the start. A clock that already has the wanted rate is left
     /// out of the list.
     fn clocks(&self, world: &World<P>) -> Vec<Vec<Fault>> {
         let mut all = vec![Vec::new()];
-        for (node, rates) in &self.rates {
+        for (node, rates) in &self.clock_rates {
             let clock = &world.slot(*node).clock;
             let set = |faults: &Vec<Fault>, rate: u32| {
                 let fault = Fault::Clock(*node, clock.offset_us(), rate);
@@ -144,35 +145,38 @@ impl<P: Protocol> TimedChecker<P> {
     fn may_advance(&self, state: &State<P>) -> bool {
         let up = |node: &NodeId| state.world.is_up(*node);
         let is_unpaused = |node: &NodeId| state.world.slot(*node).status != Status::Paused;
-        let message_due =
-            state.mail.keys().any(|(sent, last)| *last <= state.rest.tick && is_unpaused(&sent.1));
+        let message_due = state
+            .in_flight
+            .keys()
+            .any(|(sent, last)| *last <= state.other_state.tick && is_unpaused(&sent.1));
         let timer_due = state
-            .rest
+            .other_state
             .timers
             .iter()
-            .any(|((node, _), (_, last))| *last <= state.rest.tick && up(node));
+            .any(|((node, _), (_, last))| *last <= state.other_state.tick && up(node));
         let write_due = state
-            .rest
+            .other_state
             .pending_fsyncs
             .iter()
-            .any(|((node, _), last)| *last <= state.rest.tick && up(node));
-        state.rest.tick < self.ticks && !message_due && !timer_due && !write_due
+            .any(|((node, _), last)| *last <= state.other_state.tick && up(node));
+        state.other_state.tick < self.ticks && !message_due && !timer_due && !write_due
     }
 
     fn faults(&self, state: &State<P>) -> Vec<Fault> {
         let mut all = Vec::new();
-        let may_fail = |id: NodeId| self.failing.is_empty() || self.failing.contains(&id);
+        let may_fail =
+            |id: NodeId| self.fallible_nodes.is_empty() || self.fallible_nodes.contains(&id);
         let slots = (0..).map(NodeId).zip(state.world.slots());
         for (id, slot) in slots.filter(|(id, _)| may_fail(*id)) {
             match slot.status {
                 Status::Paused => all.push(Fault::Resume(id)),
-                Status::Up if state.rest.pauses < self.pauses => all.push(Fault::Pause(id)),
+                Status::Up if state.other_state.pauses < self.pauses => all.push(Fault::Pause(id)),
                 _ => {}
             }
-            if state.rest.crashes < self.crashes && slot.status != Status::Down {
+            if state.other_state.crashes < self.crashes && slot.status != Status::Down {
                 all.push(Fault::Crash(id));
             }
-            if state.rest.restarts < self.restarts && slot.status == Status::Down {
+            if state.other_state.restarts < self.restarts && slot.status == Status::Down {
                 all.push(Fault::Restart(id));
             }
         }
@@ -184,12 +188,12 @@ impl<P: Protocol> TimedChecker<P> {
     fn spend(state: &mut State<P>, mv: &Move<P>) {
         let event = match mv {
             Move::Tick(_) => {
-                state.rest_mut().tick += 1;
+                state.other_state_mut().tick += 1;
                 return;
             }
             Move::Drop(from, to, message) => {
                 state.take(*from, *to, message);
-                state.rest_mut().drops += 1;
+                state.other_state_mut().drops += 1;
                 return;
             }
             Move::Duplicate(..) => unreachable!("the timed checker duplicates no messages"),
@@ -198,20 +202,20 @@ impl<P: Protocol> TimedChecker<P> {
         match event {
             Event::Deliver { from, to, message } => state.take(*from, *to, message),
             Event::Timer { node, timer } => {
-                state.rest_mut().timers.remove(&(*node, *timer));
+                state.other_state_mut().timers.remove(&(*node, *timer));
             }
             Event::Fsynced { node, token } => {
-                state.rest_mut().pending_fsyncs.remove(&(*node, *token));
+                state.other_state_mut().pending_fsyncs.remove(&(*node, *token));
             }
-            Event::Command { .. } => state.rest_mut().commands += 1,
+            Event::Command { .. } => state.other_state_mut().commands += 1,
             Event::Fault(Fault::Crash(id)) => {
-                let rest = state.rest_mut();
+                let rest = state.other_state_mut();
                 rest.crashes += 1;
                 rest.timers.retain(|(node, _), _| node != id);
                 rest.pending_fsyncs.retain(|(node, _), _| node != id);
             }
-            Event::Fault(Fault::Restart(_)) => state.rest_mut().restarts += 1,
-            Event::Fault(Fault::Pause(_)) => state.rest_mut().pauses += 1,
+            Event::Fault(Fault::Restart(_)) => state.other_state_mut().restarts += 1,
+            Event::Fault(Fault::Pause(_)) => state.other_state_mut().pauses += 1,
             Event::Start | Event::Fault(_) => {}
         }
     }
@@ -226,8 +230,8 @@ impl<P: Protocol> Space for TimedChecker<P> {
         &self.protocol
     }
 
-    fn starts(&self) -> Vec<Start<Self>> {
-        let blank = SearchState::start(&self.protocol);
+    fn initial_states(&self) -> Vec<InitialState<Self>> {
+        let blank = SearchState::before_boot(&self.protocol);
         let mut all = Vec::new();
         for faults in self.clocks(&blank.world) {
             let mut start = blank.clone();
@@ -246,16 +250,16 @@ impl<P: Protocol> Space for TimedChecker<P> {
     fn moves(&self, state: &State<P>) -> Vec<Move<P>> {
         let mut moves = Vec::new();
         let up = |node: NodeId| state.world.is_up(node);
-        for ((node, timer), (first, _)) in &state.rest.timers {
-            if *first <= state.rest.tick && up(*node) {
+        for ((node, timer), (first, _)) in &state.other_state.timers {
+            if *first <= state.other_state.tick && up(*node) {
                 moves.push(Move::Event(Event::Timer { node: *node, timer: *timer }));
             }
         }
-        for (node, token) in state.rest.pending_fsyncs.keys().filter(|(node, _)| up(*node)) {
+        for (node, token) in state.other_state.pending_fsyncs.keys().filter(|(node, _)| up(*node)) {
             moves.push(Move::Event(Event::Fsynced { node: *node, token: *token }));
         }
         let mut previous: Option<&Packet<P::Message>> = None;
-        for (packet, _) in state.mail.keys() {
+        for (packet, _) in state.in_flight.keys() {
             let (from, to, message) = &**packet;
             // Identical messages are adjacent, sorted by deadline. Only the first needs a move,
             // because a move always takes the copy with the earliest deadline.
@@ -264,12 +268,12 @@ impl<P: Protocol> Space for TimedChecker<P> {
                 continue;
             }
             let (from, to, message) = (*from, *to, message.clone());
-            if state.rest.drops < self.drops {
+            if state.other_state.drops < self.drops {
                 moves.push(Move::Drop(from, to, message.clone()));
             }
             moves.push(Move::Event(Event::Deliver { from, to, message }));
         }
-        if let Some((node, command)) = self.commands.get(usize::from(state.rest.commands))
+        if let Some((node, command)) = self.commands.get(usize::from(state.other_state.commands))
             && up(*node)
         {
             let command = command.clone();
@@ -277,7 +281,7 @@ impl<P: Protocol> Space for TimedChecker<P> {
         }
         moves.extend(self.faults(state).into_iter().map(|it| Move::Event(Event::Fault(it))));
         if self.may_advance(state) {
-            moves.push(Move::Tick(self.time(state.rest.tick + 1)));
+            moves.push(Move::Tick(self.time(state.other_state.tick + 1)));
         }
         moves
     }
@@ -295,42 +299,42 @@ impl<P: Protocol> Space for TimedChecker<P> {
     }
 }
 
-impl<P: Protocol> Local for TimedChecker<P> {
-    fn when(&self, state: &State<P>, _: &Move<P>) -> Time {
-        self.time(state.rest.tick)
+impl<P: Protocol> MemoizableSpace for TimedChecker<P> {
+    fn time_of_move(&self, state: &State<P>, _: &Move<P>) -> Time {
+        self.time(state.other_state.tick)
     }
 
-    fn spends(&self, mv: &Move<P>, applied: &Applied<P>) -> bool {
+    fn changes_other_state(&self, mv: &Move<P>, applied: &AppliedEvent<P>) -> bool {
         let changes_deadline =
             |effect: &Effect<P>| !matches!(effect, Effect::Send { .. } | Effect::Note(_));
         let arrives = matches!(mv, Move::Event(Event::Deliver { .. }));
         !arrives || applied.effects.iter().any(|(_, effect)| changes_deadline(effect))
     }
 
-    fn post(&self, state: &mut State<P>, mv: &Move<P>, applied: &Applied<P>) {
-        let now = self.time(state.rest.tick);
-        let last = state.rest.tick.saturating_add(self.longest);
+    fn apply_outside_world(&self, state: &mut State<P>, mv: &Move<P>, applied: &AppliedEvent<P>) {
+        let now = self.time(state.other_state.tick);
+        let last = state.other_state.tick.saturating_add(self.max_delay_ticks);
         Self::spend(state, mv);
         for (from, effect) in &applied.effects {
             match effect {
-                Effect::Send { to, message } if state.world.reaches(*from, *to) => {
-                    add(state.mail_mut(), (Packet::new(*from, *to, message), last));
+                Effect::Send { to, message } if state.world.is_link_intact(*from, *to) => {
+                    add(state.in_flight_mut(), (Packet::new(*from, *to, message), last));
                 }
-                Effect::Arm { timer, least, most } => {
+                Effect::SetTimer { timer, least, most } => {
                     let clock = &state.world.slot(*from).clock;
                     let monotonic_now = clock.monotonic(now).0;
                     let due = |wait: &Span| {
                         let at = LocalTime(monotonic_now.saturating_add_unsigned(wait.0));
-                        self.tick_at(clock.reaches_monotonic(at, now))
+                        self.tick_at(clock.true_time_of_monotonic(at, now))
                     };
                     let due = (due(least), due(most));
-                    state.rest_mut().timers.insert((*from, *timer), due);
+                    state.other_state_mut().timers.insert((*from, *timer), due);
                 }
-                Effect::Disarm(timer) => {
-                    state.rest_mut().timers.remove(&(*from, *timer));
+                Effect::CancelTimer(timer) => {
+                    state.other_state_mut().timers.remove(&(*from, *timer));
                 }
-                Effect::Force(token) => {
-                    state.rest_mut().pending_fsyncs.insert((*from, *token), last);
+                Effect::Fsync(token) => {
+                    state.other_state_mut().pending_fsyncs.insert((*from, *token), last);
                 }
                 Effect::Send { .. } | Effect::Note(_) => {}
             }
@@ -341,6 +345,6 @@ impl<P: Protocol> Local for TimedChecker<P> {
 impl<P: Protocol> State<P> {
     /// Removes the copy of this message that has the earliest deadline.
     fn take(&mut self, from: NodeId, to: NodeId, message: &P::Message) {
-        take(self.mail_mut(), |(packet, _)| packet.matches(from, to, message));
+        take(self.in_flight_mut(), |(packet, _)| packet.matches(from, to, message));
     }
 }

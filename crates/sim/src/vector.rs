@@ -161,7 +161,7 @@ pub fn row<T: Display>(entries: impl IntoIterator<Item = T>) -> String {
 
 /// Formats counters compactly: `[2, 0, 1]` for up to three, `2·0·0·1` for four or more, and
 /// `2001102` for seven or more single digits.
-pub fn short_row<T: Display>(entries: &[T]) -> String {
+pub fn format_counters_short<T: Display>(entries: &[T]) -> String {
     let digits = || entries.iter().all(|entry| entry.to_string().len() == 1);
     match entries.len() {
         0..4 => row(entries),
@@ -245,7 +245,7 @@ mod tests {
             (&[2, 0, 0, 1, 1, 0, 2], "2001102"),
             (&[2, 0, 0, 1, 1, 0, 12], "2·0·0·1·1·0·12"),
         ] {
-            assert_eq!(short_row(entries), text);
+            assert_eq!(format_counters_short(entries), text);
         }
     }
 

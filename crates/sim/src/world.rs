@@ -6,7 +6,7 @@
 
 mod faults;
 
-use super::fault::{Disturbance, Fault};
+use super::fault::{AppliedMessageFault, Fault};
 use super::lines::Lines;
 use super::protocol::{Context, Effect, Input, Protocol};
 use super::random::Random;
@@ -37,14 +37,14 @@ pub struct NodeSlot<P: Protocol> {
     /// The node's clock.
     pub clock: Clock,
     /// The latency of an fsync, if a fault overrides the network's default.
-    pub disk: Option<Span>,
+    pub fsync_latency: Option<Span>,
     /// The timers that are armed.
     pub timers: SortedSet<P::Timer>,
     /// Pending fsyncs, oldest first.
-    pub forcing: VecDeque<u64>,
+    pub pending_fsyncs: VecDeque<u64>,
     /// Countdown to a mid-step crash (`Fault::CrashAfter`): the number of messages that the node
     /// may still send.
-    pub fuse: Option<u32>,
+    pub sends_until_crash: Option<u32>,
 }
 
 /// The state of the whole cluster. Clones share their slots and history (copy-on-write).
@@ -100,27 +100,28 @@ pub enum Outcome {
 
 /// The result of applying an event.
 #[derive(Clone, Debug)]
-pub struct Applied<P: Protocol> {
+pub struct AppliedEvent<P: Protocol> {
     /// The effects in order, each with the node that requested it.
     pub effects: Vec<(NodeId, Effect<P>)>,
     /// The random values that were drawn, for replay.
     pub rolls: Vec<u32>,
     /// Whether the event took effect.
     pub outcome: Outcome,
-    /// The node that crashed in the middle of this step because its `fuse` reached zero.
+    /// The node that crashed in the middle of this step because its `sends_until_crash` reached
+    /// zero.
     pub crashed: Option<NodeId>,
     /// The pseudocode lines that the step reached, including those that are switched off.
     pub lines: Lines,
 }
 
-impl<P: Protocol> Applied<P> {
+impl<P: Protocol> AppliedEvent<P> {
     /// Creates a result with this outcome and no effects.
     pub(super) fn without_effects(outcome: Outcome) -> Self {
         let (effects, rolls, lines) = (Vec::new(), Vec::new(), Lines::NONE);
-        Applied { effects, rolls, outcome, crashed: None, lines }
+        AppliedEvent { effects, rolls, outcome, crashed: None, lines }
     }
 
-    /// Whether [`update_history`](Applied::update_history) may have anything to record.
+    /// Whether [`update_history`](AppliedEvent::update_history) may have anything to record.
     pub(super) fn affects_history(&self, event: &Event<P>) -> bool {
         let notes = self.effects.iter().any(|(_, effect)| matches!(effect, Effect::Note(_)));
         notes || self.crashed.is_some() || matches!(event, Event::Fault(_))
@@ -156,10 +157,10 @@ impl<P: Protocol> World<P> {
             node: protocol.boot(NodeId(id), None),
             status: Status::Up,
             clock: protocol.initial_clock(NodeId(id)),
-            disk: None,
+            fsync_latency: None,
             timers: SortedSet::new(),
-            forcing: VecDeque::new(),
-            fuse: None,
+            pending_fsyncs: VecDeque::new(),
+            sends_until_crash: None,
         };
         let slots = (0..count).map(slot).map(Rc::new).collect();
         World { slots, cuts: SortedSet::new(), history: Rc::default() }
@@ -210,17 +211,17 @@ impl<P: Protocol> World<P> {
     }
 
     /// Records a message fault in the history.
-    pub fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
+    pub fn record_message_fault(&mut self, now: Time, disturbance: &AppliedMessageFault) {
         P::on_message_fault(Rc::make_mut(&mut self.history), now, disturbance);
     }
 
     /// Returns the directed network links that are cut, each as (from, to).
-    pub fn cuts(&self) -> &SortedSet<(NodeId, NodeId)> {
+    pub fn cut_links(&self) -> &SortedSet<(NodeId, NodeId)> {
         &self.cuts
     }
 
     /// Whether the link from `from` to `to` is intact.
-    pub fn reaches(&self, from: NodeId, to: NodeId) -> bool {
+    pub fn is_link_intact(&self, from: NodeId, to: NodeId) -> bool {
         !self.cuts.contains(&(from, to))
     }
 
@@ -232,12 +233,12 @@ impl<P: Protocol> World<P> {
     /// Partitions the `members` that are up into connected components. `neighbors` returns a
     /// member's neighbors. Two neighbors are connected only if the network link between them works
     /// in both directions.
-    pub fn groups(
+    pub fn connected_components(
         &self,
         members: impl Iterator<Item = NodeId>,
         neighbors: impl Fn(NodeId) -> Vec<NodeId>,
     ) -> Vec<Vec<NodeId>> {
-        let linked = |a: NodeId, b: NodeId| self.reaches(a, b) && self.reaches(b, a);
+        let linked = |a: NodeId, b: NodeId| self.is_link_intact(a, b) && self.is_link_intact(b, a);
         let mut left: SortedSet<NodeId> = members.filter(|id| self.is_up(*id)).collect();
         let mut groups = Vec::new();
         while let Some(first) = left.pop_first() {
@@ -261,7 +262,7 @@ impl<P: Protocol> World<P> {
         event: &Event<P>,
         now: Time,
         random: &mut Random,
-    ) -> Applied<P> {
+    ) -> AppliedEvent<P> {
         if *event == Event::Start {
             return self.start(protocol, now, random);
         }
@@ -278,12 +279,12 @@ impl<P: Protocol> World<P> {
         event: &Event<P>,
         now: Time,
         random: &mut Random,
-    ) -> Applied<P> {
+    ) -> AppliedEvent<P> {
         match event {
             Event::Start => unreachable!("the start is applied to all nodes, not to one"),
             Event::Deliver { from, to, message } => {
-                if !self.reaches(*from, *to) {
-                    return Applied::without_effects(Outcome::Lost("the connection is cut"));
+                if !self.is_link_intact(*from, *to) {
+                    return AppliedEvent::without_effects(Outcome::Lost("the connection is cut"));
                 }
                 let input = Input::Message { from: *from, message: message.clone() };
                 self.step(protocol, *to, input, now, random)
@@ -293,7 +294,7 @@ impl<P: Protocol> World<P> {
                 self.step(protocol, *node, Input::Timer(*timer), now, random)
             }
             Event::Fsynced { node, token } => {
-                self.slot_mut(*node).forcing.retain(|waiting| waiting != token);
+                self.slot_mut(*node).pending_fsyncs.retain(|waiting| waiting != token);
                 self.step(protocol, *node, Input::Fsynced(*token), now, random)
             }
             Event::Command { node, command } => {
@@ -303,8 +304,8 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn start(&mut self, protocol: &P, now: Time, random: &mut Random) -> Applied<P> {
-        let mut all = Applied::without_effects(Outcome::Done);
+    fn start(&mut self, protocol: &P, now: Time, random: &mut Random) -> AppliedEvent<P> {
+        let mut all = AppliedEvent::without_effects(Outcome::Done);
         for id in 0..self.slots.len() {
             let id = NodeId(u16::try_from(id).expect("checked in new"));
             let one = self.step(protocol, id, Input::Boot, now, random);
@@ -322,11 +323,15 @@ impl<P: Protocol> World<P> {
         input: Input<P>,
         now: Time,
         random: &mut Random,
-    ) -> Applied<P> {
+    ) -> AppliedEvent<P> {
         match self.slot(id).status {
             Status::Up => {}
-            Status::Down => return Applied::without_effects(Outcome::Lost("the node is down")),
-            Status::Paused => return Applied::without_effects(Outcome::Lost("the node is paused")),
+            Status::Down => {
+                return AppliedEvent::without_effects(Outcome::Lost("the node is down"));
+            }
+            Status::Paused => {
+                return AppliedEvent::without_effects(Outcome::Lost("the node is paused"));
+            }
         }
         let slot = Rc::make_mut(&mut self.slots[id.index()]);
         let mut io = Context::at(protocol, id, &slot.clock, now, random);
@@ -339,7 +344,7 @@ impl<P: Protocol> World<P> {
         if crashes {
             rolls.extend(self.crash(protocol, id, now, random));
         }
-        Applied { effects, rolls, outcome: Outcome::Done, crashed, lines }
+        AppliedEvent { effects, rolls, outcome: Outcome::Done, crashed, lines }
     }
 }
 
@@ -358,16 +363,16 @@ impl<P: Protocol> NodeSlot<P> {
     /// Updates the slot's armed timers and pending writes for `effect`.
     fn record(&mut self, effect: &Effect<P>) {
         match effect {
-            Effect::Arm { timer, .. } => {
+            Effect::SetTimer { timer, .. } => {
                 self.timers.insert(*timer);
             }
-            Effect::Disarm(timer) => {
+            Effect::CancelTimer(timer) => {
                 self.timers.remove(timer);
             }
-            Effect::Force(token) => {
-                let is_duplicate = self.forcing.contains(token);
+            Effect::Fsync(token) => {
+                let is_duplicate = self.pending_fsyncs.contains(token);
                 assert!(!is_duplicate, "write {token} is asked for again before it is durable");
-                self.forcing.push_back(*token);
+                self.pending_fsyncs.push_back(*token);
             }
             Effect::Send { .. } | Effect::Note(_) => {}
         }

@@ -1,10 +1,10 @@
 //! A test helper that reads the counterexample of a model check.
 
-use sim::{Event, Explored, Move, NodeId, Protocol};
+use sim::{Event, Move, NodeId, Protocol, SearchOutcome};
 
 /// Returns the moves of the counterexample without any prose: node codes, followed by a command, a
 /// timer or a message's label.
-pub fn coded_moves<P: Protocol>(explored: &Explored<P>, protocol: &P) -> Vec<String> {
+pub fn coded_moves<P: Protocol>(explored: &SearchOutcome<P>, protocol: &P) -> Vec<String> {
     let cast = protocol.cast();
     let code = |node: &NodeId| &cast[node.index()].code;
     let path = &explored.violation.as_ref().expect("a violation").path;

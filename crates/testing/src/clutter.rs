@@ -6,10 +6,11 @@
 
 use lesson::draw::cross::cross_bounds;
 use lesson::draw::{
-    Capsule, Color, Form, Geometry, Item, Point, Progress, Rect, Scene, Shape, Subject, Text,
+    Capsule, CapsuleDetail, Color, DeliveryProgress, Geometry, Item, Point, Rect, Scene, Shape,
+    Subject, Text,
 };
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use sim::NodeId;
 use view::stage::obstacles::{crosses, distance};
 
@@ -59,11 +60,11 @@ pub fn covered_marks(scene: &Scene) -> Vec<String> {
         // The arrowhead of a message that has arrived belongs at its receiver.
         let is_node = |item: &&Item| matches!(item.subject, Some(Subject::Node(_)));
         let end = Rect::around(capsule.track.at(1.0), 2.0, 2.0);
-        let has_landed = capsule.flight.progress == Progress::Arrived
+        let has_landed = capsule.message.progress == DeliveryProgress::Arrived
             && scene.items.iter().filter(is_node).any(|node| node.bounds.overlaps(end));
         let tip = capsule.tip_bounds().filter(|_| !has_landed);
         marks.extend(tip.map(|it| (key.clone(), format!("tip of {name}"), it)));
-        marks.push((key, name, capsule.body()));
+        marks.push((key, name, capsule.body_bounds()));
     }
     let mut fixed: Vec<(String, String, Rect)> = Vec::new();
     for item in &scene.items {
@@ -88,11 +89,15 @@ pub fn covered_marks(scene: &Scene) -> Vec<String> {
 /// Returns the messages with a label, each with points along the line that it has traveled.
 fn trails(scene: &Scene) -> Vec<(&Capsule, Vec<Point>)> {
     let points = |capsule: &Capsule| {
-        let end = if capsule.flight.progress == Progress::Arrived { 1.0 } else { capsule.fraction };
+        let end = if capsule.message.progress == DeliveryProgress::Arrived {
+            1.0
+        } else {
+            capsule.fraction
+        };
         let step = TRAIL_STEP / capsule.track.length();
         (0..=(end / step) as u32).map(|index| capsule.track.at(f64::from(index) * step)).collect()
     };
-    let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+    let labeled = scene.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
     labeled.map(|capsule| (capsule, points(capsule))).collect()
 }
 
@@ -102,7 +107,7 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
     let (trails, mut problems) = (trails(scene), Vec::new());
     for (capsule, points) in &trails {
         let others = trails.iter().filter(|(other, _)| !share_track(capsule, other));
-        let messages = others.map(|(other, _)| (&other.content.label, other.body()));
+        let messages = others.map(|(other, _)| (&other.content.label, other.body_bounds()));
         let texts = scene.items.iter().flat_map(Item::texts).map(|it| (&it.content, it.bounds()));
         let crossed = messages.chain(texts).filter(|(_, it)| crosses(points, it.grown(-PADDING)));
         let label = &capsule.content.label;
@@ -113,7 +118,7 @@ pub fn crossed_labels(scene: &Scene) -> Vec<String> {
 
 /// Whether `message` is a gray request, which stays on its track while newer ones pass.
 fn is_slow(message: &Capsule) -> bool {
-    !message.flight.is_reply && message.content.color == Some(Color::Soft)
+    !message.message.is_reply && message.content.color == Some(Color::Soft)
 }
 
 /// Whether two messages use one track, or one passes a slow request on its last stretch.
@@ -156,7 +161,7 @@ pub fn cramped_texts(scene: &Scene) -> Vec<String> {
         let borders: Vec<Rect> = shapes(&item).into_iter().filter_map(border).collect();
         for text in item.texts().into_iter().filter(|text| !text.content.is_empty()) {
             let it = text.bounds();
-            let padded = it.part(-PADDING, 0.0, it.width + 2.0 * PADDING, it.height);
+            let padded = it.sub_rect(-PADDING, 0.0, it.width + 2.0 * PADDING, it.height);
             let center = Rect::around(it.center(), 2.0, 2.0);
             if borders.iter().any(|border| border.contains(center) && !border.contains(padded)) {
                 problems.push(format!("“{}” touches its border in {}", text.content, item.key));
@@ -184,9 +189,12 @@ pub fn clipped_highlights(scene: &Scene) -> Vec<String> {
 pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     let PartMoment { trace, event, since, .. } = moment;
     let mut problems = Vec::new();
-    for capsule in scene.visible_capsules().filter(|it| it.flight.progress != Progress::Waiting) {
-        if let Ending::Arrived(end) | Ending::Lost(end, _) =
-            trace.messages[capsule.flight.id as usize].ending
+    for capsule in scene
+        .visible_capsules()
+        .filter(|it| it.message.progress != DeliveryProgress::QueuedAtPausedNode)
+    {
+        if let MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _) =
+            trace.messages[capsule.message.id as usize].outcome
             && end <= since
         {
             problems.push(format!("message “{}” is left over", capsule.content.label));
@@ -195,7 +203,7 @@ pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     let mut faults = trace
         .fault_intervals
         .iter()
-        .filter(|it| it.from <= event && it.to.is_none_or(|to| to > event));
+        .filter(|it| it.start_event <= event && it.end_event.is_none_or(|to| to > event));
     let is_cut = faults.any(|it| matches!(it.kind, FaultIntervalKind::Cut(_)));
     let has_restart = !restarts(moment).is_empty();
     let is_stale = |key: &str| {
@@ -211,15 +219,19 @@ pub fn leftovers(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
 pub fn early_effects(scene: &Scene, moment: PartMoment<'_>) -> Vec<String> {
     let mut problems = Vec::new();
     for capsule in scene.visible_capsules() {
-        let ending = &moment.trace.messages[capsule.flight.id as usize].ending;
-        let has_arrived = matches!(ending, Ending::Arrived(end) if *end <= moment.event);
+        let ending = &moment.trace.messages[capsule.message.id as usize].outcome;
+        let has_arrived = matches!(ending, MessageOutcome::Arrived(end) if *end <= moment.event);
         let end = Rect::around(capsule.track.at(1.0), 0.0, 0.0);
-        let tip = capsule.tip_bounds().unwrap_or_else(|| capsule.body());
-        let fault = match capsule.flight.progress {
+        let tip = capsule.tip_bounds().unwrap_or_else(|| capsule.body_bounds());
+        let fault = match capsule.message.progress {
             // These also stand for a message that its receiver has rejected or put off.
-            Progress::Lost | Progress::Waiting => continue,
-            Progress::Arrived if !has_arrived => "is drawn as delivered too early",
-            Progress::Arrived if capsule.form == Form::Dot || distance(tip, end) < 1.0 => continue,
+            DeliveryProgress::Lost | DeliveryProgress::QueuedAtPausedNode => continue,
+            DeliveryProgress::Arrived if !has_arrived => "is drawn as delivered too early",
+            DeliveryProgress::Arrived
+                if capsule.detail == CapsuleDetail::Dot || distance(tip, end) < 1.0 =>
+            {
+                continue;
+            }
             _ if has_arrived => "has taken effect, but is drawn on its way",
             _ => continue,
         };
@@ -247,8 +259,8 @@ fn restarts(PartMoment { trace, event, since, .. }: PartMoment<'_>) -> Vec<NodeI
     let restart = |node: &NodeId| {
         let crashes =
             trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(*node));
-        let latest = crashes.filter(|it| it.from <= event).max_by_key(|it| it.from);
-        latest.and_then(|it| it.to).is_some_and(|to| since < to && to <= event)
+        let latest = crashes.filter(|it| it.start_event <= event).max_by_key(|it| it.start_event);
+        latest.and_then(|it| it.end_event).is_some_and(|to| since < to && to <= event)
     };
     (0..).map(NodeId).take(trace.cast.len()).filter(restart).collect()
 }

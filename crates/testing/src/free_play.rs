@@ -7,7 +7,7 @@
 use crate::support::violated_guarantee;
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::Link;
-use lesson::live::{AnyIntervention, Button, Click, LiveRun, Outcome, Style};
+use lesson::live::{ActionStyle, AnyIntervention, Button, ClickEffect, LiveRun, Outcome};
 use lesson::run::Trace;
 use lesson::{AnyLesson, setting_change};
 use sim::Time;
@@ -47,7 +47,7 @@ impl Game {
     }
 
     fn update(&mut self) -> &mut Game {
-        self.link.at = Some(self.now.exact().to_string());
+        self.link.cursor_event = Some(self.now.exact().to_string());
         self.trace =
             self.trace.continued(&self.link).unwrap_or_else(|| self.lesson.run(&self.link));
         assert_eq!(self.trace.complaints, [], "{}", self.link);
@@ -56,7 +56,7 @@ impl Game {
 
     /// Lets `seconds` pass on the screen.
     pub fn wait(&mut self, seconds: f64) -> &mut Game {
-        self.now = self.now.after(self.live().setup.screen_ms((seconds * 1_000.0) as u64));
+        self.now = self.now.after(self.live().setup.span_of_screen_ms((seconds * 1_000.0) as u64));
         self.update()
     }
 
@@ -103,20 +103,20 @@ impl Game {
     pub fn click(&mut self, key: &str) -> &mut Game {
         let clicks = self.clicks(Room::Wide);
         match clicks.iter().find(|(item, _)| item == key) {
-            Some((_, Click::Intervention(_, action))) => self.apply(action),
-            Some((_, Click::Set(_, name, value))) => self.set(name, value),
+            Some((_, ClickEffect::Intervention(_, action))) => self.apply(action),
+            Some((_, ClickEffect::ChangeSetting(_, name, value))) => self.set(name, value),
             _ => panic!("a click on {key} does not act: {clicks:?}"),
         }
     }
 
-    fn clicks(&self, room: Room) -> Vec<(String, Click)> {
+    fn clicks(&self, room: Room) -> Vec<(String, ClickEffect)> {
         let scene = self.scene(room);
         scene.map_or_else(Vec::new, |scene| self.trace.live_clicks(self.event(), &scene))
     }
 
     /// Returns the effect of each child of the scene's item `parent` that has one.
     #[track_caller]
-    pub fn part_clicks(&self, room: Room, parent: &str) -> Vec<Click> {
+    pub fn part_clicks(&self, room: Room, parent: &str) -> Vec<ClickEffect> {
         let (scene, mut parts) = (self.scene(room).expect("a scene"), Scene::new(room));
         let part = |child: &Item| Item::new(format!("/{parent}/{}/", child.key), child.bounds);
         parts.items.extend(scene.item(parent).expect(parent).children.iter().map(part));
@@ -125,8 +125,8 @@ impl Game {
 
     /// Returns the pattern's own lines in the menu of the node with this code.
     #[track_caller]
-    pub fn menu(&self, code: &str) -> Vec<Click> {
-        self.trace.live_menu(self.event(), self.trace.node(code).expect(code))
+    pub fn menu(&self, code: &str) -> Vec<ClickEffect> {
+        self.trace.live_menu(self.event(), self.trace.node_by_code(code).expect(code))
     }
 
     /// Plays a script.
@@ -156,7 +156,7 @@ impl Game {
         setup
             .tasks
             .iter()
-            .map(|it| journal.completed_by(*it).is_some_and(|at| at <= event))
+            .map(|it| journal.completion_event(*it).is_some_and(|at| at <= event))
             .collect()
     }
 
@@ -177,8 +177,8 @@ impl Game {
     pub fn feed(&self) -> Vec<String> {
         let feed = self.live().journal.feed_at(self.event(), self.now, usize::MAX);
         let lines = feed.iter().rev().map(|item| {
-            let outcomes = item.outcomes.iter().map(|outcome| match outcome {
-                Outcome::Told(text) => format!(" / {text}"),
+            let outcomes = item.lines.iter().map(|outcome| match outcome {
+                Outcome::Sentence(text) => format!(" / {text}"),
                 Outcome::Pending(state, _) => format!(" / {state} …"),
             });
             format!("{}{}", item.title, outcomes.collect::<String>()).replace('\u{a0}', " ")
@@ -247,15 +247,15 @@ pub fn check_controls(lesson: &'static dyn AnyLesson, settings: &str) {
     let first = Game::open(lesson, settings);
     let buttons = first.buttons().into_iter().filter_map(|button| button.action);
     let clicks = first.clicks(Room::Wide).into_iter().filter_map(|(_, click)| match click {
-        Click::Intervention(_, action) => Some(action),
+        ClickEffect::Intervention(_, action) => Some(action),
         _ => None,
     });
     for action in buttons.chain(clicks) {
         let mut game = Game::open(lesson, settings);
         game.apply(&action).wait(30.0);
         let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
-        let own = feed.iter().find(|item| item.is_own());
-        let is_told = own.is_some_and(|it| it.style != Style::Notice && !it.outcomes.is_empty());
+        let own = feed.iter().find(|item| item.is_learner_action());
+        let is_told = own.is_some_and(|it| it.style != ActionStyle::Notice && !it.lines.is_empty());
         assert!(is_told, "{action:?} has no outcome: {:#?}", game.feed());
     }
 }
@@ -276,7 +276,7 @@ pub fn check_chaos(lesson: &'static dyn AnyLesson, settings: &str, seeds: u64) {
         assert!(game.feed().iter().any(is_chaos), "Chaos did nothing: {}", game.link);
         for (sample, room) in (0..12).zip(Room::ALL.into_iter().cycle().skip(seed as usize)) {
             game.now = Time(start.0 + end.since(start).0 * (7 * sample + seed % 7) / 84);
-            game.link.at = Some(game.now.exact().to_string());
+            game.link.cursor_event = Some(game.now.exact().to_string());
             game.assert_layout(room);
         }
     }

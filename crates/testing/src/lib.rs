@@ -19,7 +19,7 @@ use ::lesson::link::Link;
 use ::lesson::link::params::Values;
 use ::lesson::run::trace::{Trace, Verdict, VerdictStatus};
 use ::lesson::run::watch;
-use ::lesson::{AnyLesson, Entry, Lesson, Measured, Metric, Moment};
+use ::lesson::{AnyLesson, Lesson, LessonAdapter, Metric, Moment, RunMeasurements};
 use sim::fault::MessageName;
 use sim::{NodeId, Time};
 
@@ -27,7 +27,7 @@ use sim::{NodeId, Time};
 pub trait Tested: Lesson {
     /// Returns the type-erased pattern. See [`use_library!`].
     fn erased() -> &'static dyn AnyLesson {
-        const { &Entry::<Self>::new() }
+        const { &LessonAdapter::<Self>::new() }
     }
 }
 
@@ -73,14 +73,14 @@ pub fn run<L: Tested>(query: &str) -> Trace {
 /// Returns only the measurements of a run. Faster than `run`, for tests that make thousands of
 /// runs.
 #[track_caller]
-pub fn measure<L: Tested>(query: &str) -> Measured {
+pub fn measure<L: Tested>(query: &str) -> RunMeasurements {
     L::erased().measure(&link::<L>(query))
 }
 
 /// Measures the run of `link`, and asserts that it breaks no promised guarantee. A failure prints
 /// the link, so that a random run can be opened.
 #[track_caller]
-pub fn measure_and_check<L: Tested>(link: &Link) -> Measured {
+pub fn measure_and_check<L: Tested>(link: &Link) -> RunMeasurements {
     let run = L::erased().measure(link);
     for verdict in run.verdicts.iter().filter(|verdict| verdict.promised.is_ok()) {
         assert!(!matches!(verdict.status, VerdictStatus::Broken(..)), "{link}\n{verdict:?}");
@@ -90,7 +90,7 @@ pub fn measure_and_check<L: Tested>(link: &Link) -> Measured {
 
 /// Whether `guarantee` was promised in this run, and held. Some faults void a guarantee, so random
 /// tests use this to count the runs that really tested it.
-pub fn is_upheld(run: &Measured, guarantee: &str) -> bool {
+pub fn is_upheld(run: &RunMeasurements, guarantee: &str) -> bool {
     let held = |it: &Verdict| it.promised.is_ok() && it.status == VerdictStatus::Held;
     run.verdicts.iter().any(|verdict| verdict.name == guarantee && held(verdict))
 }
@@ -136,7 +136,7 @@ pub fn messages<L: Lesson>(query: &str) -> Vec<(MessageName, L::Message)> {
 /// Returns the time of every note whose `Lesson::fact` is `fact`.
 pub fn times_of(trace: &Trace, fact: &str) -> Vec<Time> {
     let all = trace.records.iter().flat_map(|it| it.notes.iter().map(|note| (it.time, note)));
-    all.filter(|(_, note)| note.fact == fact).map(|(time, _)| time).collect()
+    all.filter(|(_, note)| note.fact_id == fact).map(|(time, _)| time).collect()
 }
 
 /// Returns the mean of a metric over the seeds `0..seeds`, ignoring runs where it has no value.
@@ -243,7 +243,7 @@ pub fn metric_value(metrics: &[Metric], name: &str) -> Option<f64> {
 
 /// Returns the badges of all nodes at the end of the run.
 pub fn badges(trace: &Trace) -> Vec<String> {
-    trace.stage().cards(trace.last()).into_iter().map(|card| card.badge).collect()
+    trace.state_queries().cards(trace.last()).into_iter().map(|card| card.badge).collect()
 }
 
 /// Checks the runs in `Phrases::alternate_answers`. In each of them, a story question has a
@@ -257,7 +257,7 @@ pub fn check_alternative_answers<L: Tested>() {
         let part = trace.parts.iter().find(|part| part.name == other.part);
         let question = part.and_then(|part| part.question.as_ref());
         let answer = question.and_then(|question| question.answer).map(|(answer, _)| answer);
-        let at = link::<L>(other.run).at.and_then(|at| at.parse().ok());
+        let at = link::<L>(other.run).cursor_event.and_then(|at| at.parse().ok());
         if answer != Some(other.answer) || part.and_then(|part| part.at) != at {
             problems.push(format!("{other:?}: {answer:?}"));
         }
@@ -275,7 +275,7 @@ pub fn narration<'t>(trace: &'t Trace, id: &str) -> &'t str {
 /// Returns the sentence of every note whose `Lesson::fact` is `fact`.
 pub fn sentences_of<'t>(trace: &'t Trace, fact: &str) -> Vec<&'t str> {
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    notes.filter(|note| note.fact == fact).map(|note| note.text.as_str()).collect()
+    notes.filter(|note| note.fact_id == fact).map(|note| note.text.as_str()).collect()
 }
 
 /// Defines the module `patternscope` in a doc test of `$pattern`, so that the example can use the

@@ -52,7 +52,8 @@ impl Listing {
     }
 
     fn lines(&self, id: &str) -> impl Iterator<Item = &Line> {
-        let belongs = move |line: &&Line| self.algorithm.owner(line).is_some_and(|it| it.id == id);
+        let belongs =
+            move |line: &&Line| self.algorithm.owning_line(line).is_some_and(|it| it.id == id);
         self.algorithm.all_lines().filter(belongs)
     }
 

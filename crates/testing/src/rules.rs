@@ -2,7 +2,7 @@
 //! line. Switching off any rule must violate a guarantee.
 
 use super::{Tested, link, promised, run, values, verdict_status};
-use lesson::algorithm::Named;
+use lesson::algorithm::LineEnum;
 use lesson::run::trace::{Trace, VerdictStatus};
 use lesson::{CheckResult, Expected, Lesson, Rule};
 use sim::Lines;
@@ -23,7 +23,7 @@ pub fn every_line_runs<L: Tested>(query: &str, more: &[&str]) {
     let ran = runs.fold(Lines::NONE, |all, link| all.with(executed_lines(&run::<L>(link))));
     let listed = run::<L>(query).algorithm;
     let missing: Vec<&str> =
-        listed.lines().filter(|line| !ran.meets(line.line)).map(|line| line.id).collect();
+        listed.lines().filter(|line| !ran.intersects(line.bit)).map(|line| line.id).collect();
     assert_eq!(missing, [""; 0], "no run lights them");
 }
 
@@ -76,7 +76,7 @@ pub fn shortest_runs_are_found<L: Tested>(rules: &[Rule]) {
     let checks = rules.iter().filter_map(|rule| Some((rule, rule.check?)));
     for (rule, check) in effort::thin(2, checks) {
         assert!(check.params.contains(&format!("off={}", rule.line)), "{}", rule.line);
-        let checked = L::erased().check(&check).go(u32::MAX);
+        let checked = L::erased().check(&check).advance(u32::MAX);
         let moves = match &checked.found {
             Some(CheckResult::Broken(shown)) if shown.run.is_some() => shown.moves.len(),
             other => {
@@ -109,7 +109,7 @@ pub fn check_legacy_links<L: Tested>(rules: &[Rule], more: &[&str]) {
 /// Returns the ids of the lines that `event` executed, and the id of the line to highlight.
 pub fn highlighted_lines(trace: &Trace, event: u32) -> (Vec<&str>, &str) {
     let (algorithm, lines) = (&trace.algorithm, trace.record(event).lines);
-    let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).meets(line.line));
+    let ran = algorithm.lines().filter(|line| lines.without(algorithm.off).intersects(line.bit));
     (ran.map(|line| line.id).collect(), algorithm.current_line(lines).map_or("", |line| line.id))
 }
 
@@ -137,7 +137,7 @@ pub fn assert_lines<L: Lesson>(query: &str, ids: &str) {
 
 /// Like `assert_lines`, but expects the pseudocode to contain every line of `N`.
 #[track_caller]
-pub fn assert_every_line_listed<L: Lesson, N: Named>(query: &str) {
+pub fn assert_every_line_listed<L: Lesson, N: LineEnum>(query: &str) {
     let ids: Vec<&str> = N::ALL.iter().map(|(_, id)| *id).collect();
     assert_lines::<L>(query, &ids.join(" "));
 }

@@ -2,7 +2,7 @@
 //! picture agrees with its text.
 
 use super::{Tested, run};
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Room, Scene};
 use lesson::storyboard::{Chapter, Part};
 use view::stage;
@@ -16,7 +16,7 @@ pub fn part_scenes<L: Tested>() -> Vec<(&'static str, Scene)> {
         let trace = run::<L>(chapter.query);
         for part in chapter.parts {
             let cues = [chapter.cues, part.cues].concat();
-            let direction = Direction { cues, ..Direction::default() };
+            let direction = SceneOptions { cues, ..SceneOptions::default() };
             let (query, event) = moment(chapter, part);
             let further = (query != chapter.query).then(|| run::<L>(query));
             let shown = further.as_ref().unwrap_or(&trace);
@@ -29,7 +29,7 @@ pub fn part_scenes<L: Tested>() -> Vec<(&'static str, Scene)> {
 
 /// Returns the query of the run and the event that `part` shows, in its further run if it has one.
 pub fn moment(chapter: &Chapter, part: &Part) -> (&'static str, u32) {
-    let further = part.further_run("").map(|(_, event)| (part.runs[0].1, event));
+    let further = part.further_run("").map(|(_, event)| (part.run_buttons[0].1, event));
     further.unwrap_or((chapter.query, part.event))
 }
 

@@ -24,7 +24,7 @@ fn find(lesson: &dyn AnyLesson, name: &str) -> Sweep {
 }
 
 fn measure(lesson: &dyn AnyLesson, sweep: Sweep) -> Measured {
-    let mut survey = Survey::declared(lesson, &sweep);
+    let mut survey = Survey::from_sweep(lesson, &sweep);
     while survey.advance(lesson) {}
     Measured { sweep, survey }
 }
@@ -47,7 +47,7 @@ impl Measured {
     pub fn assert_matches_theory(&self, metric: &str, slack: f64) -> usize {
         let (plot, mut compared) = (self.plot(metric), 0);
         for row in self.survey.rows() {
-            let Some(theory) = row.expected(metric) else { continue };
+            let Some(theory) = row.prediction_for(metric) else { continue };
             let summary = row.summary(plot).expect("measured");
             let tolerance = summary.margin() + slack * theory.mean + 1e-9;
             assert!(

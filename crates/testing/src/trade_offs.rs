@@ -5,7 +5,8 @@ use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::{AnyLesson, Kind, Param, Value, Values, setting_change};
 use session::trade_offs::{
-    Basis, Claim, Demonstration, Measurements, Pair, Role, Setting, Sheet, Source, TradeOffs,
+    Claim, ClaimBasis, Demonstration, Measurements, Role, Setting, SettingChart, SettingsChange,
+    Source, TradeOffs,
 };
 
 /// Maximum number of words of a gain or a price. With its labels, the card has at most 45.
@@ -31,21 +32,23 @@ impl Subject {
     }
 
     /// Changes `name` in the link `query` to `from`, and then to `to`, as the learner would.
-    pub fn pair(&self, query: &str, name: &'static str, from: &str, to: &str) -> Pair {
+    pub fn pair(&self, query: &str, name: &'static str, from: &str, to: &str) -> SettingsChange {
         let links = [from, to].map(|value| self.set(&self.link(query), name, value));
-        Pair::new(self.lesson, self.declared, vec![name], links.each_ref())
+        SettingsChange::new(self.lesson, self.declared, vec![name], links.each_ref())
     }
 
     /// Returns the id of the effect in each row of the card, or the sentence of a row without one.
     pub fn rows(&self, query: &str, name: &'static str, from: &str, to: &str) -> Vec<String> {
-        let row = |it: Claim| it.shown.map_or(it.text, |(_, effect)| effect.id.to_string());
+        let row =
+            |it: Claim| it.demonstrated_effect.map_or(it.text, |(_, effect)| effect.id.to_string());
         self.pair(query, name, from, to).claims().into_iter().map(row).collect()
     }
 
     /// Returns the picture of `name` for the link `query`, with at most `runs` runs of each link.
-    pub fn measured(&self, query: &str, name: &str, runs: u32) -> (Sheet, Measurements) {
+    pub fn measured(&self, query: &str, name: &str, runs: u32) -> (SettingChart, Measurements) {
         let (link, setting) = (self.link(query), self.declared.setting(name).expect("declared"));
-        let sheet = Sheet::new(self.lesson, setting, (&link, [None, Some(&link)]), &Vec::new());
+        let sheet =
+            SettingChart::new(self.lesson, setting, (&link, [None, Some(&link)]), &Vec::new());
         let (sheet, mut all) = (sheet.expect("a setting that applies"), Measurements::default());
         sheet.probes().iter().for_each(|probe| all.measure(self.lesson, probe, runs));
         (sheet, all)
@@ -148,22 +151,26 @@ impl Subject {
 
     fn picture_faults(&self, query: &str, name: &str) -> Vec<String> {
         let ((sheet, all), mut faults) = (self.measured(query, name, 1), Vec::new());
-        let Some(now) = sheet.now else { return vec!["the present value has no cell".into()] };
+        let Some(now) = sheet.current_cell else {
+            return vec!["the present value has no cell".into()];
+        };
         let columns = (sheet.picture.columns)(&sheet.cells[now].values);
         for column in &columns {
             let cells = 0..sheet.cells.len();
             if matches!(column.figure.source, Source::Of(_)) {
                 faults.push(format!("{} cannot be sent to a worker", column.id));
             }
-            if !cells.clone().all(|cell| sheet.reading(cell, column.id, &all).is_some()) {
+            if !cells.clone().all(|cell| sheet.measured_figure(cell, column.id, &all).is_some()) {
                 faults.push(format!("a link of {} is invalid for some value", column.id));
             }
-            if cells.filter_map(|cell| sheet.reading(cell, column.id, &all)?.value).count() == 0 {
+            if cells.filter_map(|cell| sheet.measured_figure(cell, column.id, &all)?.value).count()
+                == 0
+            {
                 faults.push(format!("{} is never measured", column.id));
             }
         }
-        for need in &sheet.picture.needs {
-            if !self.can_set(query, &need.settings) {
+        for need in &sheet.picture.use_cases {
+            if !self.can_set(query, &need.settings_query) {
                 faults.push(format!("the settings for “{}” are invalid", need.title));
             }
         }
@@ -200,16 +207,20 @@ fn spread(param: &Param, values: &Values) -> Vec<String> {
     sim::sorted::sort_by_key(&mut all, |amount| *amount);
     all.dedup();
     let off = param.can_be_off.then_some(Value::Off);
-    all.into_iter().map(|amount| param.of(amount)).chain(off).map(|it| param.text(it)).collect()
+    all.into_iter()
+        .map(|amount| param.value_from_amount(amount))
+        .chain(off)
+        .map(|it| param.text(it))
+        .collect()
 }
 
 /// Reports a missing row, and a gain or price that the pattern neither shows nor explains.
-fn gaps(pair: &Pair, setting: &Setting) -> Vec<String> {
+fn gaps(pair: &SettingsChange, setting: &Setting) -> Vec<String> {
     let claims = pair.claims();
-    let is_missing = |claim: &&Claim| claim.basis == Basis::Missing;
+    let is_missing = |claim: &&Claim| claim.basis == ClaimBasis::Missing;
     let mut gaps: Vec<_> =
         claims.iter().filter(is_missing).map(|it| format!("no {:?}", it.role)).collect();
-    if claims.len() != if setting.is_input { 1 } else { 2 } {
+    if claims.len() != if setting.is_condition { 1 } else { 2 } {
         gaps.push("a row is missing".to_string());
     }
     gaps
@@ -217,7 +228,7 @@ fn gaps(pair: &Pair, setting: &Setting) -> Vec<String> {
 
 /// Checks each sentence against the recorded runs that **Show me** plays. It takes an effect's
 /// direction and wording as declared, which `tests/runs/trade_offs/meanings.rs` checks.
-pub fn claim_faults(pair: &Pair) -> Vec<String> {
+pub fn claim_faults(pair: &SettingsChange) -> Vec<String> {
     let mut faults = Vec::new();
     for claim in pair.claims() {
         let mut check = |is_fine: bool, fault: &str| {
@@ -225,15 +236,15 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
         };
         check(claim.text.split_whitespace().count() <= WORDS_MAX, "too long");
         check(is_sentence(&claim.text), "not a sentence");
-        if matches!(claim.basis, Basis::Declared { .. }) {
+        if matches!(claim.basis, ClaimBasis::Declared { .. }) {
             let declared = pair.effects().find_map(|(_, effects)| match claim.role {
-                Role::Gain | Role::Effect => effects.gain,
-                Role::Price => effects.price,
+                Role::Gain | Role::Effect => effects.fallback_gain,
+                Role::Price => effects.fallback_price,
             });
             check(declared.as_ref() == Some(&claim.text), "declared for the other row");
         }
-        let Some((_, effect)) = &claim.shown else { continue };
-        let Some(Demonstration { title, sides, is_same_script, stop, .. }) =
+        let Some((_, effect)) = &claim.demonstrated_effect else { continue };
+        let Some(Demonstration { title, sides, is_same_script, stop_time, .. }) =
             pair.demonstration(&claim)
         else {
             check(false, "the recorded runs do not differ");
@@ -245,9 +256,9 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
             value => value.unwrap_or(f64::INFINITY),
         };
         let (role, sentence) = if rank(now) < rank(before) {
-            (Role::Gain, &effect.better)
+            (Role::Gain, &effect.text_if_better)
         } else {
-            (Role::Price, &effect.worse)
+            (Role::Price, &effect.text_if_worse)
         };
         let [before, now] = [before, now].map(|it| effect.figure.unit.text(it));
         let said =
@@ -266,7 +277,7 @@ pub fn claim_faults(pair: &Pair) -> Vec<String> {
             check(outcome.event <= trace.last(), "the outcome is beyond the run");
             // A large cluster has no narrow scene, and the page then shows the wide one.
             let draw =
-                |it| view::stage::scene(trace, trace.event_at(stop), it, &Default::default());
+                |it| view::stage::scene(trace, trace.event_at(stop_time), it, &Default::default());
             let scene = draw(Room::Narrow).or_else(|| draw(Room::Wide));
             check(scene.is_some(), &format!("{} has no scene", side.link));
         }

@@ -40,7 +40,7 @@ pub fn kind_class(kind: RecordKind) -> &'static str {
 }
 
 /// Appends the classes `selected` and `hovered` if they apply to `target`.
-pub fn mark_target(
+pub fn push_selection_classes(
     class: &mut String,
     target: Target,
     selected: Option<Target>,

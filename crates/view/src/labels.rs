@@ -4,13 +4,13 @@
 use super::ring::log_strip;
 use lesson::Card;
 use lesson::inspect::has_groups;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, Trace};
-use sim::simulation::Loss;
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, Trace};
+use sim::simulation::LossReason;
 use sim::time::{NodeId, Time};
 use sim::world::Status;
 
-pub use super::css_classes::{kind_class, mark_target, role_class, tone_class};
-pub use super::text_width::{Face, SMALL, fit, text_width};
+pub use super::css_classes::{kind_class, push_selection_classes, role_class, tone_class};
+pub use super::text_width::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 
 /// Rounds `time` to three significant digits, for short labels.
 pub fn rounded(time: Time) -> Time {
@@ -48,20 +48,20 @@ pub fn message_label(trace: &Trace, message: &Message) -> String {
     if !trace.is_timed() {
         return name;
     }
-    let held = match message.held {
+    let held = match message.held_at {
         Some(time) => format!(", held by hand at {time}"),
         None => String::new(),
     };
     // Report the latency instead of the end time, which could round to the same text as the send
     // time.
-    let later = |event: u32| trace.record(event).time.since(message.sent);
-    let end = match message.ending {
-        Ending::Arrived(event) => format!("arrives {} later", later(event)),
-        Ending::Lost(event, why) => format!("lost {} later: {}", later(event), loss(why)),
-        Ending::Open(Some(due)) => format!("due {due}, after the end of the run"),
-        Ending::Open(None) => "never delivered in this run".to_string(),
+    let later = |event: u32| trace.record(event).time.since(message.sent_at);
+    let end = match message.outcome {
+        MessageOutcome::Arrived(event) => format!("arrives {} later", later(event)),
+        MessageOutcome::Lost(event, why) => format!("lost {} later: {}", later(event), loss(why)),
+        MessageOutcome::InFlight(Some(due)) => format!("due {due}, after the end of the run"),
+        MessageOutcome::InFlight(None) => "never delivered in this run".to_string(),
     };
-    format!("{name}, sent {}{held}, {end}", message.sent)
+    format!("{name}, sent {}{held}, {end}", message.sent_at)
 }
 
 /// Returns a message's label as of `now`, without revealing its outcome. `is_waiting` is true if
@@ -73,21 +73,21 @@ pub fn message_label_so_far(
     is_waiting: bool,
 ) -> String {
     let name = message_name(trace, message);
-    let state = match message.held {
+    let state = match message.held_at {
         Some(held) if held <= now => format!("held by hand since {held}"),
         _ if is_waiting => format!("waiting until {} goes on", trace.name(message.name.to)),
         _ => "on its way".to_string(),
     };
-    format!("{name}, sent {}, {state}", message.sent)
+    format!("{name}, sent {}, {state}", message.sent_at)
 }
 
 /// Describes why a message was lost.
-pub fn loss(loss: Loss) -> &'static str {
+pub fn loss(loss: LossReason) -> &'static str {
     match loss {
-        Loss::Weather => "the network lost it",
-        Loss::Cut => "the connection is cut",
-        Loss::Down => "the receiver is down",
-        Loss::Dropped => "dropped by hand",
+        LossReason::Random => "the network lost it",
+        LossReason::Cut => "the connection is cut",
+        LossReason::Down => "the receiver is down",
+        LossReason::Dropped => "dropped by hand",
     }
 }
 
@@ -100,7 +100,7 @@ pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
             sentences[index].get_or_insert(sentence);
         }
     }
-    let cards = trace.stage().glances(at);
+    let cards = trace.state_queries().brief_cards(at);
     let label = |(node, status): (NodeId, Status)| {
         let name = trace.name(node);
         let phrase = match sentences[node.index()] {
@@ -108,13 +108,13 @@ pub fn nodes(trace: &Trace, at: u32, summary: &str) -> Vec<String> {
             None => card_phrase(name, &cards[node.index()]),
         };
         with_status(
-            &trace.machine(node),
+            &trace.machine_name(node),
             phrase,
             status,
             stopped_at(trace, node, at).unwrap_or_default(),
         )
     };
-    (0..).map(NodeId).zip(trace.stage().statuses(at)).map(label).collect()
+    (0..).map(NodeId).zip(trace.state_queries().statuses(at)).map(label).collect()
 }
 
 /// Returns the index of the node with whose name `sentence` starts. The longest name wins, because
@@ -168,20 +168,21 @@ pub fn node(trace: &Trace, node: NodeId, card: &Card, status: Status, since: Tim
             phrase += &format!("; {} {}", cell.label, cell.value);
         }
     }
-    with_status(&trace.machine(node), phrase, status, since)
+    with_status(&trace.machine_name(node), phrase, status, since)
 }
 
 /// Returns the time at which `node` crashed or paused, if it is still stopped at event `at`.
 pub fn stopped_at(trace: &Trace, node: NodeId, at: u32) -> Option<Time> {
     let stops_node = |kind: &FaultIntervalKind| match kind {
         FaultIntervalKind::Down(stopped) | FaultIntervalKind::Paused(stopped) => *stopped == node,
-        FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) | FaultIntervalKind::Cut(_) => {
-            false
-        }
+        FaultIntervalKind::ClockSkewed(_)
+        | FaultIntervalKind::SlowDisk(_)
+        | FaultIntervalKind::Cut(_) => false,
     };
     let open = |from: u32, to: Option<u32>| from <= at && to.is_none_or(|to| to > at);
     let mut all = trace.fault_intervals.iter().rev();
-    let interval =
-        all.find(|interval| stops_node(&interval.kind) && open(interval.from, interval.to))?;
-    Some(trace.record(interval.from).time)
+    let interval = all.find(|interval| {
+        stops_node(&interval.kind) && open(interval.start_event, interval.end_event)
+    })?;
+    Some(trace.record(interval.start_event).time)
 }

@@ -208,7 +208,7 @@ pub struct Drawing {
 impl Drawing {
     /// Returns the number of DOM elements needed. A group counts as one, plus a `<title>` if it has
     /// a label.
-    pub fn elements(&self) -> usize {
+    pub fn element_count(&self) -> usize {
         self.shapes.iter().map(Shape::elements).sum()
     }
 }
@@ -361,11 +361,11 @@ pub enum Target {
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Grip {
     /// This message's arrowhead. Dragging it along the receiver's lane changes the arrival time.
-    Head(u32),
+    Arrowhead(u32),
     /// The point where the cut crosses this node's lane.
-    Cut(NodeId),
+    CutPoint(NodeId),
     /// The cut as a whole.
-    Line,
+    WholeCut,
     /// The playhead.
     Playhead,
 }

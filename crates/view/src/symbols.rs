@@ -115,14 +115,14 @@ pub fn frame(r: f64, class: &'static str) -> Shape {
 }
 
 /// Draws the marker for a user's intervention, such as a command: a square with a stem on top.
-pub fn square(r: f64, class: &'static str) -> Shape {
+pub fn intervention_marker(r: f64, class: &'static str) -> Shape {
     let side = 2.0 * r;
     let d = PathData::default().move_to(-r, -r).right(side).down(side).right(-side).closed();
     Shape::path(d.move_to(0.0, -r).down(-r), class)
 }
 
 /// Draws the marker for a completed fsync: a flat bar.
-pub fn bar(r: f64, class: &'static str) -> Shape {
+pub fn fsync_marker(r: f64, class: &'static str) -> Shape {
     let (width, height) = (2.4 * r, 1.2 * r);
     let d = PathData::default()
         .move_to(-width / 2.0, -height / 2.0)

@@ -7,7 +7,8 @@ mod occlusion;
 mod time;
 
 use super::diagram::{
-    Axis, ELEMENTS_MAX, SpacetimeOptions, event_near, scale_of, share_of, sides, spacetime,
+    Axis, ELEMENTS_MAX, SpacetimeOptions, axis_fraction_of, event_near, scale_of, spacetime,
+    window_edges,
 };
 use super::ring::{TopologyOptions, topology};
 use super::shapes::{Drawing, Group, Point, Shape, Target};
@@ -16,7 +17,7 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::ArgKind;
 use lesson::run::limits::EVENTS_MAX;
-use lesson::run::trace::{Ending, Relation, Trace};
+use lesson::run::trace::{MessageOutcome, Relation, Trace};
 use sim::time::NodeId;
 use sim::world::Status;
 
@@ -117,7 +118,7 @@ fn the_stage_at_every_event() {
                     hovered,
                     compared,
                     compact,
-                    whole: !compact,
+                    shows_all_nodes: !compact,
                 };
                 let scene = topology(&trace, cursor, &options);
                 check(&scene, &format!("{link} at {cursor}, {width}×{height}"));
@@ -205,7 +206,11 @@ fn a_long_run_stays_within_the_element_limit() {
                     };
                     let scene = spacetime(&trace, trace.last() / 2, &options);
                     let case = format!("{commands} commands, {from}..{to}");
-                    assert!(scene.elements() <= ELEMENTS_MAX, "{case}: {}", scene.elements());
+                    assert!(
+                        scene.element_count() <= ELEMENTS_MAX,
+                        "{case}: {}",
+                        scene.element_count()
+                    );
                     check(&scene, &case);
                 }
             }
@@ -219,8 +224,8 @@ fn an_x_coordinate_maps_to_its_event() {
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, ..SpacetimeOptions::default() };
             for event in 0..=trace.last() {
-                let (left, right) = sides(&trace, &options);
-                let x = left + (right - left) * share_of(&trace, axis, event);
+                let (left, right) = window_edges(&trace, &options);
+                let x = left + (right - left) * axis_fraction_of(&trace, axis, event);
                 let found = event_near(&trace, &options, Point::new(x, 50.0));
                 let (found, sought) = match axis {
                     Axis::Steps => (u64::from(found), u64::from(event)),
@@ -263,7 +268,7 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
     for (link, trace) in runs() {
         for cursor in effort::sample(effort::by_level(30, 40, 40), 0..=trace.last()) {
             let scene = topology(&trace, cursor, &TopologyOptions::default());
-            let statuses = trace.stage().statuses(cursor);
+            let statuses = trace.state_queries().statuses(cursor);
             let mut messages = 0;
             for group in groups(&scene.shapes) {
                 match group.target {
@@ -286,9 +291,9 @@ fn the_stage_shows_stopped_nodes_and_messages_in_flight() {
                     _ => {}
                 }
             }
-            let ended = trace.messages.iter().filter(|message| match message.ending {
-                Ending::Arrived(event) | Ending::Lost(event, _) => event == cursor,
-                Ending::Open(_) => false,
+            let ended = trace.messages.iter().filter(|message| match message.outcome {
+                MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event == cursor,
+                MessageOutcome::InFlight(_) => false,
             });
             let expected = trace.in_flight(cursor).count() + ended.count();
             assert_eq!(messages, expected.min(400), "{link} at {cursor}");
@@ -322,15 +327,16 @@ fn an_arrow_in_flight_is_solid_up_to_the_playhead_and_faint_after() {
     }
 }
 
-/// `until` hides the rest of a run from the learner. Later events must not be drawn, and a message
-/// that is still in flight must not give away whether it arrives.
+/// `last_revealed` hides the rest of a run from the learner. Later events must not be drawn, and a
+/// message that is still in flight must not give away whether it arrives.
 #[test]
 fn nothing_after_the_last_revealed_event_is_drawn() {
     for (link, trace) in runs() {
         for revealed in effort::sample(effort::by_level(10, 20, 20), 0..trace.last()) {
             for (cursor, axis) in [(revealed, Axis::Time), (revealed / 2, Axis::Steps)] {
-                let until = Some(revealed);
-                let options = SpacetimeOptions { until, axis, ..SpacetimeOptions::default() };
+                let last_revealed = Some(revealed);
+                let options =
+                    SpacetimeOptions { last_revealed, axis, ..SpacetimeOptions::default() };
                 let scene = spacetime(&trace, cursor, &options);
                 let case = format!("{link}, {revealed} known at {cursor}");
                 check(&scene, &case);
@@ -340,9 +346,11 @@ fn nothing_after_the_last_revealed_event_is_drawn() {
                         Some(Target::Event(at)) => (at > revealed, true),
                         Some(Target::Message(id)) => {
                             let message = &trace.messages[id as usize];
-                            let ended = match message.ending {
-                                Ending::Arrived(at) | Ending::Lost(at, _) => at <= revealed,
-                                Ending::Open(_) => false,
+                            let ended = match message.outcome {
+                                MessageOutcome::Arrived(at) | MessageOutcome::Lost(at, _) => {
+                                    at <= revealed
+                                }
+                                MessageOutcome::InFlight(_) => false,
                             };
                             (message.sent_by > revealed, ended)
                         }
@@ -429,12 +437,12 @@ const LOST: &str = "lost";
 fn a_message_label_reveals_its_outcome() {
     let link = Link::parse("quorum?skip=all&do=0.drop.A-B.1~6ms.write.A.penicillin");
     let trace = crate::patterns::catalog().get("quorum").expect("a pattern").run(&link);
-    let is_lost = |ending| matches!(ending, Ending::Lost(..));
-    assert_eq!(trace.messages.iter().filter(|message| is_lost(message.ending)).count(), 1);
+    let is_lost = |ending| matches!(ending, MessageOutcome::Lost(..));
+    assert_eq!(trace.messages.iter().filter(|message| is_lost(message.outcome)).count(), 1);
     for message in &trace.messages {
         let label = super::labels::message_label(&trace, message);
         assert!(label.contains(ENDED), "{label}");
-        assert_eq!(label.contains(LOST), is_lost(message.ending), "{label}");
+        assert_eq!(label.contains(LOST), is_lost(message.outcome), "{label}");
     }
 }
 
@@ -442,7 +450,9 @@ fn a_message_label_reveals_its_outcome() {
 fn reveals_loss(scene: &Drawing, trace: &Trace, cursor: u32) -> bool {
     groups(&scene.shapes).into_iter().any(|group| {
         let Some(Target::Message(id)) = group.target else { return false };
-        let Ending::Lost(end, _) = trace.messages[id as usize].ending else { return false };
+        let MessageOutcome::Lost(end, _) = trace.messages[id as usize].outcome else {
+            return false;
+        };
         let label = group.label.as_deref().unwrap_or_default();
         let shown = group.class.contains("lost") || label.contains(LOST);
         let crossed = group.shapes.iter().any(|shape| class_of(shape) == "cross");

@@ -3,7 +3,7 @@
 //! instead.
 
 /// The smallest font size in a drawing.
-pub const SMALL: f64 = 12.0;
+pub const FONT_SIZE_MIN: f64 = 12.0;
 
 /// A typeface, for estimating text widths.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -35,7 +35,7 @@ fn char_width(c: char, face: Face) -> f64 {
 
 /// Truncates `text` with an ellipsis so that it is at most `width` wide. Returns an empty string if
 /// no character fits before the ellipsis.
-pub fn fit(text: &str, width: f64, size: f64, face: Face) -> String {
+pub fn truncate_to_width(text: &str, width: f64, size: f64, face: Face) -> String {
     if text_width(text, size, face) <= width {
         return text.to_string();
     }
@@ -61,7 +61,7 @@ mod tests {
 
     #[test]
     fn a_text_is_truncated_to_its_width() {
-        let fits = |text: &str, width| fit(text, width, 10.0, Face::Mono);
+        let fits = |text: &str, width| truncate_to_width(text, width, 10.0, Face::Mono);
         assert_eq!(fits("v2", 20.0), "v2");
         assert_eq!(fits("a longer word", 40.0), "a lon…");
         assert_eq!(fits("two words", 31.0), "two…");

@@ -15,10 +15,10 @@
 
 use super::shapes::{Class, Drawing, Point, Shape};
 use super::svg::path::PathData;
-use lesson::tree::{Operator, Progress, Tree};
+use lesson::tree::{Operator, OperatorState, Tree};
 
 /// The height of a row, in drawing units.
-pub const ROW: f64 = 24.0;
+pub const ROW_HEIGHT: f64 = 24.0;
 /// The indentation of a child relative to its parent.
 const INDENT: f64 = 15.0;
 const MARKER_RADIUS: f64 = 4.2;
@@ -31,15 +31,15 @@ pub struct Row {
     /// The tree lines to the left of its label, with its status marker.
     pub guide: Drawing,
     /// Its full description, for screen readers.
-    pub said: String,
+    pub accessible_label: String,
 }
 
 /// Returns the rows of a tree, in the order of its operators.
 pub fn rows(tree: &Tree) -> Vec<Row> {
-    let max_weight = tree.operators.iter().map(|it| it.weight).max().unwrap_or(0);
+    let max_weight = tree.operators.iter().map(|it| it.output_volume).max().unwrap_or(0);
     let row = |(at, it): (usize, &Operator)| Row {
         guide: guide(&tree.operators, at, max_weight),
-        said: describe(tree, it),
+        accessible_label: describe(tree, it),
     };
     tree.operators.iter().enumerate().map(row).collect()
 }
@@ -54,26 +54,32 @@ fn has_later_sibling(all: &[Operator], at: usize, depth: u16) -> bool {
 fn guide(all: &[Operator], at: usize, max_weight: u64) -> Drawing {
     let it = &all[at];
     let x = |depth: u16| INDENT * (f64::from(depth) + 0.5);
-    let (middle, here) = (ROW / 2.0, x(it.depth));
+    let (middle, here) = (ROW_HEIGHT / 2.0, x(it.depth));
     let mut lines = PathData::default();
     for depth in (1..it.depth).filter(|depth| has_later_sibling(all, at, *depth)) {
-        lines = lines.move_to(x(depth - 1), 0.0).down(ROW);
+        lines = lines.move_to(x(depth - 1), 0.0).down(ROW_HEIGHT);
     }
     if it.depth > 0 {
-        let far = if has_later_sibling(all, at, it.depth) { ROW } else { middle };
+        let far = if has_later_sibling(all, at, it.depth) { ROW_HEIGHT } else { middle };
         lines = lines.move_to(x(it.depth - 1), 0.0).down(far);
     }
     if all.get(at + 1).is_some_and(|next| next.depth > it.depth) {
-        lines = lines.move_to(here, middle + MARKER_RADIUS).down(ROW - middle - MARKER_RADIUS);
+        lines =
+            lines.move_to(here, middle + MARKER_RADIUS).down(ROW_HEIGHT - middle - MARKER_RADIUS);
     }
     let mut shapes = vec![Shape::path(lines, "tree-lines")];
     if it.depth > 0 {
         let from = Point::new(x(it.depth - 1), middle);
-        let class = format!("tree-edge width-{}", width(it.weight, max_weight));
+        let class = format!("tree-edge width-{}", width(it.output_volume, max_weight));
         shapes.push(Shape::line(from, Point::new(here - MARKER_RADIUS, middle), class));
     }
-    shapes.push(mark(it.progress, Point::new(here, middle)));
-    Drawing { width: here + INDENT / 2.0, height: ROW, label: it.progress.word().into(), shapes }
+    shapes.push(mark(it.state, Point::new(here, middle)));
+    Drawing {
+        width: here + INDENT / 2.0,
+        height: ROW_HEIGHT,
+        label: it.state.word().into(),
+        shapes,
+    }
 }
 
 /// Returns an edge's width class, from 0 (no data) to `WIDTHS - 1`. `weight` is the amount of data
@@ -90,7 +96,7 @@ fn width(weight: u64, max_weight: u64) -> u32 {
     width
 }
 
-fn mark(progress: Progress, at: Point) -> Shape {
+fn mark(progress: OperatorState, at: Point) -> Shape {
     let class = |name: &'static str| Class::Borrowed(name);
     let cross = |r: f64| {
         let down = [Point::new(at.x - r, at.y - r), Point::new(at.x + r, at.y + r)];
@@ -98,15 +104,17 @@ fn mark(progress: Progress, at: Point) -> Shape {
         PathData::through(&down).and(PathData::through(&up))
     };
     match progress {
-        Progress::Waiting => {
+        OperatorState::Waiting => {
             Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark waiting") }
         }
-        Progress::Running => {
+        OperatorState::Running => {
             Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark running") }
         }
-        Progress::Done => Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark done") },
-        Progress::Failed => Shape::path(cross(MARKER_RADIUS), "cross"),
-        Progress::Skipped => {
+        OperatorState::Done => {
+            Shape::Circle { at, r: MARKER_RADIUS, class: class("tree-mark done") }
+        }
+        OperatorState::Failed => Shape::path(cross(MARKER_RADIUS), "cross"),
+        OperatorState::Skipped => {
             let ends =
                 [Point::new(at.x - MARKER_RADIUS, at.y), Point::new(at.x + MARKER_RADIUS, at.y)];
             Shape::path(PathData::through(&ends), "tree-mark skipped")
@@ -115,17 +123,17 @@ fn mark(progress: Progress, at: Point) -> Shape {
 }
 
 fn describe(tree: &Tree, it: &Operator) -> String {
-    let place = if it.place.is_empty() { String::new() } else { format!(", {}", it.place) };
-    let readings = tree.columns.iter().zip(&it.readings);
+    let place = if it.location.is_empty() { String::new() } else { format!(", {}", it.location) };
+    let readings = tree.statistic_names.iter().zip(&it.statistics);
     let readings = readings.filter(|(_, reading)| !reading.text.is_empty());
     let readings = readings.map(|(name, reading)| format!("; {name} {}", reading.text));
-    format!("{}{place}: {}{}", it.label, it.progress.word(), readings.collect::<String>())
+    format!("{}{place}: {}{}", it.label, it.state.word(), readings.collect::<String>())
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::tree::Reading;
+    use lesson::tree::OperatorStatistic;
 
     fn tree(depths: &[u16]) -> Tree {
         let operator = |depth: &u16| Operator { depth: *depth, ..Operator::default() };
@@ -168,14 +176,14 @@ mod tests {
     #[test]
     fn a_row_has_an_accessible_description() {
         let mut one = tree(&[0]);
-        one.columns = vec!["rows", "bytes"];
+        one.statistic_names = vec!["rows", "bytes"];
         one.operators[0] = Operator {
             label: "join on symbol".into(),
-            place: "engine".into(),
-            progress: Progress::Running,
-            readings: vec![Reading::new(12), Reading::default()],
+            location: "engine".into(),
+            state: OperatorState::Running,
+            statistics: vec![OperatorStatistic::new(12), OperatorStatistic::default()],
             ..Operator::default()
         };
-        assert_eq!(rows(&one)[0].said, "join on symbol, engine: running; rows 12");
+        assert_eq!(rows(&one)[0].accessible_label, "join on symbol, engine: running; rows 12");
     }
 }

@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | `edits/` | Tells the reader's changes from the chapter's script | [`Edits`] |
 //! | `compare/` | Pairs the outcomes with those of the baseline | [`Comparison`] |
-//! | `explain/` | Words a fault, and what it meets | [`FaultTexts`], [`NoChange`] |
+//! | `explain/` | Words a fault, and what it meets | [`FaultTexts`], [`NoChangeExplainer`] |
 //! | `tell/` | Adds parts about the changes to the chapter | [`tell()`] |
 //!
 //! The *baseline* is the run without the reader's changes. A result counts as changed only if it
@@ -20,12 +20,12 @@ mod tests;
 
 pub use compare::limit::notice as limit_notice;
 pub use compare::{Comparison, broken, first_difference, is_lasting, newly_broken, row_in};
-pub use edits::additions::Addition;
+pub use edits::additions::AddedIntervention;
 pub use edits::baselines::Baselines;
-pub use edits::kept_requests::{Requests, timed_line};
+pub use edits::kept_requests::{ConditionalRequests, timed_line};
 pub use edits::{Edits, RULE_SEPARATOR, is_request, scripts};
 pub use explain::fault_texts::FaultTexts;
 pub use explain::impact::sent_just_before;
-pub use explain::no_change::NoChange;
-pub use explain::script_clashes::Clashes;
+pub use explain::no_change::NoChangeExplainer;
+pub use explain::script_clashes::ClashFinder;
 pub use tell::{PartWriters, first_use, is_result, numbered, tell};

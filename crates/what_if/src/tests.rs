@@ -1,8 +1,8 @@
 //! Tests edits of quorum's chapter 2. `tests/runs/stories/what_if.rs` checks the cards of all
 //! patterns.
 
-use crate::scripts::{Place, own_link};
-use crate::{Baselines, Edits, FaultTexts, NoChange, PartWriters, Requests};
+use crate::scripts::{ScriptLocation, unedited_link};
+use crate::{Baselines, ConditionalRequests, Edits, FaultTexts, NoChangeExplainer, PartWriters};
 use crate::{first_difference, tell, timed_line};
 use lesson::AnyLesson;
 use lesson::link::Link;
@@ -10,7 +10,7 @@ use lesson::run::Trace;
 use sim::time::Time;
 use std::rc::Rc;
 
-const CHAPTER: Place = (1, None);
+const CHAPTER: ScriptLocation = (1, None);
 /// Leaves too few replicas for any quorum.
 const OUTAGE: &str = "do=0.crash.B~0.crash.C~0.crash.D";
 
@@ -33,7 +33,7 @@ fn edited(query: &str) -> (Trace, Edits) {
 fn changed_results(query: &str) -> usize {
     let (trace, edits) = edited(query);
     let comparison = edits.comparison(lesson().story().expect("a story"), &trace);
-    comparison.now.iter().filter(|outcome| comparison.is_changed(outcome)).count()
+    comparison.edited_outcomes.iter().filter(|outcome| comparison.is_changed(outcome)).count()
 }
 
 #[test]
@@ -47,10 +47,10 @@ fn a_setting_above_the_scene_is_no_edit() {
 #[test]
 fn interventions_are_sorted_into_faults_requests_and_idle_ones() {
     let (_, edits) = edited("do=0.restart.B~1ms.crash.B~2ms.read.A");
-    let indices = [&edits.idle, &edits.faults, &edits.requests]
+    let indices = [&edits.ineffective_faults, &edits.faults, &edits.requests]
         .map(|additions| Vec::from_iter(additions.iter().map(|it| it.index)));
     assert_eq!(indices, [[0], [1], [2]]);
-    assert!(edits.departure.is_some(), "the script has no such request");
+    assert!(edits.first_unscripted_event.is_some(), "the script has no such request");
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn the_baseline_keeps_the_settings_and_lacks_the_faults() {
     let (trace, edits) = edited("r=4&do=1ms.crash.B");
     let baseline = edits.baseline.as_deref().expect("a baseline");
     assert_eq!(first_difference(baseline, &lesson().run(&link("r=4"))), None);
-    assert_eq!(first_difference(baseline, &trace), Some(edits.onset()));
+    assert_eq!(first_difference(baseline, &trace), Some(edits.first_effect_event()));
 }
 
 #[test]
@@ -74,7 +74,8 @@ fn a_harmless_fault_is_explained_by_what_it_meets() {
     let story = lesson().story().expect("a story");
     let texts = FaultTexts { story, trace: &trace };
     let baseline = edits.baseline.as_deref().expect("a baseline");
-    let text = NoChange { texts, baseline }.explain(&edits, edits.comparison(story, &trace));
+    let text =
+        NoChangeExplainer { texts, baseline }.explain(&edits, edits.comparison(story, &trace));
     let message = edits.faults[0].message(&trace).expect("a message");
     let text = text.expect("an explanation");
     assert!(text.contains(&texts.quoted(message)), "{text}");
@@ -95,16 +96,17 @@ fn a_fault_gets_its_part_only_from_the_writers() {
 #[test]
 fn a_stalled_request_is_kept_as_the_chapters_own_and_can_be_released() {
     let faulty = link("do=0.crash.A");
-    let requests = Requests::of(lesson(), Some(CHAPTER), &faulty, &Baselines::default());
-    let kept = requests.keep(lesson(), faulty.clone(), Time(0));
+    let requests = ConditionalRequests::of(lesson(), Some(CHAPTER), &faulty, &Baselines::default());
+    let kept = requests.pin_requests_after(lesson(), faulty.clone(), Time(0));
     assert!(
-        kept.interventions.len() > 1 && kept.skips.len() == kept.interventions.len() - 1,
+        kept.interventions.len() > 1
+            && kept.skipped_script_lines.len() == kept.interventions.len() - 1,
         "{kept}"
     );
     let trace = lesson().run(&kept);
     let edits = Edits::find(lesson(), CHAPTER, &kept, &trace, &Baselines::default());
     assert_eq!(edits.expect("a chapter").additions().count(), 1);
-    assert_eq!(requests.release(kept, Time(0)), faulty);
+    assert_eq!(requests.unpin_requests_after(kept, Time(0)), faulty);
 }
 
 #[test]
@@ -120,9 +122,9 @@ fn the_two_latest_baselines_are_reused() {
 
 #[test]
 fn a_place_that_the_story_lacks_has_no_link() {
-    assert!(own_link(lesson(), CHAPTER).is_some_and(|own| own.same_experiment(&link(""))));
-    assert_eq!(own_link(lesson(), (99, None)), None);
-    assert_eq!(own_link(lesson(), (1, Some(99))), None);
+    assert!(unedited_link(lesson(), CHAPTER).is_some_and(|own| own.same_run(&link(""))));
+    assert_eq!(unedited_link(lesson(), (99, None)), None);
+    assert_eq!(unedited_link(lesson(), (1, Some(99))), None);
 }
 
 #[test]

@@ -24,12 +24,17 @@ pub struct Progress<'s> {
 impl<'s> Progress<'s> {
     pub fn of(session: &'s Session) -> Progress<'s> {
         let (now, shown) = (session.line_now(), session.shown_line());
-        Progress { now, shown, handler: session.shown_handler(), ran: session.executed_lines() }
+        Progress {
+            now,
+            shown,
+            handler: session.shown_handler(),
+            ran: session.executed_highlights(),
+        }
     }
 
     /// Returns the aspects of a line's appearance that depend on the current event.
     pub fn appearance(&self, session: &Session, line: &Line) -> Appearance {
-        let owner = session.trace.algorithm.owner(line).unwrap_or(line);
+        let owner = session.trace.algorithm.owning_line(line).unwrap_or(line);
         let is_this = |other: &Line| std::ptr::eq(other, line);
         let is_subject = self.shown.is_some_and(is_this) && !self.now.is_some_and(is_this);
         Appearance {
@@ -44,7 +49,7 @@ impl<'s> Progress<'s> {
     /// control several lines. `owner` is the line that has the switch for `line`.
     fn state(&self, session: &Session, line: &Line, owner: &Line) -> [&'static str; 3] {
         let has_run = self.ran.contains(line);
-        let with_now = |now: &Line| has_run && now.line == line.line;
+        let with_now = |now: &Line| has_run && now.bit == line.bit;
         if line.is_replacement() {
             ["instead", "", "runs in place of a rule that is off"]
         } else if !session.is_on(line) && is_optional(session, owner) {
@@ -57,7 +62,7 @@ impl<'s> Progress<'s> {
             ["with-now", "", "runs now"]
         } else if has_run {
             ["ran", "check", "has run"]
-        } else if line.is_named() {
+        } else if line.has_id() {
             ["", "", "has not run yet"]
         } else {
             // The line has no id, so the engine may not report running it. Do not say that it has
@@ -110,7 +115,7 @@ pub fn ListingLine(props: &Props) -> Html {
     let (panel, session) = (&props.panel, &props.panel.session);
     let algorithm = &session.trace.algorithm;
     let Row::Line(line) = &algorithm.rows[props.row] else { return html! {} };
-    let (id, owner) = (line.id, algorithm.owner(line).unwrap_or(line));
+    let (id, owner) = (line.id, algorithm.owning_line(line).unwrap_or(line));
     let explain = props.on_explain.reform(move |_: MouseEvent| id);
     let hidden = props.appearance.is_optional && !props.shows_optional;
     let on = session.is_on(line);
@@ -128,7 +133,7 @@ pub fn ListingLine(props: &Props) -> Html {
         (line.depth == 0 && body_is_off && algorithm.is_pseudocode()).then_some("opens"),
     );
     html! {
-        <li {class} data-test={line.is_named().then(|| format!("line-{id}"))} {hidden}
+        <li {class} data-test={line.has_id().then(|| format!("line-{id}"))} {hidden}
             aria-current={(state == "now").then_some("step")}>
             <span class="sign">{ icon(icon_name) }</span>
             if line.rule.is_some() {
@@ -166,7 +171,7 @@ fn token(panel: &Panel, token: Token<'_>) -> Html {
 
 fn toggle(panel: &Panel, line: &'static str, on: bool) -> Callback<Event> {
     let send = panel.send.clone();
-    Callback::from(move |_| send.emit(Action::Switch(line, on)))
+    Callback::from(move |_| send.emit(Action::SwitchLine(line, on)))
 }
 
 /// The value of a parameter.

@@ -160,7 +160,7 @@ impl Code {
                 <div class="title">
                     <h2 data-test="runs-this">{ heading.as_deref().unwrap_or("The algorithm") }</h2>
                     { status }
-                    <tab::PlanButton name={session.trace.tree} />
+                    <tab::PlanButton name={session.trace.tree_name} />
                 </div>
                 <div class="remark" role="status" data-test="remark"
                     aria-live={if is_running_line { "off" } else { "polite" }}>

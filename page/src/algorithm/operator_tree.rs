@@ -12,7 +12,7 @@ use crate::widgets::svg::picture;
 use crate::workers::{self, Job};
 use lesson::SortedMap;
 use lesson::link::Link;
-use lesson::tree::{Alternative, Detail, Operator, Reading, Table, Tree};
+use lesson::tree::{Alternative, Operator, OperatorDetail, OperatorStatistic, Table, Tree};
 use measure::alternatives;
 use session::jobs::{Report, Request};
 use session::{Action, Session};
@@ -55,7 +55,7 @@ impl Component for TreePanel {
 
     fn create(ctx: &Context<Self>) -> TreePanel {
         TreePanel {
-            link: ctx.props().panel.session.link.experiment(),
+            link: ctx.props().panel.session.link.run_inputs(),
             chosen: None,
             measured: SortedMap::new(),
             running: Vec::new(),
@@ -64,7 +64,7 @@ impl Component for TreePanel {
 
     /// Resets the measurements and the selection when the link describes a different run.
     fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        let link = ctx.props().panel.session.link.experiment();
+        let link = ctx.props().panel.session.link.run_inputs();
         if link != self.link {
             (self.link, self.measured) = (link, SortedMap::new());
             (self.running, self.chosen) = (Vec::new(), None);
@@ -88,7 +88,7 @@ impl Component for TreePanel {
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let session = &ctx.props().panel.session;
-        let Some(name) = session.trace.tree else { return html! {} };
+        let Some(name) = session.trace.tree_name else { return html! {} };
         let tree = session.trace.tree(session.cursor);
         html! {
             <section class="tree" aria-label={name} data-test="tree">
@@ -122,7 +122,8 @@ impl TreePanel {
     /// Starts a run for each unmeasured alternative.
     fn measure(&mut self, ctx: &Context<Self>) {
         let job = |alternative: Alternative| {
-            let request = Request::Cost(alternatives::experiment(&self.link, &alternative));
+            let request =
+                Request::Cost(alternatives::link_with_alternative(&self.link, &alternative));
             let (scope, params) = (ctx.link().clone(), alternative.params);
             let notify = move |(report, _)| {
                 if let Report::Costs(costs) = report {
@@ -144,7 +145,8 @@ impl TreePanel {
 
     fn operators(&self, ctx: &Context<Self>, it: &Tree) -> Html {
         let rows = tree::rows(it);
-        let head = it.columns.iter().map(|name| html! { <span class="reading">{ name }</span> });
+        let head =
+            it.statistic_names.iter().map(|name| html! { <span class="reading">{ name }</span> });
         let rows = it.operators.iter().zip(&rows).enumerate();
         html! {
             if !it.operators.is_empty() {
@@ -168,7 +170,8 @@ impl TreePanel {
                 { self.result(ctx, result) }
             }
             if let Some(at) = chosen {
-                { operator_details(&it.operators[at], &session.trace.operator(session.cursor, at)) }
+                { operator_details(&it.operators[at],
+                    &session.trace.operator_detail(session.cursor, at)) }
             } else {
                 <ul class="tree-remarks">
                     { for it.remarks.iter().map(|remark| html! { <li>{ remark }</li> }) }
@@ -222,13 +225,14 @@ impl TreePanel {
         };
         let class = classes!("operator", class, tone(it.tone), chosen.then_some("chosen"));
         // An operator without measurements leaves their columns to its label.
-        let is_measured = it.readings.iter().any(|reading| !reading.text.is_empty());
-        let columns = if is_measured { tree.columns.len() } else { 0 };
-        let waits = it.progress == lesson::Progress::Waiting;
+        let is_measured = it.statistics.iter().any(|reading| !reading.text.is_empty());
+        let columns = if is_measured { tree.statistic_names.len() } else { 0 };
+        let waits = it.state == lesson::OperatorState::Waiting;
         html! {
             <li role="treeitem" class={classes!(class, waits.then_some("waits"))}
                 aria-level={(it.depth + 1).to_string()} aria-selected={chosen.to_string()}
-                aria-label={row.said.clone()} title={format!("{} · {}", it.label, it.place)}
+                aria-label={row.accessible_label.clone()}
+                    title={format!("{} · {}", it.label, it.location)}
                 tabindex={if is_tab_stop { "0" } else { "-1" }} data-test="operator"
                 onclick={toggle.reform(|_: MouseEvent| ())} {onkeydown}
                 onpointerenter={enter} onpointerleave={leave}>
@@ -236,11 +240,11 @@ impl TreePanel {
                     { picture(&row.guide) }</span>
                 <span class="what">
                     <span class="label">{ &it.label }</span>
-                    if !it.place.is_empty() {
-                        <span class="place">{ &it.place }</span>
+                    if !it.location.is_empty() {
+                        <span class="place">{ &it.location }</span>
                     }
                 </span>
-                { for (0..columns).map(|column| reading(it.readings.get(column))) }
+                { for (0..columns).map(|column| reading(it.statistics.get(column))) }
             </li>
         }
     }
@@ -255,7 +259,7 @@ impl TreePanel {
             html! { { for (0..names.len()).map(|at| html! { <td>{ text(at) }</td> }) } }
         };
         let line = |alternative: &Alternative| {
-            let href = href(&alternatives::experiment(&self.link, alternative));
+            let href = href(&alternatives::link_with_alternative(&self.link, alternative));
             let measured = if alternative.chosen {
                 Some(&own)
             } else {
@@ -309,20 +313,20 @@ impl TreePanel {
     }
 }
 
-fn reading(it: Option<&Reading>) -> Html {
+fn reading(it: Option<&OperatorStatistic>) -> Html {
     let Some(it) = it else { return html! { <span class="reading" /> } };
     html! { <span class={classes!("reading", tone(it.tone))}>{ &it.text }</span> }
 }
 
 /// The details of an operator.
-pub fn operator_details(it: &Operator, detail: &Detail) -> Html {
+pub fn operator_details(it: &Operator, detail: &OperatorDetail) -> Html {
     super::add_styles();
-    let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
+    let place = if it.location.is_empty() { String::new() } else { format!(" · {}", it.location) };
     html! {
         <div class="detail" data-test="detail">
             <h3>{ format!("{}{place}", it.label) }</h3>
-            if !detail.table.rows.is_empty() {
-                { table(&detail.table) }
+            if !detail.output.rows.is_empty() {
+                { table(&detail.output) }
             }
             { for detail.remarks.iter().map(|remark| html! { <p class="hint">{ remark }</p> }) }
             if !detail.code.is_empty() {
@@ -337,7 +341,8 @@ fn table(it: &Table) -> Html {
         <div class="rows" tabindex="0" role="group" aria-label="Rows">
             <table>
                 <thead><tr>
-                    { for it.head.iter().map(|name| html! { <th scope="col">{ name }</th> }) }
+                    { for it.column_names.iter()
+                        .map(|name| html! { <th scope="col">{ name }</th> }) }
                 </tr></thead>
                 <tbody>
                     { for it.rows.iter().map(|row| html! {
@@ -345,8 +350,8 @@ fn table(it: &Table) -> Html {
                     }) }
                 </tbody>
             </table>
-            if it.more > 0 {
-                <p class="hint">{ format!("and {} more rows", it.more) }</p>
+            if it.omitted_rows > 0 {
+                <p class="hint">{ format!("and {} more rows", it.omitted_rows) }</p>
             }
         </div>
     }

@@ -19,7 +19,7 @@ use measure::variants::{Cell, Line as Metric, Outcome, Variants};
 use patternscope::guide::offered_links;
 use patternscope::patterns::catalog;
 use session::Session;
-use session::blame::{Blame, Cause};
+use session::blame::{BlameTrials, Cause};
 use session::jobs::{Report, Request};
 use yew::prelude::*;
 
@@ -44,7 +44,7 @@ pub struct RuleOff {
     /// The current run with and without the switched-off rules, for comparing metrics.
     comparison: Option<Variants>,
     /// Finds the rule to blame for a violation, by rerunning with one rule at a time back on.
-    blame: Blame,
+    blame: BlameTrials,
     /// The jobs for `comparison` and `blame`.
     jobs: Vec<Job>,
     /// The search for the shortest run, while there is one.
@@ -123,16 +123,17 @@ impl Component for RuleOff {
 impl RuleOff {
     /// Restarts the comparisons when the link describes a different run.
     fn sync(&mut self, ctx: &Context<Self>) {
-        let link = ctx.props().session.link.experiment();
+        let link = ctx.props().session.link.run_inputs();
         if link == self.link {
             return;
         }
         (self.link, self.search, self.found) = (link, None, None);
         let lesson = catalog().get(&self.link.pattern);
         let session = &ctx.props().session;
-        self.card_event = session.what_if().and_then(|card| Some(card.broken?.event));
-        self.blame =
-            lesson.map(|it| Blame::new(it, session, &disabled_lines(session))).unwrap_or_default();
+        self.card_event = session.what_if().and_then(|card| Some(card.broken_guarantee?.event));
+        self.blame = lesson
+            .map(|it| BlameTrials::new(it, session, &disabled_lines(session)))
+            .unwrap_or_default();
         let lesson = lesson.filter(|_| self.link.param("off").is_some());
         self.comparison = lesson.and_then(|lesson| Variants::new(lesson, &self.link, "off"));
         let on_comparison = ctx.link().callback(|(at, outcome)| Msg::ComparisonDone(at, outcome));
@@ -146,7 +147,7 @@ impl RuleOff {
     /// Whether the **What if** card shows this violation. A phone's drawer covers the card.
     fn is_on_card(&self, session: &Session, verdict: &Verdict) -> bool {
         let VerdictStatus::Broken(event, _) = verdict.status else { return false };
-        self.card_event == Some(event) && session.reveals(event) && !is_phone()
+        self.card_event == Some(event) && session.card_reveals(event) && !is_phone()
     }
 
     /// Describes the effect of switching `line` off.
@@ -158,13 +159,13 @@ impl RuleOff {
         // Hide the violation while a question is open, because it would give the answer away.
         let blamed = self
             .blame
-            .shown(line, &session.trace.verdicts)
+            .verdict_to_show(line, &session.trace.verdicts)
             .filter(|_| !session.has_open_question());
         let shown = blamed.map(|(verdict, _)| verdict).filter(|it| !self.is_on_card(session, it));
-        let cause_text = blamed.map(|(_, cause)| cause.words(line)).unwrap_or_default();
+        let cause_text = blamed.map(|(_, cause)| cause.report_suffix(line)).unwrap_or_default();
         let is_blamed = blamed.is_some_and(|(_, cause)| cause == Cause::ThisRule);
         let example = offered_links::without_rule(session.trace.pattern, rule);
-        let is_example = example.same_experiment(&session.link.experiment());
+        let is_example = example.same_run(&session.link.run_inputs());
         // During an exercise, hide the buttons that lead to a failing run, because finding such a
         // run is the student's task.
         let is_exercise = session.exercise.is_some();
@@ -176,7 +177,7 @@ impl RuleOff {
                     _ => None,
                 }) {
                     <p data-test="without-broken">
-                        <b class="tone-bad">{ "✗ " }{ statements.headline(verdict) }</b>
+                        <b class="tone-bad">{ "✗ " }{ statements.violation_headline(verdict) }</b>
                         { " at " }{ event_button(panel, event) }{ cause_text }</p>
                 } else if session.has_open_question() {
                     <p>{ "The story asks about this moment. Answer it to see what the missing \
@@ -204,7 +205,7 @@ impl RuleOff {
 
     /// A table of the metrics that differ with and without the switched-off rules.
     fn metrics_table(&self, panel: &Panel) -> Html {
-        let ready = |it: &&Variants| it.all.len() == 2 && it.done() == 2;
+        let ready = |it: &&Variants| it.all.len() == 2 && it.finished_count() == 2;
         let Some(variants) = self.comparison.as_ref().filter(ready) else { return html! {} };
         if panel.session.has_open_question() {
             return html! {};
@@ -266,12 +267,12 @@ fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
     let lesson = catalog().get(pattern);
     let title = lesson.map_or(rule.breaks, |lesson| lesson.title_of(rule.breaks));
     let statements = lesson.map(|lesson| lesson.statements()).unwrap_or_default();
-    let headline = capitalize(&statements.violation(rule.breaks, title));
+    let headline = capitalize(&statements.violation_text(rule.breaks, title));
     match &checked.found {
         None => html! { <p class="soft">{ format!("{} states so far …", checked.states) }</p> },
         Some(CheckResult::Broken(counterexample)) => {
             let Counterexample { why, moves, run } = &**counterexample;
-            let count = match rule.check.map_or(0, |check| check.bounds.opening.len()) {
+            let count = match rule.check.map_or(0, |check| check.bounds.opening_moves.len()) {
                 0 => pluralize(moves.len() as u64, "step"),
                 given => {
                     let more = pluralize(moves.len().saturating_sub(given) as u64, "step");
@@ -286,7 +287,8 @@ fn shortest(pattern: &str, rule: &Rule, checked: &Checked) -> Html {
                     </p>
                     if let Some((link, event)) = run {
                         <p><a class="button small" data-test="shortest-run"
-                            href={href(&Link { at: Some(event.to_string()), ..link.clone() })}>
+                            href={href(&Link { cursor_event: Some(event.to_string()),
+                                ..link.clone() })}>
                             { "Open this run" }</a></p>
                     }
                 </div>

@@ -15,8 +15,8 @@ pub fn AlgorithmTab(run: &Run) -> Html {
     let is_requested = use_state(|| false);
     // A run with a rule off is about the listing, and its remark keeps the answer to itself.
     let is_spoiler = mechanism_class(session).is_some()
-        || session.has_open_question() && !session.breaks_a_rule();
-    let shows_plan = session.trace.tree.is_some()
+        || session.has_open_question() && !session.has_rule_off();
+    let shows_plan = session.trace.tree_name.is_some()
         && drawer.as_ref().is_some_and(|drawer| drawer.section() == Some(PLAN));
     html! {
         <div class="algorithm-tab">
@@ -28,7 +28,7 @@ pub fn AlgorithmTab(run: &Run) -> Html {
                     <button class="quiet" data-test="show-algorithm"
                         onclick={move |_: MouseEvent| is_requested.set(true)}>
                         { "Show the algorithm" }</button>
-                    <PlanButton name={session.trace.tree} />
+                    <PlanButton name={session.trace.tree_name} />
                 </div>
             } else {
                 <Listing ..panel />

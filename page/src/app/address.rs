@@ -114,7 +114,9 @@ pub fn replace(fragment: &str) {
 /// Returns what the current entry should show. An entry whose work is gone is replaced first.
 pub fn current() -> Arrival {
     let link = SharedView::split(&hash()).0;
-    if let Some(way_out) = Entry::read().and_then(|entry| tab().way_out(&entry.owner, &link)) {
+    if let Some(way_out) =
+        Entry::read().and_then(|entry| tab().redirect_address(&entry.owner, &link))
+    {
         replace(&way_out);
     }
     let entry = Entry::read();
@@ -127,7 +129,7 @@ pub fn current() -> Arrival {
     };
     let address = moment.and_then(|moment| moment.address).unwrap_or_else(hash);
     let (text, view) = SharedView::split(&address);
-    let owner = tab().enter(entry.as_ref().map_or("", |it| &it.owner), &text);
+    let owner = tab().begin_visit(entry.as_ref().map_or("", |it| &it.owner), &text);
     let mode = entry.map(|it| it.mode).filter(|mode| !mode.0.is_empty());
     Arrival { text, view, origin, mode, owner, is_behind: address != hash() }
 }
@@ -143,7 +145,7 @@ pub fn enter() -> Arrival {
         let entry = Entry::read().unwrap_or_else(|| Entry::new(Mode::default()));
         let entry = Entry { owner: arrival.owner.clone(), ..entry };
         // A hand-in's page has no session, and a run may be left before it has opened.
-        if !tab().next_suffix().is_empty() {
+        if !tab().next_storage_key_suffix().is_empty() {
             let _ = window().history().and_then(|it| it.replace_state(&entry.state(), ""));
         }
         let is_behind = arrival.is_behind;
@@ -229,7 +231,7 @@ pub fn push(session: &Rc<Session>, mode: &Mode) {
         state.keep_moment();
         let (mut entry, text) = (Entry::new(mode.clone()), public_address(session));
         entry.owner.clone_from(&state.entry.owner);
-        if session.showing().is_some() {
+        if session.demonstration_spec().is_some() {
             entry.id = format!("{}+{}", state.entry.id, entry.id);
         }
         let pushed = (window().history())

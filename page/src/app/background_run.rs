@@ -46,7 +46,7 @@ impl App {
     /// slice. Otherwise the action is stored, and applied once its run is computed.
     pub(super) fn is_ready(&mut self, ctx: &Context<App>, action: &Action) -> bool {
         let Route::Lesson(session) = &self.route else { return true };
-        let Some(link) = session.leads_to(action) else { return true };
+        let Some(link) = session.rerun_link(action) else { return true };
         let mut queue = Vec::new();
         if let Some(pending) = self.pending.as_mut() {
             if !is_same_param(&pending.action, action) || !pending.queue.is_empty() {
@@ -74,7 +74,7 @@ impl App {
     ) -> Option<Action> {
         let until = js_sys::Date::now() + slice_ms;
         if let Some(trace) = pending.run.advance(|| js_sys::Date::now() < until) {
-            self.catalog.keep(&pending.link, trace);
+            self.catalog.cache_trace(&pending.link, trace);
             for next in pending.queue {
                 ctx.link().send_message(Msg::Do(next));
             }

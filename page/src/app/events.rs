@@ -24,13 +24,16 @@ pub fn listen(send: Callback<Msg>, memory: &Rc<RefCell<Memory>>) {
     SEND.set(send.clone());
     on(&["hashchange", "popstate"], Box::new(move |_| send.emit(Msg::Address)));
     // Another tab may have deleted the work that this one shows.
-    let leave_work = |_| tab().shown_way_out().iter().for_each(|it| reopen(it));
+    let leave_work = |_| tab().shown_redirect_address().iter().for_each(|it| reopen(it));
     on(&["storage", "pageshow"], Box::new(leave_work));
     on(&["click"], Box::new(|event| _ = follow_link(event.unchecked_ref())));
     let [pressed, released, left] = [memory.clone(), memory.clone(), memory.clone()];
-    on(&["pointerdown"], Box::new(move |_| pressed.borrow_mut().undo.press(js_sys::Date::now())));
+    on(
+        &["pointerdown"],
+        Box::new(move |_| pressed.borrow_mut().undo.record_pointer_down(js_sys::Date::now())),
+    );
     let release = move |_| {
-        released.borrow_mut().undo.release();
+        released.borrow_mut().undo.record_pointer_up();
         // The action of this event is still on its way to the app.
         SEND.with_borrow(Clone::clone).emit(Msg::Released);
     };
@@ -88,7 +91,7 @@ pub fn reopen(fragment: &str) {
 
 /// Opens `link` in the current entry of the history, if it only changes the open mode's run.
 fn open_in_place(link: &Link) -> bool {
-    let is_change = address::shown().is_some_and(|(it, mode)| it.is_changed_by(link, &mode));
+    let is_change = address::shown().is_some_and(|(it, mode)| it.is_undoable_change(link, &mode));
     if is_change {
         SEND.with_borrow(Clone::clone).emit(Msg::Open(link.clone().into()));
     }

@@ -14,7 +14,7 @@ use lesson::chunk;
 use lesson::link::Link;
 use lesson::split::Chunk;
 use session::rehearsal::Reducer;
-use session::{Action, Credit, Route, Session, SharedView, Undo};
+use session::{Action, AuthorshipTracker, Route, Session, SharedView, UndoHistory};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::Context;
@@ -33,7 +33,7 @@ thread_local! {
 
 /// Returns the storage key for the owner of the work on the screen.
 fn key(name: &str) -> String {
-    format!("{name}{}", tab().suffix())
+    format!("{name}{}", tab().storage_key_suffix())
 }
 
 /// Deletes the runs that the tab remembers, so that Undo shows the next student none of them.
@@ -46,15 +46,19 @@ pub fn forget_work() {
 
 /// The undo stack and task attribution, persisted in `sessionStorage` across reloads.
 pub struct Memory {
-    pub undo: Undo,
-    credit: Credit,
+    pub undo: UndoHistory,
+    credit: AuthorshipTracker,
     is_unsaved: bool,
 }
 
 impl Memory {
     pub fn load() -> Memory {
         let (undo, credit) = (read_in_tab(&key(UNDO_KEY)), read_in_tab(&key(CREDIT_KEY)));
-        Memory { undo: Undo::read(&undo), credit: Credit::read(&credit), is_unsaved: false }
+        Memory {
+            undo: UndoHistory::read(&undo),
+            credit: AuthorshipTracker::read(&credit),
+            is_unsaved: false,
+        }
     }
 
     pub fn save(&mut self) {
@@ -125,7 +129,7 @@ impl App {
         }
         let is_acting = matches!(action, Action::AddIntervention(_)) && !next.is_presented();
         if self.play.is_waiting && is_acting && !reduced_motion() {
-            next.playing = !next.is_full();
+            next.playing = !next.has_reached_limit();
         }
         self.play.is_waiting &= !next.playing && next.live.is_some();
         let (has_changed, next) = (next != *before, Rc::new(next));
@@ -145,19 +149,19 @@ impl App {
     fn record(&mut self, before: &Session, next: &Rc<Session>, action: &Action) {
         let memory = &mut *self.memory.borrow_mut();
         let mode = memory.undo.mode().clone();
-        memory.undo.follow((before, next), action, js_sys::Date::now());
-        let is_other_run = !next.link.same_experiment(&before.link);
+        memory.undo.record_action((before, next), action, js_sys::Date::now());
+        let is_other_run = !next.link.same_run(&before.link);
         if is_other_run {
-            tab().own_run();
-            memory.credit.follow(Some(before), next, Some(action));
+            tab().claim_run();
+            memory.credit.record_run_change(Some(before), next, Some(action));
             memory.is_unsaved |= !next.embedded();
             self.play.authors = memory.credit.authors(next);
         }
         // The story's closing page has its own entry, so that Back returns to the last event. A
         // frame adds no entries, because it shares the history of its host.
-        let [showed, shows] = [before, next].map(|it| it.showing().is_some());
+        let [showed, shows] = [before, next].map(|it| it.demonstration_spec().is_some());
         let is_visit = *memory.undo.mode() != mode
-            || next.is_closed() != before.is_closed()
+            || next.shows_closing_page() != before.shows_closing_page()
             || shows && !showed;
         if is_visit && !next.embedded() {
             return address::push(next, memory.undo.mode());
@@ -182,13 +186,13 @@ impl App {
     pub(super) fn return_below(&mut self, is_asked: bool) -> Option<()> {
         let mut session = self.session().filter(|_| self.arrival.is_none())?;
         let mode = self.memory.borrow().undo.mode().clone();
-        let run = match session.showing() {
-            Some(_) => Rc::new(session.update(&self.catalog, Action::Show(None))),
+        let run = match session.demonstration_spec() {
+            Some(_) => Rc::new(session.update(&self.catalog, Action::ShowDemonstration(None))),
             None => session.clone(),
         };
         address::enter();
         address::adopt(&run, &mode);
-        if is_asked && session.showing().is_some() {
+        if is_asked && session.demonstration_spec().is_some() {
             // It was opened again before the browser had returned.
             address::push(&session, &mode);
         } else {
@@ -201,27 +205,27 @@ impl App {
     /// Returns the session that `typed` has `opened`, in its chapter and with its card.
     fn as_linked(&self, opened: &Session, typed: Link, view: &SharedView) -> Session {
         let resolved = self.catalog.resolve_alias(typed.clone());
-        let session = match opened.retold(&self.catalog, &typed) {
+        let session = match opened.retold_as_chapter_2(&self.catalog, &typed) {
             Some(told) => {
                 address::amend(&view.address(&typed.with_notes_of(&told.link)));
                 told
             }
-            None => opened.clone().with_card_of(&resolved),
+            None => opened.clone().with_settings_card(&resolved),
         };
-        let was = view.was.as_ref().filter(|_| is_loaded(LATER));
+        let was = view.earlier_settings.as_ref().filter(|_| is_loaded(LATER));
         let session = was.and_then(|was| session.with_earlier_settings(was)).unwrap_or(session);
         session.with_notices_about(&resolved)
     }
 
     /// Shows the route of a new address.
     pub(super) fn arrive(&mut self, route: Route) {
-        let is_other_owner = tab().is_changing();
-        if tab().is_gone() {
+        let is_other_owner = tab().is_owner_changing();
+        if tab().is_work_removed() {
             forget_work();
         } else if is_other_owner {
             self.memory.borrow_mut().save();
         }
-        tab().arrive();
+        tab().show_current_entry();
         if IS_FORGOTTEN.take() || is_other_owner {
             *self.memory.borrow_mut() = Memory::load();
         }
@@ -233,20 +237,20 @@ impl App {
             return;
         };
         self.linked = self.linked.next(view.tab.as_deref());
-        let mut next = self.as_linked(opened, Link::parse(&text), &view).paced();
+        let mut next = self.as_linked(opened, Link::parse(&text), &view).with_pacing();
         next = speed::applied_to(crate::example::with_way_back(next, before.as_deref()));
         // A found run rests at its failure.
         let has_clock = next.live.is_some() && !next.embedded() && !next.is_at_finding();
-        let is_moment = origin == Origin::Outside && next.link.at.is_some();
+        let is_moment = origin == Origin::Outside && next.link.cursor_event.is_some();
         self.play.is_waiting = has_clock && (is_moment || origin == Origin::LeftPaused);
         // In a presentation, the session decides how far the clock runs.
         if has_clock && !next.is_presented() {
             let plays = next.playing || origin == Origin::LeftPlaying || !reduced_motion();
-            next.playing = plays && !self.play.is_waiting && !next.is_full();
+            next.playing = plays && !self.play.is_waiting && !next.has_reached_limit();
         }
         let (next, memory) = (Rc::new(next), &mut *self.memory.borrow_mut());
-        memory.undo.visit(before.as_deref(), &next, mode);
-        memory.credit.follow(before.as_deref(), &next, None);
+        memory.undo.record_visit(before.as_deref(), &next, mode);
+        memory.credit.record_run_change(before.as_deref(), &next, None);
         memory.is_unsaved |= !next.embedded();
         self.play.authors = memory.credit.authors(&next);
         address::open(&next, memory.undo.mode());

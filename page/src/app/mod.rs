@@ -204,7 +204,8 @@ impl Component for App {
             }
             // The key keeps what the components remember from passing to another owner.
             Route::Lesson(session) => html! {
-                <ContextProvider<AppContext> key={tab().suffix()} context={ctx.props().clone()}>
+                <ContextProvider<AppContext> key={tab().storage_key_suffix()}
+                    context={ctx.props().clone()}>
                 <ContextProvider<History> context={self.history()}>
                 <ContextProvider<PlayContext> context={self.play}>
                 <ContextProvider<LinkedPlace> context={self.linked.clone()}>

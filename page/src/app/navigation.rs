@@ -44,7 +44,7 @@ pub fn when_ready(on_ready: fn(Catalog)) {
     let link = Session::full_link(&catalog, code::completed(link));
     if let Some(lesson) = catalog.get(&link.pattern) {
         return derive(lesson.derive(&link), move |trace| {
-            catalog.keep(&link, trace);
+            catalog.cache_trace(&link, trace);
             if hash() == address { on_ready(catalog) } else { when_ready(on_ready) }
         });
     }
@@ -79,7 +79,7 @@ impl App {
             Route::Lesson(session)
                 if session.link.pattern == link.pattern
                     && are_loaded(&chunks::of_session(&self.catalog, &link))
-                    && !tab().is_changing() =>
+                    && !tab().is_owner_changing() =>
             {
                 let open = Action::Open(Box::new(Session::full_link(
                     &self.catalog,
@@ -128,7 +128,7 @@ impl App {
         if self.loading.take_if(|loading| loading.link == link).is_none() {
             return false;
         }
-        self.catalog.keep(&link, trace);
+        self.catalog.cache_trace(&link, trace);
         self.arrive(Route::open(&self.catalog, link));
         true
     }

@@ -28,13 +28,13 @@ pub fn Found(panel: &Panel) -> Html {
         let lesson = catalog().get(&session.link.pattern)?;
         let story = session.live.and(session.found_time()).and_then(|time| {
             let at = Some(time.max(Time(1)).exact().to_string());
-            story_link(lesson, &Link { at, ..session.link.clone() })
+            story_link(lesson, &Link { cursor_event: at, ..session.link.clone() })
         });
-        Some((session.found_run(lesson)?, session.remedy(lesson), story))
+        Some((session.found_run(lesson)?, session.fix_by_resetting(lesson), story))
     });
     use_start(panel, experiment);
     let is_story = session.tells_finding();
-    let is_due = !is_story || session.has_told_run() && !session.is_settling();
+    let is_due = !is_story || session.is_at_story_end() && !session.is_part_still_moving();
     use_effect_with(is_due && is_story, |_| scroll_into_view(".column > .found", (0.0, 0.0)));
     let Some((run, remedy, story)) = (*content).as_ref().filter(|_| is_due) else {
         return html! {};
@@ -60,7 +60,7 @@ pub fn Found(panel: &Panel) -> Html {
                 }
                 if session.can_branch() {
                     <a class="button small" data-test="found-play"
-                        href={href(&session.live_until(session.cursor))}>{ "Free play" }</a>
+                        href={href(&session.live_link_until(session.cursor))}>{ "Free play" }</a>
                 }
             </p>
         </section>
@@ -73,7 +73,7 @@ fn missing_rule(session: &Session) -> Html {
     let broken = session.found_verdict().map(|verdict| verdict.name);
     let lines = rules_off(session);
     let protecting = lines.iter().filter(|line| line.rule.map(|rule| rule.breaks) == broken);
-    let rule = protecting.chain(&lines).find_map(|line| story?.rule_off(line.id));
+    let rule = protecting.chain(&lines).find_map(|line| story?.rule_off_text(line.id));
     html! {
         if let Some(rule) = rule.filter(|_| session.found_time().is_some()) {
             <p data-test="found-rule">
@@ -88,7 +88,7 @@ fn missing_rule(session: &Session) -> Html {
 fn use_start(panel: &Panel, experiment: Rc<Link>) {
     let (Panel { session, send }, drawer) = (panel.clone(), use_drawer());
     use_effect_with(experiment, move |_| {
-        let is_unmoved = session.link.at.is_none() && !session.is_running();
+        let is_unmoved = session.link.cursor_event.is_none() && !session.can_pause();
         let starts = session.tells_finding() && is_unmoved;
         // The search may have started in the drawer.
         let change = if starts { Change::Close } else { Change::MoveOn };
@@ -96,7 +96,7 @@ fn use_start(panel: &Panel, experiment: Rc<Link>) {
             drawer.dispatch(change);
         }
         if let Some(last) = session.stops().last().filter(|_| starts) {
-            send.emit(if reduced_motion() { Action::Go(last.at) } else { Action::TogglePlay });
+            send.emit(if reduced_motion() { Action::Go(last.event) } else { Action::TogglePlay });
         }
     });
 }

@@ -61,7 +61,7 @@ pub fn warning(session: &Session) -> Option<Warning> {
     let chapter = session.chapter().map(|(_, chapter)| chapter.link(&session.link.pattern));
     // A chapter explains its own settings, and the What if card explains a fault.
     let has_only_faults = session.has_what_if()
-        && session.own_settings().is_empty()
+        && session.learner_settings().is_empty()
         && chapter.as_ref().is_some_and(|it| it.param("off") == session.link.param("off"));
     let is_explained = chapter.is_some() && (!session.is_changed() || has_only_faults) && !is_own;
     if session.exercise.is_some() || session.embedded() || is_explained {
@@ -75,7 +75,7 @@ pub fn warning(session: &Session) -> Option<Warning> {
         return (!is_harmless).then_some(Warning::LacksPromise);
     }
     let counts = is_own || session.experiment().is_none() || session.link.param("off").is_some();
-    let opening = |run: &LiveRun| opening_link(&session.link.pattern, run.setup.query);
+    let opening = |run: &LiveRun| opening_link(&session.link.pattern, run.setup.opening_query);
     let prepared = chapter.or_else(|| session.trace.live().map(opening));
     let is_readers = |line: &Line| {
         let name = off_setting(session, line).unwrap_or("off");

@@ -3,13 +3,16 @@
 
 use super::search::Props;
 use crate::browser::href;
-use fault_search::{FAULTS_TRIED, FEWER_RUNS, Finding, KnownRun, NOT_COUNTED, RUNS, Searched};
+use fault_search::{
+    DEFAULT_RUNS, FAULTS_TRIED_TEXT, FEWER_RUNS_TEXT, Finding, KnownRun, NOT_COUNTED_TEXT,
+    SearchProgress,
+};
 use patternscope::patterns::catalog;
 use yew::prelude::*;
 
 const FAILS: &str = "the guarantee is broken";
 
-pub(super) fn result(props: &Props, searched: &Searched) -> Html {
+pub(super) fn result(props: &Props, searched: &SearchProgress) -> Html {
     let outcome = match &searched.found {
         Some(finding) => found(props, finding),
         None if searched.runs == 0 && !searched.is_over => html! {
@@ -23,7 +26,7 @@ pub(super) fn result(props: &Props, searched: &Searched) -> Html {
 /// Offers a prepared run that shows what the search has missed.
 fn known(props: &Props, run: &KnownRun) -> Html {
     let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
-    let broken = statements.and_then(|it| it.happened(&run.guarantee));
+    let broken = statements.and_then(|it| it.happened_text(&run.guarantee));
     let settings = if run.link.params == props.link.params { "" } else { " with other settings" };
     let text = format!("In a prepared run{settings}, {}. ", broken.unwrap_or(FAILS));
     html! {
@@ -34,7 +37,8 @@ fn known(props: &Props, run: &KnownRun) -> Html {
 
 fn found(props: &Props, finding: &Finding) -> Html {
     let statements = catalog().get(&props.link.pattern).map(|lesson| lesson.statements());
-    let broken = statements.and_then(|it| it.happened(&finding.guarantee)).unwrap_or(&finding.why);
+    let broken =
+        statements.and_then(|it| it.happened_text(&finding.guarantee)).unwrap_or(&finding.why);
     if props.shown.same_run_in_any_order(&finding.link) {
         return html! { <p data-test="found-shown">{ format!("In this run, {broken}.") }</p> };
     }
@@ -45,7 +49,7 @@ fn found(props: &Props, finding: &Finding) -> Html {
 }
 
 /// Says that no run failed, with the faults and the guarantees that were and were not tested.
-fn none_found(props: &Props, searched: &Searched) -> Html {
+fn none_found(props: &Props, searched: &SearchProgress) -> Html {
     let Some(lesson) = catalog().get(&props.link.pattern) else { return html! {} };
     let all = lesson.guarantees(&lesson.params().resolve(&props.link.params).0);
     let mut checked = Vec::from_iter(&all);
@@ -87,10 +91,11 @@ fn none_found(props: &Props, searched: &Searched) -> Html {
             }
             <details>
                 <summary>{ "This is a test, not a proof. " }<u>{ "What was tried?" }</u></summary>
-                if searched.is_over && searched.runs < RUNS {
-                    <p>{ FEWER_RUNS }</p>
+                if searched.is_over && searched.runs < DEFAULT_RUNS {
+                    <p>{ FEWER_RUNS_TEXT }</p>
                 }
-                <p>{ format!("The runs had random requests, and {FAULTS_TRIED}. {NOT_COUNTED}") }
+                <p>{ format!("The runs had random requests, and {FAULTS_TRIED_TEXT}. \
+                              {NOT_COUNTED_TEXT}") }
                     { " Tested:" }</p>
                 <ul>{ for checked.iter().map(|verdict| html! { <li>{ verdict.title }</li> }) }</ul>
                 if !untested.is_empty() {

@@ -2,7 +2,7 @@
 //! or tune how often one fails. The card offers **Break it** for them.
 
 use crate::algorithm::optional_rules::{is_explicitly_off, off_setting, rules_off};
-use fault_search::given_up;
+use fault_search::guarantees_given_up;
 use lesson::Group;
 use lesson::algorithm::Line;
 use lesson::link::Link;
@@ -23,7 +23,8 @@ impl Risk {
     /// that the link names comes first, unless that change has given up a guarantee.
     pub fn of(session: &Session, before: Option<&Link>) -> Option<Risk> {
         let lesson = catalog().get(&session.link.pattern)?;
-        let is_new = before.is_some_and(|link| !given_up(lesson, link, &session.link).is_empty());
+        let is_new =
+            before.is_some_and(|link| !guarantees_given_up(lesson, link, &session.link).is_empty());
         let names_rule = rules_off(session).iter().any(|line| is_explicitly_off(session, line));
         lost_guarantees(session, before)
             .filter(|_| is_new || !names_rule)
@@ -36,14 +37,15 @@ fn lost_guarantees(session: &Session, before: Option<&Link>) -> Option<Risk> {
     let lesson = catalog().get(&session.link.pattern)?;
     let default = Link::of(&session.link.pattern);
     let earlier = [&default].into_iter().chain(before);
-    let lost: Vec<_> = earlier.flat_map(|link| given_up(lesson, link, &session.link)).collect();
+    let lost: Vec<_> =
+        earlier.flat_map(|link| guarantees_given_up(lesson, link, &session.link)).collect();
     let text = not_guaranteed(lesson.statements().most_important(lost.iter())?);
     let guarantees = lost.iter().map(|verdict| verdict.name.to_string()).collect();
     Some(Risk { guarantees, text })
 }
 
 fn tuned(session: &Session) -> Option<Risk> {
-    let change = session.change().filter(|_| session.exercise.is_none())?;
+    let change = session.settings_change().filter(|_| session.exercise.is_none())?;
     let verdict = change.settings.iter().find_map(|it| tuned_guarantee(session, it.name))?;
     Some(Risk { guarantees: vec![verdict.name.to_string()], text: not_guaranteed(verdict) })
 }

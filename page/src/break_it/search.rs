@@ -8,7 +8,7 @@ use super::result::result;
 use crate::app::navigate;
 use crate::widgets::icon::icon;
 use crate::workers::{self, Job};
-use fault_search::{RUNS, Searched, link_to_search};
+use fault_search::{DEFAULT_RUNS, SearchProgress, link_to_search};
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
@@ -48,9 +48,9 @@ pub struct BreakIt {
     /// Empty unless the search is running.
     jobs: Vec<Job>,
     timers: Vec<Timeout>,
-    searched: Option<Searched>,
+    searched: Option<SearchProgress>,
     /// The result of trying only the prepared runs, for a search whose time is up.
-    fallback: Option<Searched>,
+    fallback: Option<SearchProgress>,
     is_time_up: bool,
 }
 
@@ -111,7 +111,11 @@ impl BreakIt {
         } else {
             vec![after(STORY_AFTER_MS, Msg::TryStory), after(LIMIT_MS, Msg::TimeUp)]
         };
-        *self = BreakIt { jobs: vec![job(ctx, RUNS, Msg::Progress)], timers, ..BreakIt::default() };
+        *self = BreakIt {
+            jobs: vec![job(ctx, DEFAULT_RUNS, Msg::Progress)],
+            timers,
+            ..BreakIt::default()
+        };
     }
 
     fn should_end(&self) -> bool {
@@ -144,7 +148,7 @@ impl BreakIt {
         let onclick = ctx.link().callback(move |_| if is_running { Msg::Stop } else { Msg::Start });
         let label = if self.was_stopped() { "Search longer" } else { "Break it" };
         let progress = match &self.searched {
-            Some(Searched { has_failed: true, .. }) => {
+            Some(SearchProgress { has_failed: true, .. }) => {
                 "A run failed. Looking for a simpler one…".to_string()
             }
             Some(searched) => format!("{TESTING}: {}", searched.runs_text()),
@@ -175,5 +179,5 @@ pub fn button(session: &Session, guarantees: Vec<String>) -> Html {
     let link = link_to_search(lesson, &session.link);
     let settings = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
     let key = format!("{settings} {}", link.interventions.is_empty());
-    html! { <><BreakIt {key} {link} {guarantees} shown={session.link.experiment()} /></> }
+    html! { <><BreakIt {key} {link} {guarantees} shown={session.link.run_inputs()} /></> }
 }

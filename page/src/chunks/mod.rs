@@ -16,7 +16,7 @@ use crate::{code, free_play};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::live::is_live;
-use lesson::split::set_probe;
+use lesson::split::set_is_loaded_hook;
 use session::{Action, Session, SharedView};
 use wasm_bindgen::prelude::*;
 
@@ -38,7 +38,7 @@ extern "C" {
 
 /// Connects the split points of this thread to its loader.
 pub fn connect() {
-    set_probe(has);
+    set_is_loaded_hook(has);
     if !cfg!(feature = "chunks") && web_sys::window().is_some() {
         let catalog = patternscope::patterns::catalog();
         let names: Vec<&str> = catalog.listed().iter().map(|it| it.about.name).collect();
@@ -50,10 +50,10 @@ pub fn connect() {
 /// In a split build, `make` still has only the loaded chunks.
 pub fn with_all_code<T>(make: impl FnOnce() -> T) -> T {
     if !cfg!(feature = "chunks") {
-        set_probe(|_| true);
+        set_is_loaded_hook(|_| true);
     }
     let made = make();
-    set_probe(has);
+    set_is_loaded_hook(has);
     made
 }
 
@@ -78,7 +78,7 @@ pub fn of_run(link: &Link) -> Vec<String> {
     if is_challenge {
         chunks.extend([code::CHUNK.name(), code::ENGINE.to_string()]);
     }
-    if SharedView::split(&hash()).1.was.is_some() {
+    if SharedView::split(&hash()).1.earlier_settings.is_some() {
         chunks.push(LATER.to_string());
     }
     chunks

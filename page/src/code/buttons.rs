@@ -11,7 +11,7 @@ use super::{address_of, number_of};
 use crate::widgets::icon::icon;
 use crate::widgets::undo::History;
 use challenges::Challenge;
-use challenges::check::RUNS;
+use challenges::check::RUNS_WITH_FAULTS;
 use yew::prelude::*;
 
 /// The buttons under the editor. The last one starts and cancels a test, so it keeps the focus.
@@ -35,7 +35,7 @@ pub fn code_buttons(view: &View) -> Html {
             <p class="write-passed">{ icon("check") }{ "Passed with this code" }</p>
         },
         None if has_case => html! { <p>{ "Edit the code to run this case again." }</p> },
-        None => html! { <p>{ format!("{} runs with faults", count(RUNS)) }</p> },
+        None => html! { <p>{ format!("{} runs with faults", count(RUNS_WITH_FAULTS)) }</p> },
     };
     let (command, class) = match view.progress {
         Some(_) => (Command::Cancel, None),

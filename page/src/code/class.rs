@@ -3,7 +3,7 @@
 use crate::workers::{self, Job, Screen, max_workers};
 use challenges::check::Test;
 use lesson::link::Link;
-use session::code_grading::{Tested, test_of, tested};
+use session::code_grading::{Tested, graded_result, test_for_link};
 use session::jobs::{Report, Request};
 use std::any::Any;
 use std::cell::RefCell;
@@ -40,14 +40,14 @@ fn advance(shared: &Rc<RefCell<Class>>) {
     loop {
         let Some((link, test)) = &mut class.current else {
             let Some(link) = class.waiting.pop() else { break };
-            match test_of(&link) {
+            match test_for_link(&link) {
                 Ok(test) => class.current = Some((link, test)),
                 Err(unreadable) => results.push((link, *unreadable)),
             }
             continue;
         };
         if let Some(verdict) = test.verdict() {
-            results.push((link.clone(), tested(link, &verdict)));
+            results.push((link.clone(), graded_result(link, &verdict)));
             (class.current, class.jobs) = (None, Vec::new());
         } else if class.jobs.len() <= max_workers(Screen::Waiting)
             && let Some(task) = test.next_task()

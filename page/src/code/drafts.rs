@@ -45,7 +45,7 @@ pub fn use_draft(challenge: Challenge, running: &Rc<str>) -> Draft {
         refresh.emit(());
         ON_EDIT.with_borrow(Callback::clone).emit(());
     });
-    let (text, is_foreign) = (draft.text(running).into(), draft.is_foreign(running));
+    let (text, is_foreign) = (draft.text(running).into(), draft.is_others_code(running));
     Draft { text, is_foreign, is_at_risk: draft.is_at_risk, attempt: draft.attempt, change }
 }
 

@@ -3,7 +3,7 @@
 use super::{task_of, with_code_spans};
 use crate::widgets::icon::icon;
 use challenges::Challenge;
-use challenges::texts::{API, API_BASICS, ApiEntry};
+use challenges::texts::{API, ApiEntry, BASIC_API_COUNT};
 use yew::prelude::*;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub enum Drawer {
 fn basics(starter: &'static str) -> impl Iterator<Item = &'static ApiEntry> {
     let code = starter.lines().flat_map(|line| line.split("//").next());
     let words = code.flat_map(|line| line.split(|it: char| !it.is_alphanumeric()));
-    let (always, others) = API.split_at(API_BASICS);
+    let (always, others) = API.split_at(BASIC_API_COUNT);
     let is_used = move |entry: &&ApiEntry| words.clone().any(|word| word == entry.name);
     always.iter().chain(others.iter().filter(is_used))
 }
@@ -31,7 +31,7 @@ pub fn drawer(challenge: Challenge, state: &UseStateHandle<Drawer>) -> Html {
         Drawer::ApiBasics => (
             "API".to_string(),
             ("Show all", Drawer::WholeApi),
-            html! { <dl>{ for basics(task_of(challenge).starter).map(brief) }</dl> },
+            html! { <dl>{ for basics(task_of(challenge).starter_code).map(brief) }</dl> },
         ),
         Drawer::WholeApi => (
             "API".to_string(),

@@ -2,7 +2,7 @@
 //! worker. `cargo xtask engine` builds the file.
 
 use js_sys::{Function, Object, Promise, Reflect, Uint8Array, WebAssembly};
-use script::{Engine, Exit, Operation};
+use script::{Engine, Operation, OperationResult};
 use std::string::FromUtf8Error;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -112,14 +112,16 @@ impl Engine for Host {
         self.instance = Instance::new(&self.module);
     }
 
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit {
-        let Some(instance) = &self.instance else { return Exit { output: None, fuel: 0 } };
+    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
+        let Some(instance) = &self.instance else {
+            return OperationResult { output: None, fuel: 0 };
+        };
         let length = input.len() as u32;
         instance.text(length).copy_from(input.as_bytes());
         let length = instance.exports.run(operation as u32, node, length, fuel).ok();
         let lossy = |error: FromUtf8Error| String::from_utf8_lossy(error.as_bytes()).into_owned();
         let read = |length| String::from_utf8(instance.text(length).to_vec()).unwrap_or_else(lossy);
         let fuel = instance.fuel.value().as_f64().unwrap_or_default() as i32;
-        Exit { output: length.map(read), fuel }
+        OperationResult { output: length.map(read), fuel }
     }
 }

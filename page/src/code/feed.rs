@@ -50,7 +50,7 @@ pub fn Feed(Props { view }: &Props) -> Html {
     let opened = use_state(Vec::<usize>::new);
     // The entry to which the learner has browsed, with the cursor at that time.
     let browsed = use_state(|| None::<(u32, usize)>);
-    let current = list.step_at(session.cursor.min(view.end));
+    let current = list.latest_entries_at(session.cursor.min(view.end));
     let own = browsed.filter(|(cursor, _)| *cursor == session.cursor).map(|(_, index)| index);
     let mut items = Vec::new();
     for group in list.groups(list.count_until(view.end)) {

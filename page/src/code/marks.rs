@@ -1,7 +1,7 @@
 //! Chooses the lines that the editor marks: those of the handler on the stage, or after an edit
 //! those that differ from the code of the run or have an error. `page/editor/marks.js` draws them.
 
-use challenges::{Effect, HandlerStep};
+use challenges::{Effect, HandlerReport};
 use script::{Error, Warning};
 use serde_json::{Value, json};
 
@@ -23,7 +23,7 @@ pub struct Marks {
 impl Marks {
     /// Marks the handler of `step`, its effects, its warnings and its error. `warnings` are those
     /// of the verdict.
-    pub fn of_step(step: Option<&HandlerStep>, warnings: &[(u32, Warning)]) -> Marks {
+    pub fn of_step(step: Option<&HandlerReport>, warnings: &[(u32, Warning)]) -> Marks {
         let own = step.iter().flat_map(|step| &step.warnings).filter(|it| !it.is_routine);
         let is_new = |it: &&Warning| own.clone().all(|other| other.line != it.line);
         let all = warnings.iter().map(|(_, it)| it).filter(is_new).chain(own.clone());
@@ -38,14 +38,14 @@ impl Marks {
                 None => noted.push((*line, "effect", vec![effect_note(effect)])),
             }
         }
-        let first_line = step.lines.map(|(first, _)| first);
+        let first_line = step.line_range.map(|(first, _)| first);
         if let Some(error) = &step.error {
             let line = error.line.or(first_line).unwrap_or(1);
             noted.push((line, "error", error_notes(error)));
         }
         let focus = noted.last().map(|(line, ..)| *line).or(first_line);
         let focus = own.clone().next().filter(|_| step.error.is_none()).map(|it| it.line).or(focus);
-        let lines = step.lines.into_iter().flat_map(|(first, last)| first..=last);
+        let lines = step.line_range.into_iter().flat_map(|(first, last)| first..=last);
         let plain = lines.filter(|line| noted.iter().all(|(other, ..)| other != line));
         marks.extend(plain.map(|line| mark(line, "handler", Vec::new())));
         marks.extend(noted.into_iter().map(|(line, kind, notes)| mark(line, kind, notes)));

@@ -46,7 +46,7 @@ use challenges::{Challenge, challenge_of, source_of, texts};
 use course::worksheet::Answer;
 use lesson::chunk;
 use lesson::link::Link;
-use lesson::live::MODE;
+use lesson::live::LIVE_MODE_PARAM;
 use lesson::split::Chunk;
 use saved_work::ownership::is_too_long;
 use session::code_grading::{self, without_test};
@@ -77,7 +77,7 @@ pub const CHUNK: Chunk<Code> = chunk!(
         complete,
         render,
         attempt: |link| tab().drafted_answer(link),
-        pack: code_grading::packed,
+        pack: code_grading::pack_for_link,
         source: |link| source_of(link)?.ok(),
         test_class: class::start,
     }
@@ -184,7 +184,7 @@ fn render(run: &Run) -> Html {
 }
 
 fn complete(link: Link) -> Link {
-    let link = without_test(link).with_param(MODE.0, Some(MODE.1));
+    let link = without_test(link).with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1));
     tab().with_draft(playback::with_aftermath(link))
 }
 
@@ -193,7 +193,7 @@ fn engine_error() -> Option<String> {
     LOADED.with_borrow(|loaded| loaded.clone()?.err())
 }
 
-fn task_of(challenge: Challenge) -> &'static texts::Task {
+fn task_of(challenge: Challenge) -> &'static texts::TaskTexts {
     texts::task(challenge.name()).expect("every challenge has a task")
 }
 

@@ -71,19 +71,21 @@ impl Outcome {
         match (current, finding) {
             (Some(it), _) if it.is_lost => Outcome::Lost,
             (Some(it), _) if it.is_running() && it.test.failure().is_none() => {
-                Outcome::Testing(it.test.tried())
+                Outcome::Testing(it.test.counts_by_kind())
             }
             (_, Some(finding)) => Outcome::Failed(finding),
-            (Some(it), None) if it.is_running() => Outcome::Testing(it.test.tried()),
-            _ => match current.and_then(|it| Some((it.test.verdict()?, it.test.tried()))) {
-                Some((Verdict::Passed { runs, costs }, tried)) => {
-                    Outcome::Passed { runs, tried, costs }
+            (Some(it), None) if it.is_running() => Outcome::Testing(it.test.counts_by_kind()),
+            _ => {
+                match current.and_then(|it| Some((it.test.verdict()?, it.test.counts_by_kind()))) {
+                    Some((Verdict::Passed { runs, costs }, tried)) => {
+                        Outcome::Passed { runs, tried, costs }
+                    }
+                    _ if is_case(&session.link) && !session.link.interventions.is_empty() => {
+                        Outcome::CasePasses
+                    }
+                    _ => Outcome::None,
                 }
-                _ if is_case(&session.link) && !session.link.interventions.is_empty() => {
-                    Outcome::CasePasses
-                }
-                _ => Outcome::None,
-            },
+            }
         }
     }
 }

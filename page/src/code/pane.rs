@@ -35,7 +35,7 @@ pub fn Pane(Props { view, target }: &Props) -> Html {
         let sizes = [window().inner_width(), window().inner_height()];
         let [width, height] = sizes.map(|it| it.ok().and_then(|it| it.as_f64()));
         let is_roomy = width >= Some(ROOMY_PX[0]) && height >= Some(ROOMY_PX[1]);
-        let is_new = draft.attempt.is_none() && *draft.text == *task_of(challenge).starter;
+        let is_new = draft.attempt.is_none() && *draft.text == *task_of(challenge).starter_code;
         if is_roomy && is_new { Drawer::ApiBasics } else { Drawer::Closed }
     });
     // A failure marks lines that the API could cover.
@@ -136,7 +136,7 @@ fn more(view: &View) -> Html {
             }
             if !view.draft.is_foreign {
                 <button data-test="reset"
-                    onclick={replace_with(view, task_of(view.challenge).starter)}>
+                    onclick={replace_with(view, task_of(view.challenge).starter_code)}>
                     { "Reset to the starter code" }</button>
             }
             { for attempt.iter().flat_map(|it| &it.earlier).enumerate().map(restore) }

@@ -9,8 +9,8 @@ use crate::free_play::Clock;
 use crate::stage::Props as Run;
 use crate::widgets::experiment::use_experiment;
 use crate::widgets::player::reduced_motion;
-use challenges::{Failure, Repeat, challenge_of, notable_events, with_code};
-use fault_search::FOUND;
+use challenges::{Failure, RepeatedHandling, challenge_of, notable_events, with_code};
+use fault_search::FINDING_NOTE_PREFIX;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 use lesson::live::shown_time;
@@ -35,7 +35,7 @@ const SHOWN_AFTERMATH: Span = Span(100_000);
 
 /// Whether `link` is a case.
 pub fn is_case(link: &Link) -> bool {
-    link.notes.iter().any(|note| note.starts_with(FOUND))
+    link.notes.iter().any(|note| note.starts_with(FINDING_NOTE_PREFIX))
 }
 
 /// Returns the failure of `trace`. If the wrong answer was delayed, playback stops at its arrival,
@@ -61,9 +61,9 @@ pub fn end_of(session: &Session, failure: Option<&Failure>) -> u32 {
 
 /// Returns the case that repeats the failing run of `session` with `source`.
 pub fn case_with(session: &Session, failure: &Failure, source: &str) -> Link {
-    let notes = vec![format!("{FOUND}{}", failure.violation.guarantee)];
-    let at = Some(time_text(failure.violation.time));
-    with_code(Link { notes, at, ..session.link.experiment() }, source)
+    let notes = vec![format!("{FINDING_NOTE_PREFIX}{}", failure.violation.guarantee)];
+    let cursor_event = Some(time_text(failure.violation.time));
+    with_code(Link { notes, cursor_event, ..session.link.run_inputs() }, source)
 }
 
 /// Returns `link` with a time that lies after any failure, if it is a case. A case may have been
@@ -74,7 +74,7 @@ pub fn with_aftermath(link: Link) -> Link {
     }
     let times = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0));
     let end = times.max().unwrap_or_default().after(AFTERMATH);
-    Link { at: Some(time_text(end.max(shown_time(&link).unwrap_or_default()))), ..link }
+    Link { cursor_event: Some(time_text(end.max(shown_time(&link).unwrap_or_default()))), ..link }
 }
 
 /// Formats a time for `at`, which needs a unit and so cannot be zero.
@@ -141,7 +141,7 @@ impl Latest {
         shown.push(stop);
         let gap = |pair: &[u32]| trace.record(pair[1]).time.since(trace.record(pair[0]).time).0;
         let shown_us: u64 = shown.windows(2).map(|pair| gap(pair).min(2 * LEAD_US)).sum();
-        let percent = (shown_us * 100 / run.setup.screen_ms(REPLAY_MS).0).max(100);
+        let percent = (shown_us * 100 / run.setup.span_of_screen_ms(REPLAY_MS).0).max(100);
         let speed = SPEEDS.into_iter().find(|speed| u64::from(*speed) >= percent);
         let speed = speed.unwrap_or(SPEEDS[SPEEDS.len() - 1]);
         vec![Action::Go(0), Action::Speed(speed), Action::TogglePlay]
@@ -154,8 +154,8 @@ impl Latest {
         if let Some(stop) = self.stop().filter(|_| is_replay) {
             // The timeline ends with the failure, and not with the aftermath.
             let found = (*self.failure).as_ref().map(|failure| failure.violation.time);
-            let at = Some(time_text(found.unwrap_or(session.trace.record(stop).time)));
-            let trim = Action::Open(Box::new(Link { at, ..session.link.clone() }));
+            let cursor_event = Some(time_text(found.unwrap_or(session.trace.record(stop).time)));
+            let trim = Action::Open(Box::new(Link { cursor_event, ..session.link.clone() }));
             let rest = if reduced_motion() { vec![Action::Go(stop)] } else { self.replay() };
             return [trim].into_iter().chain(rest).collect();
         }
@@ -163,7 +163,7 @@ impl Latest {
             return vec![Action::Go(0)];
         }
         // Servers without clients act only every few hundred ms.
-        let speed = if challenge_of(&session.link).is_watched() { 400 } else { 100 };
+        let speed = if challenge_of(&session.link).is_judged_by_state() { 400 } else { 100 };
         let speed = session.link.interventions.is_empty().then_some(Action::Speed(speed));
         let stays = session.playing || context.is_waiting || reduced_motion();
         let play = (!stays).then_some(Action::TogglePlay);
@@ -184,7 +184,11 @@ async fn resume_after_rest(latest: Weak<RefCell<Latest>>, send: Callback<Action>
 }
 
 #[hook]
-pub fn use_playback(run: &Run, failure: &Rc<Option<Failure>>, repeat: &Option<Repeat>) -> Playback {
+pub fn use_playback(
+    run: &Run,
+    failure: &Rc<Option<Failure>>,
+    repeat: &Option<RepeatedHandling>,
+) -> Playback {
     let (session, failure) = (run.session.clone(), failure.clone());
     let case = is_case(&session.link).then(|| ByAddress(session.trace.clone()));
     let notable =

@@ -10,7 +10,7 @@ use crate::browser::window;
 use crate::owner::tab;
 use crate::story::notices::notices;
 use crate::widgets::icon::icon;
-use challenges::check::{Cost, RUNS};
+use challenges::check::{Cost, RUNS_WITH_FAULTS};
 use challenges::run_list::Row;
 use challenges::texts::card;
 use lesson::live::duration;
@@ -71,7 +71,9 @@ pub fn result(view: &View) -> Html {
             { match &view.outcome {
                 Outcome::Testing(tried) => tally("Tried so far", tried),
                 Outcome::Passed { tried, costs, .. } => html! { <>
-                    if !tab().is_assessed() { { explanation(task_of(view.challenge).explanation) } }
+                    if !tab().is_assessed() {
+                        { explanation(task_of(view.challenge).passed_explanation) }
+                    }
                     { cost_table(costs) }
                     { tally("What was tried", tried) }
                     { lesson_link(view) }
@@ -147,7 +149,7 @@ fn verdict(view: &View, fold: Option<Html>) -> Html {
                 format!("Challenge {} is done", number_of(view.challenge))
             },
             format!("Passed {} runs with faults", count(*runs)),
-            text(&format!("{} This is a test, not a proof.", task_of(view.challenge).passed)),
+            text(&format!("{} This is a test, not a proof.", task_of(view.challenge).passed_text)),
         ),
         Outcome::Failed(it) => {
             ("failed", icon("cross"), it.heading.clone(), it.title.clone(), evidence(view, it))
@@ -157,7 +159,7 @@ fn verdict(view: &View, fold: Option<Html>) -> Html {
             icon("check"),
             "The same requests and faults".to_string(),
             "No guarantee broke in this case".to_string(),
-            text(&format!("That is one run. Test it to try {}.", count(RUNS))),
+            text(&format!("That is one run. Test it to try {}.", count(RUNS_WITH_FAULTS))),
         ),
     };
     html! {
@@ -233,7 +235,7 @@ fn evidence(view: &View, finding: &Finding) -> Html {
 /// Names the latest faults before the failure.
 fn faults(view: &View) -> Html {
     let (Some(failure), list) = (&view.failure, &view.list.0) else { return html! {} };
-    let all = list.faults(list.count_until(failure.event));
+    let all = list.fault_indexes(list.count_until(failure.event));
     let (earlier, named) = all.split_at(all.len().saturating_sub(FAULTS_MAX));
     let sentence = |index: &usize| {
         let Row { title: [before, code, after], event, time, .. } = list.row(*index);

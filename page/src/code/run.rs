@@ -16,10 +16,12 @@ use crate::stage::scene::Fitted;
 use crate::widgets::icon::icon;
 use challenges::guarantees::NO_ERROR;
 use challenges::scene::{frame, node_labels, show_server};
-use challenges::{Failure, HandlerStep, Repeat, blamed_step, challenge_of, handled};
+use challenges::{
+    Failure, HandlerReport, RepeatedHandling, blamed_handler, challenge_of, handler_report_at,
+};
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{Rect, Room, Scene};
-use lesson::live::{Style, duration};
+use lesson::live::{ActionStyle, duration};
 use session::{Action, Session};
 use sim::Span;
 use std::rc::Rc;
@@ -39,7 +41,7 @@ const SPARE: f64 = 4.0;
 #[derive(PartialEq)]
 pub struct Step {
     pub event: u32,
-    pub call: HandlerStep,
+    pub call: HandlerReport,
 }
 
 /// Returns the latest call at or before the cursor. At a failure, returns the call that its verdict
@@ -50,9 +52,9 @@ pub fn use_step(session: &Session, failure: &Rc<Option<Failure>>) -> Rc<Option<S
     use_memo(moment, |(trace, cursor, is_playing)| {
         let shown =
             (**failure).as_ref().filter(|it| [it.decisive_event, it.event].contains(cursor));
-        let blamed = shown.and_then(|failure| blamed_step(&trace.0, failure));
+        let blamed = shown.and_then(|failure| blamed_handler(&trace.0, failure));
         let blamed = blamed.map(|(event, call)| Step { event, call });
-        let own = || Some(Step { event: *cursor, call: handled(&trace.0, *cursor)? });
+        let own = || Some(Step { event: *cursor, call: handler_report_at(&trace.0, *cursor)? });
         let chosen = blamed.or_else(|| (!is_playing).then(own)?);
         // Without an engine, no handler has run, and the code is not at fault.
         chosen.or_else(|| latest_step(session)).filter(|_| super::engine_error().is_none())
@@ -65,8 +67,8 @@ fn latest_step(session: &Session) -> Option<Step> {
     let at_server =
         |event: &u32| trace.record(*event).node.is_none_or(|it| challenge.is_server(it));
     (0..=session.cursor).rev().filter(at_server).take(SEARCH_MAX).find_map(|event| {
-        let call = handled(trace, event)?;
-        (!call.is_idle || call.from.is_some() || call.error.is_some())
+        let call = handler_report_at(trace, event)?;
+        (!call.is_idle || call.sender_and_fields.is_some() || call.error.is_some())
             .then_some(Step { event, call })
     })
 }
@@ -137,7 +139,7 @@ fn status(view: &View) -> Html {
     let session = &view.panel.session;
     let at_failure = view.failure.as_ref().filter(|it| it.decisive_event == session.cursor);
     let pause = at_failure.map(pause_text).unwrap_or_default();
-    let is_at_rest = |it: &&Repeat| it.event == session.cursor && !session.playing;
+    let is_at_rest = |it: &&RepeatedHandling| it.event == session.cursor && !session.playing;
     let repeat = (*view.repeat).as_ref().filter(is_at_rest).filter(|_| view.failure.is_some());
     let (class, mark, text) = match at_failure.filter(|_| !session.playing) {
         _ if view.is_edited() => {
@@ -152,7 +154,9 @@ fn status(view: &View) -> Html {
             ("tone-good", Some("check"), "No guarantee broke in this run")
         }
         None if is_case(&session.link) => ("soft", None, "This is the run that failed."),
-        None if session.is_full() => ("soft", None, "This run has reached the lab's limit."),
+        None if session.has_reached_limit() => {
+            ("soft", None, "This run has reached the lab's limit.")
+        }
         None if session.playing => ("soft", None, "The code is running. Try the buttons below."),
         None => ("soft", None, "The run is paused."),
     };
@@ -176,8 +180,8 @@ fn pause_text(failure: &Failure) -> String {
 fn strip(view: &View) -> Html {
     let (session, step) = (&view.panel.session, (*view.step).as_ref());
     let (cursor, list) = (session.cursor, &view.list.0);
-    let back = list.handlers().rfind(|event| *event < cursor);
-    let on = list.handlers().find(|event| *event > cursor);
+    let back = list.handler_events().rfind(|event| *event < cursor);
+    let on = list.handler_events().find(|event| *event > cursor);
     let button = |(label, test): (&'static str, &'static str), icon, event: Option<u32>| {
         html! {
             <button class="button square" aria-label={label} data-test={test}
@@ -192,7 +196,7 @@ fn strip(view: &View) -> Html {
     html! {
         <div class={classes!("write-step", if has_error { "is-incident" } else { "is-request" })}
             data-test="step">
-            <i>{ if has_error { glyph(Style::Incident) } else { outline(CODE) } }</i>
+            <i>{ if has_error { glyph(ActionStyle::Incident) } else { outline(CODE) } }</i>
             <div>
                 { step.map_or_else(|| html! { <p class="soft">{ nothing }</p> },
                     |step| describe(view, &step.call)) }
@@ -204,11 +208,13 @@ fn strip(view: &View) -> Html {
     }
 }
 
-fn describe(view: &View, call: &HandlerStep) -> Html {
+fn describe(view: &View, call: &HandlerReport) -> Html {
     let verb = if call.error.is_some() { "could not handle" } else { "handled" };
     let line = match &call.error {
         Some(error) => error.line,
-        None => call.effects.last().map(|(line, _)| *line).or(call.lines.map(|(first, _)| first)),
+        None => {
+            call.effects.last().map(|(line, _)| *line).or(call.line_range.map(|(first, _)| first))
+        }
     };
     let line = line.filter(|_| !view.is_edited()).map(|line| {
         html! {
@@ -218,9 +224,10 @@ fn describe(view: &View, call: &HandlerStep) -> Html {
     });
     html! {
         <>
-            <p><b>{ format!("{} {verb} ", call.name) }<code>{ &call.what }</code>
-                { call.from.as_ref().map(|(sender, _)| format!(" from {sender}")) }{ "." }</b></p>
-            <p>{ for line }{ match (&call.error, &call.from) {
+            <p><b>{ format!("{} {verb} ", call.server_name) }<code>{ &call.handler_name }</code>
+                { call.sender_and_fields.as_ref().map(|(sender, _)| format!(" from {sender}")) }
+                    { "." }</b></p>
+            <p>{ for line }{ match (&call.error, &call.sender_and_fields) {
                 (Some(error), _) => html! { <code>{ &error.message }</code> },
                 (None, Some((_, fields))) if fields != "{}" => html! {
                     <>{ "It got " }<code>{ fields }</code></>

@@ -21,7 +21,7 @@ use crate::widgets::node_picker::node_lists;
 use challenges::protocol::warnings_until;
 use challenges::run_list::RunList;
 use challenges::{
-    Challenge, Failure, Repeat, challenge_of, opening_link, repeat_behind, source_of,
+    Challenge, Failure, RepeatedHandling, challenge_of, opening_link, repeat_causing, source_of,
 };
 use lesson::link::Link;
 use saved_work::ownership::Change;
@@ -74,7 +74,7 @@ pub struct View {
     /// The run's failure, once the learner may see it.
     pub failure: Option<Failure>,
     /// The repeated message that has caused the run's failure, if one has.
-    pub repeat: Rc<Option<Repeat>>,
+    pub repeat: Rc<Option<RepeatedHandling>>,
     /// The latest call of a handler.
     pub step: Rc<Option<Step>>,
     pub list: ByAddress<RunList>,
@@ -168,8 +168,8 @@ impl Controls {
             Command::NewRun(action) => {
                 let interventions =
                     action.iter().map(|text| format!("{FIRST_ACTION}.{text}")).collect();
-                let at = Some(FIRST_ACTION.to_string());
-                start(Link { interventions, at, ..opening_link(view.challenge, text) });
+                let cursor_event = Some(FIRST_ACTION.to_string());
+                start(Link { interventions, cursor_event, ..opening_link(view.challenge, text) });
                 self.show(Tab::Run);
             }
             Command::RunCase => {
@@ -191,7 +191,7 @@ pub fn Screen(run: &Run) -> Html {
         failure_of(&trace.0).filter(|_| engine_error().is_none())
     });
     let repeat = use_memo(ByAddress(session.trace.clone()), |trace| {
-        repeat_behind(&trace.0, (*failure).as_ref()?, &running)
+        repeat_causing(&trace.0, (*failure).as_ref()?, &running)
     });
     let (side, tab, target) =
         (use_state_eq(|| Tab::Task), use_state_eq(|| Tab::Task), use_state(|| None));
@@ -235,7 +235,7 @@ pub fn Screen(run: &Run) -> Html {
         let (testing, sources) =
             (tester.latest.borrow(), Sources { running: &running, shown: &draft.text });
         let underway = testing.as_ref().filter(|testing| testing.is_running());
-        let progress = underway.map(|it| (it.test.runs(), it.test.total_runs()));
+        let progress = underway.map(|it| (it.test.judged_runs(), it.test.total_runs()));
         (Outcome::of(session, failure, testing.as_ref(), sources), progress)
     };
     let (end, is_folded) = (end_of(session, failure), *is_folded);
@@ -285,7 +285,7 @@ fn use_list(session: &Session) -> ByAddress<RunList> {
     let run = (ByAddress(session.trace.clone()), is_case(&session.link));
     ByAddress(use_memo(run, |(trace, is_case)| {
         let list = RunList::of(&trace.0).expect("the run of a challenge");
-        if *is_case { list.without_preparations() } else { list }
+        if *is_case { list.without_pending_faults() } else { list }
     }))
 }
 
@@ -293,7 +293,7 @@ fn use_list(session: &Session) -> ByAddress<RunList> {
 fn use_warnings(
     session: &Session,
     failure: Option<&Failure>,
-    repeat: &Option<Repeat>,
+    repeat: &Option<RepeatedHandling>,
     outcome: &Outcome,
 ) -> Rc<Vec<(u32, Warning)>> {
     // A run that is over the budget has no failing event.

@@ -9,12 +9,12 @@ use crate::widgets::field::Editor;
 use crate::widgets::gesture::{Gestures, position_in};
 use crate::widgets::player::Layer;
 use crate::widgets::svg::{SvgDrawing, number};
-use lesson::chart::{Chart, Level};
+use lesson::chart::{Chart, ChartThreshold};
 use lesson::run::Trace;
 use lesson::sort_by_key;
 use session::Session;
 use std::rc::Rc;
-use view::{Axis, ChartOptions, SpacetimeOptions, YAxis, chart, sides, time_at};
+use view::{Axis, ChartOptions, SpacetimeOptions, YAxis, chart, time_at, window_edges};
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -53,11 +53,16 @@ pub fn RunChart(props: &Props) -> Html {
         let SpacetimeOptions { from, to, width, lane_height, .. } = *options;
         let geometry = [from, to, width, lane_height];
         use_memo(CurvesKey(Rc::as_ptr(trace), number, options.axis, geometry), |_| {
-            trace.curves(number, &chart::grid(trace, options))
+            trace.curves(number, &chart::sample_times(trace, options))
         })
     };
     let chosen = focused_series(session, &trace.charts[number]);
-    let view = ChartOptions { chart: number, height: props.height, chosen, top: *pinned_top };
+    let view = ChartOptions {
+        chart_index: number,
+        height: props.height,
+        highlighted_line: chosen,
+        fixed_y_max: *pinned_top,
+    };
     let render = Render { props, view: &view, pin_top: pinned_top.setter() };
     let set_pointer_x = pointer_x.setter();
     let scene = Rc::new(chart::chart(trace, session.cursor, options, &view, &curves));
@@ -66,7 +71,7 @@ pub fn RunChart(props: &Props) -> Html {
                 onpointerleave={move |_: PointerEvent| set_pointer_x.set(None)}>
                 <SvgDrawing {scene} layer={Layer::Chart} player={props.drawing.player.clone()}
                     gestures={props.gestures.clone()} />
-                { for render.chart().levels.iter().map(|level| render.handle(level)) }
+                { for render.chart().thresholds.iter().map(|level| render.handle(level)) }
                 { for pointer_x.map(|x| render.tooltip(x)) }
             </div>
     }
@@ -86,7 +91,7 @@ impl Render<'_> {
     }
 
     fn chart(&self) -> &Chart {
-        &self.trace().charts[self.view.chart]
+        &self.trace().charts[self.view.chart_index]
     }
 
     fn y_axis(&self) -> YAxis {
@@ -94,7 +99,7 @@ impl Render<'_> {
     }
 
     /// A slider handle for a threshold. Empty if no setting controls the threshold.
-    fn handle(&self, level: &Level) -> Html {
+    fn handle(&self, level: &ChartThreshold) -> Html {
         let declared = &self.props.drawing.session.declared;
         let Some(param) = level.param.and_then(|name| declared.params.get(name)) else {
             return html! {};
@@ -114,7 +119,8 @@ impl Render<'_> {
         let ends = [min, max].map(|end| end as f64 / chart.unit_factor(param));
         let on_key = {
             // A step below the setting's resolution would be rounded away.
-            let (set, step) = (set.clone(), y_axis.step().max(1.0 / chart.unit_factor(param)));
+            let (set, step) =
+                (set.clone(), y_axis.keyboard_step().max(1.0 / chart.unit_factor(param)));
             Callback::from(move |event: KeyboardEvent| {
                 let to = match event.key().as_str() {
                     "ArrowUp" | "ArrowRight" => value + step,
@@ -135,12 +141,13 @@ impl Render<'_> {
                 let handle = event.target_dyn_into::<Element>();
                 let captured = handle.map(|it| it.set_pointer_capture(event.pointer_id()));
                 if captured.is_some_and(|captured| captured.is_ok()) {
-                    pin_top.set(Some(y_axis.top));
+                    pin_top.set(Some(y_axis.max_value));
                 }
             })
         };
         let on_move = {
-            let (container, is_dragging) = (self.props.container.clone(), self.view.top.is_some());
+            let (container, is_dragging) =
+                (self.props.container.clone(), self.view.fixed_y_max.is_some());
             Callback::from(move |event: PointerEvent| {
                 event.stop_propagation();
                 if let Some(container) = container.cast::<Element>().filter(|_| is_dragging) {
@@ -150,7 +157,7 @@ impl Render<'_> {
         };
         let pin_top = self.pin_top.clone();
         let on_up = Callback::from(move |_: PointerEvent| pin_top.set(None));
-        let left = sides(self.trace(), &self.props.options).0 - PAD;
+        let left = window_edges(self.trace(), &self.props.options).0 - PAD;
         html! {
             <div class="knob" role="slider" tabindex="0" aria-orientation="vertical"
                 data-test={format!("level-{}", param.name)} aria-label={param.label}
@@ -179,18 +186,19 @@ impl Render<'_> {
     /// comes first. The others follow in descending order of value.
     fn tooltip(&self, x: f64) -> Html {
         let (session, options) = (&self.props.drawing.session, &self.props.options);
-        let (left, right) = sides(self.trace(), options);
+        let (left, right) = window_edges(self.trace(), options);
         let time = time_at(self.trace(), options, x);
-        let last_visible = if options.hides_future { Some(session.cursor) } else { options.until };
+        let last_visible =
+            if options.hides_future { Some(session.cursor) } else { options.last_revealed };
         let is_future =
             last_visible.is_some_and(|last_visible| time > session.trace.record(last_visible).time);
         if is_future || !(left - PAD..=right + PAD).contains(&x) {
             return html! {};
         }
-        let values = self.trace().values(self.view.chart, time);
+        let values = self.trace().chart_values_at_time(self.view.chart_index, time);
         let mut all: Vec<(usize, f64)> =
             values.into_iter().enumerate().filter_map(|(at, value)| Some((at, value?))).collect();
-        let chosen = self.view.chosen;
+        let chosen = self.view.highlighted_line;
         // Non-negative floats sort like their bits, so inverting the bits puts the largest first.
         sort_by_key(&mut all, |(at, value)| (chosen != Some(*at), !value.max(0.0).to_bits()));
         all.truncate(TOOLTIP_LINES);
@@ -202,7 +210,7 @@ impl Render<'_> {
             <div class={side} style={left} aria-hidden="true">
                 <b class="mono">{ crate::text::time(time) }</b>
                 { for all.into_iter().map(|(at, value)| html! {
-                    <span>{ swatch(at) }{ &self.chart().lines[at].name }
+                    <span>{ swatch(at) }{ &self.chart().series[at].name }
                         <b class="mono">{ self.y_axis().format_value(Some(value)) }</b></span>
                 }) }
             </div>
@@ -213,7 +221,7 @@ impl Render<'_> {
 
 /// Returns the series of the hovered node, or else of the selected one.
 pub(super) fn focused_series(session: &Session, chart: &Chart) -> Option<usize> {
-    chart::chosen(chart, session.hovered).or(chart::chosen(chart, session.selected))
+    chart::line_of_target(chart, session.hovered).or(chart::line_of_target(chart, session.selected))
 }
 
 /// The legend swatch of series `at`.

@@ -4,7 +4,7 @@
 use super::chart::{focused_series, swatch};
 use crate::panel::Panel;
 use crate::widgets::svg::picture;
-use lesson::chart::{Chart, Line};
+use lesson::chart::{Chart, ChartSeries};
 use lesson::draw::{Room, Subject};
 use session::{Action, Session};
 use view::chart::{self, histogram};
@@ -30,13 +30,14 @@ pub fn ChartLegend(props: &LegendProps) -> Html {
     let LegendProps { panel, chart: number, show } = props;
     let (trace, cursor) = (&panel.session.trace, panel.session.cursor);
     let chart = &trace.charts[*number];
-    let y_axis = YAxis::new(trace, &ChartOptions { chart: *number, ..ChartOptions::default() });
-    let values = trace.values_at(*number, cursor);
+    let y_axis =
+        YAxis::new(trace, &ChartOptions { chart_index: *number, ..ChartOptions::default() });
+    let values = trace.chart_values_at_event(*number, cursor);
     let chosen =
         focused_series(&panel.session, chart).or_else(|| inset_series(&panel.session, chart));
     let chosen = chosen.or(highest_series(chart, &values)).unwrap_or(0);
     let values = values.into_iter().map(|value| y_axis.format_value(value));
-    let lines = chart.lines.iter().zip(values).enumerate();
+    let lines = chart.series.iter().zip(values).enumerate();
     let distribution = trace.distribution(*number, chosen, cursor);
     let onchange = show.reform(|event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
@@ -58,14 +59,14 @@ pub fn ChartLegend(props: &LegendProps) -> Html {
                 <div class="gaps">
                     <p class="name">{ &it.title }</p>
                     { picture(&histogram::histogram(&it, HISTOGRAM_SIZE.0, HISTOGRAM_SIZE.1)) }
-                    <p class="hint">{ &it.words }</p>
+                    <p class="hint">{ &it.tail_caption }</p>
                 </div>
             }
         </div>
     }
 }
 
-fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
+fn entry(panel: &Panel, at: usize, line: &ChartSeries, value: String) -> Html {
     let pressed = line.node.is_some() && panel.session.selected == line.node.map(Target::Node);
     let select = line.node.filter(|_| !pressed).map(Target::Node);
     let label = html! {
@@ -86,7 +87,7 @@ fn entry(panel: &Panel, at: usize, line: &Line, value: String) -> Html {
 /// Returns the series of the node that the scene's inset (its close-up box) currently shows.
 fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
     match session.scene(Room::Wide)?.item("inset")?.subject? {
-        Subject::PartOf(node) => chart::chosen(chart, Some(Target::Node(node))),
+        Subject::PartOf(node) => chart::line_of_target(chart, Some(Target::Node(node))),
         Subject::Node(_) | Subject::Message(_) => None,
     }
 }
@@ -95,7 +96,7 @@ fn inset_series(session: &Session, chart: &Chart) -> Option<usize> {
 /// thresholds. Used when no node is hovered, selected or shown in the inset.
 fn highest_series(chart: &Chart, values: &[Option<f64>]) -> Option<usize> {
     let lowest_threshold =
-        chart.levels.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
+        chart.thresholds.iter().map(|level| level.value).fold(f64::INFINITY, f64::min);
     let values = values.iter().enumerate().filter_map(|(at, value)| Some((at, (*value)?)));
     let over = values.filter(|(_, value)| *value >= lowest_threshold);
     over.max_by(|one, other| one.1.total_cmp(&other.1)).map(|(at, _)| at)

@@ -8,7 +8,7 @@ use crate::widgets::gesture::{Drag, Gestures, Phase, Pick, Pinch};
 use crate::widgets::wheel::WheelGesture;
 use lesson::run::trace::RecordKind;
 use session::Action;
-use view::{Grip, Target, event_near, frontier_at, share_at, sides, time_at};
+use view::{Grip, Target, axis_fraction_at, event_near, frontier_at, time_at, window_edges};
 use yew::prelude::*;
 
 /// Height of the time axis at the top of the diagram. A drag that starts on it moves the playhead.
@@ -30,7 +30,7 @@ impl Render {
         // Pin the viewport so that it does not move under the pointer.
         self.set_viewport.emit(self.viewport);
         match target {
-            Some(Target::Event(event)) if extends => send.emit(Action::Compare(Some(event))),
+            Some(Target::Event(event)) if extends => send.emit(Action::CompareEvents(Some(event))),
             Some(target) => {
                 if let Target::Event(event) = target {
                     send.emit(Action::Go(event));
@@ -48,26 +48,26 @@ impl Render {
         // Dragging a delivery event is the same as dragging its arrowhead.
         let arrival = match target {
             Some(Target::Event(event)) if trace.record(event).kind == RecordKind::Deliver => {
-                trace.record(event).message.map(Grip::Head)
+                trace.record(event).message.map(Grip::Arrowhead)
             }
             _ => None,
         };
         match grip.or(arrival) {
             // Messages in an imported log cannot be delayed.
-            Some(Grip::Head(_)) if trace.is_imported() => self.pan(last.x - to.x),
-            Some(Grip::Head(message)) => {
+            Some(Grip::Arrowhead(_)) if trace.is_imported() => self.pan(last.x - to.x),
+            Some(Grip::Arrowhead(message)) => {
                 let time = time_at(trace, options, to.x);
                 self.dragged.set((phase == Phase::Moving).then_some((message, time)));
                 if phase == Phase::Dropped {
-                    send.emit(Action::Arrive(message, time));
+                    send.emit(Action::DeliverAt(message, time));
                 }
             }
-            Some(Grip::Cut(node)) => {
+            Some(Grip::CutPoint(node)) => {
                 let cut = self.props.session.cut.as_ref();
                 let cut = cut.map(|cut| cut.with(node, frontier_at(trace, options, node, to.x)));
                 send.emit(Action::Cut(cut));
             }
-            Some(Grip::Line) => {
+            Some(Grip::WholeCut) => {
                 let event = event_near(trace, options, to);
                 send.emit(Action::Cut(Some(lesson::run::cut::Cut::at(trace, event))));
             }
@@ -83,12 +83,12 @@ impl Render {
 
     /// Converts a horizontal distance in the drawing to a fraction of the whole axis.
     fn fraction_of(&self, units: f64) -> f64 {
-        let (left, right) = sides(self.trace(), &self.options);
+        let (left, right) = window_edges(self.trace(), &self.options);
         units * (self.viewport.to - self.viewport.from) / (right - left).max(1.0)
     }
 
     fn pinch(&self, Pinch { factor, at }: Pinch) {
-        let around = share_at(self.trace(), &self.options, at.x);
+        let around = axis_fraction_at(self.trace(), &self.options, at.x);
         self.set_viewport.emit(self.viewport.zoomed(self.trace(), 1.0 / factor, around));
     }
 
@@ -96,7 +96,7 @@ impl Render {
         let me = self.clone();
         Callback::from(move |gesture: WheelGesture| match gesture {
             WheelGesture::Zoom(factor, x) => {
-                let around = share_at(me.trace(), &me.options, x);
+                let around = axis_fraction_at(me.trace(), &me.options, x);
                 me.set_viewport.emit(me.viewport.zoomed(me.trace(), factor, around));
                 true
             }

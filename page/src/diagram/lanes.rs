@@ -83,26 +83,26 @@ pub(super) fn Lanes(props: &Props) -> Html {
     let requested = props.lanes.clone().or(active_lanes.filter(|_| !*show_all));
     let lane_count = requested.as_ref().map_or(lane_count, |lanes| lanes.len());
     let lanes = requested.or_else(|| Some(with_current_node((*top_lanes).clone()?, session)));
-    let band = if lanes.is_some() { fold::BAND } else { 0.0 };
+    let band = if lanes.is_some() { fold::BAND_HEIGHT } else { 0.0 };
     let mut options = SpacetimeOptions {
         width,
         lane_height: fold::lane_height_within(lane_count, height - band),
-        lanes,
+        nodes_with_lane: lanes,
         axis: viewport.axis,
         from: viewport.from,
         to: viewport.to,
         selected: session.selected,
         hovered: session.hovered,
-        until: session.until(),
+        last_revealed: session.last_revealed_event(),
         hides_future: session.has_open_question(),
-        clocks: session.clocks(),
-        compared: session.compared,
+        shows_logical_clocks: session.shows_clocks(),
+        compared: session.compared_event,
         cut: session.cut.clone(),
         previous_run: previous_run.and_then(|(trace, differs)| {
-            Some(PreviousRun { trace: trace.clone(), from: (*differs)? })
+            Some(PreviousRun { trace: trace.clone(), divergence_event: (*differs)? })
         }),
-        dragged: *dragged,
-        differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
+        dragged_arrival: *dragged,
+        divergence_event: session.previous.as_ref().and_then(|(_, differs)| *differs),
     };
     let part = session.part_range();
     let all_messages = use_state(|| false);
@@ -124,7 +124,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
     use_shortcuts(&render);
     let unfolded = use_state_eq(|| false);
     // Events, cuts, clocks and the arrows that an exercise lets the user drag are in the lanes.
-    let needs_lanes = is_studied(session) || session.clocks() || session.exercise.is_some();
+    let needs_lanes = is_studied(session) || session.shows_clocks() || session.exercise.is_some();
     let shows_lanes = use_state_eq(|| needs_lanes);
     use_effect_with((needs_lanes, shows_lanes.setter()), |(needs_lanes, shows_lanes)| {
         if *needs_lanes {
@@ -159,7 +159,7 @@ pub(super) fn Lanes(props: &Props) -> Html {
                         gestures={render.gestures()} />
                 }
             </div>
-            if vectors.is_some() && session.clocks() {
+            if vectors.is_some() && session.shows_clocks() {
                 <p class="clock-key" data-test="clock-key">
                     { "Boxed vectors count changes, plain ones count events" }</p>
             }
@@ -186,7 +186,8 @@ fn max_lanes(session: &Session, height: f64) -> Option<usize> {
     let nodes = session.trace.cast.len();
     let limit = fold::lanes_within(nodes, height);
     if nodes > fold::LANES_MAX {
-        let roomy = ((height - fold::BAND - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
+        let roomy =
+            ((height - fold::BAND_HEIGHT - 60.0) / LANE_HEIGHT_MIN).clamp(4.0, 12.0) as usize;
         return Some(limit.map_or(roomy, |limit| limit.min(roomy)));
     }
     limit.filter(|_| !session.trace.is_imported() && session.cut.is_none())

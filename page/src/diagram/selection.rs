@@ -8,7 +8,7 @@
 use crate::panel::{Panel, event_button};
 use crate::widgets::cells::columns;
 use crate::widgets::icon::icon;
-use session::{Action, Agreement, Clocks, Related};
+use session::{Action, Agreement, ClockComparison, EventRelation};
 use view::Target;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -27,7 +27,7 @@ fn cut(panel: &Panel) -> Html {
     let Some(cut) = &session.cut else {
         return html! {};
     };
-    let judged = cut.judge(&session.trace);
+    let judged = cut.check_consistency(&session.trace);
     let class = if judged.consistent { "good" } else { "bad" };
     html! {
         <p class={classes!("finding", class)} role="status" data-test="cut-words">
@@ -42,7 +42,7 @@ fn selected_event(panel: &Panel) -> Html {
     let Some(Target::Event(event)) = session.selected else {
         return html! {};
     };
-    let body = match session.related() {
+    let body = match session.event_relation() {
         Some(related) => relation(panel, &related),
         None => single_event(panel, event),
     };
@@ -56,7 +56,7 @@ fn selected_event(panel: &Panel) -> Html {
     }
 }
 
-fn relation(panel: &Panel, related: &Related) -> Html {
+fn relation(panel: &Panel, related: &EventRelation) -> Html {
     let between = related.chain.get(1..related.chain.len().saturating_sub(1)).unwrap_or_default();
     html! {
         <>
@@ -72,11 +72,11 @@ fn relation(panel: &Panel, related: &Related) -> Html {
                 </span>
             }
         </p>
-        if let Some(order) = &related.clocks {
+        if let Some(order) = &related.clock_comparison {
             { clocks(order) }
         }
         </div>
-        if let Some(order) = related.clocks.as_ref().filter(|order| !order.columns.is_empty()) {
+        if let Some(order) = related.clock_comparison.as_ref().filter(|it| !it.columns.is_empty()) {
             { columns(&order.columns, &event(related.events.0), &event(related.events.1)) }
         }
         </>
@@ -89,17 +89,17 @@ fn event(at: u32) -> String {
 
 /// Says how two events are ordered according to their logical clocks, and whether that matches
 /// their causal order in the trace.
-fn clocks(order: &Clocks) -> Html {
+fn clocks(order: &ClockComparison) -> Html {
     let (class, sign) = match order.accord {
         Agreement::Agrees => ("good", Some("check")),
         Agreement::Differs => ("bad", Some("cross")),
-        Agreement::Unseen | Agreement::Missing => ("warn", None),
+        Agreement::HiddenFromClocks | Agreement::Missing => ("warn", None),
     };
     html! {
         <p role="status" data-test="clock-words">
             <b>{ "Clocks. " }</b>{ crate::text::prose(&order.verdict) }{ " " }
             <span class={classes!("accord", class)}>
-                { sign.map(icon).unwrap_or_default() }{ &order.record }
+                { sign.map(icon).unwrap_or_default() }{ &order.trace_confirmation }
             </span>
         </p>
     }
@@ -124,7 +124,7 @@ fn single_event(panel: &Panel, event: u32) -> Html {
             </span>
             if session.cursor != event {
                 <button class="button small" data-test="compare"
-                    onclick={panel.on(Action::Compare(Some(session.cursor)))}>
+                    onclick={panel.on(Action::CompareEvents(Some(session.cursor)))}>
                     { format!("Compare with event {}", session.cursor) }
                 </button>
             }
@@ -141,7 +141,7 @@ fn crash_menu(panel: &Panel, event: u32) -> Html {
     let Some(node) = session.trace.record(event).node.filter(|_| !points.is_empty()) else {
         return html! {};
     };
-    let name = session.trace.machine(node);
+    let name = session.trace.machine_name(node);
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Insert(select.value())

@@ -86,7 +86,7 @@ impl Render {
                 { for all_lanes }
                 if !self.trace().clock_nodes().is_empty() {
                     <button class="button small" data-test="clocks"
-                        aria-pressed={session.clocks().to_string()}
+                        aria-pressed={session.shows_clocks().to_string()}
                         title="Write beside every event its logical clock: what its node knew of"
                         onclick={panel.on(Action::ToggleClocks)}>{ "Clocks" }</button>
                 }

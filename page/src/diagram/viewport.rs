@@ -12,7 +12,7 @@ use sim::NodeId;
 use std::cell::Cell;
 use std::rc::Rc;
 use view::diagram::fit;
-use view::{Axis, Target, least_width, panned, share_of, zoomed};
+use view::{Axis, Target, axis_fraction_of, min_window_width, panned, zoomed};
 
 /// Approximate number of events that are visible at the default zoom.
 const PAGE_EVENTS: u32 = 40;
@@ -130,8 +130,8 @@ impl Viewport {
 
     /// Returns the viewport zoomed so that the events from `first` to `last` fill most of the
     /// width.
-    fn fitted_to(self, trace: &Trace, events: fit::Events) -> Viewport {
-        let (from, to) = fit::around(trace, self.axis, events);
+    fn fitted_to(self, trace: &Trace, events: fit::EventBounds) -> Viewport {
+        let (from, to) = fit::window_around(trace, self.axis, events);
         Viewport { from, to, part: Some(events), ..self }
     }
 
@@ -142,37 +142,38 @@ impl Viewport {
             return self;
         }
         let (trace, cursor) = (&session.trace, session.cursor);
-        let last = end.or(session.until()).unwrap_or(trace.last()).max(cursor);
+        let last = end.or(session.last_revealed_event()).unwrap_or(trace.last()).max(cursor);
         let size = ((width / EVENT_WIDTH) as u32).clamp(8, PAGE_EVENTS);
         let is_growing = session.live.is_some() && end.is_none();
         let events = match self.part {
             _ if is_growing => {
-                let (first, last) = fit::page(cursor, last, size);
+                let (first, last) = fit::page_around_cursor(cursor, last, size);
                 Some((recent_action(session).map_or(first, |action| action.min(first)), last))
             }
             Some((_, to)) => (f64::from(to) * LABELED_WIDTH <= width).then_some((0, to)),
             None if width < NARROW_WIDTH && last > size && !is_studied(session) => {
-                Some(fit::page(cursor, last, size))
+                Some(fit::page_around_cursor(cursor, last, size))
             }
             None => None,
         };
         let on = |axis, events| {
-            let window = if is_growing { fit::growing } else { fit::around };
+            let window = if is_growing { fit::growing_window } else { fit::window_around };
             let (from, to) = window(trace, axis, events);
             Viewport { axis, from, to, ..self }
         };
         // A part is judged with the events that it has yet to reveal, so that it stays in place.
         let last = self.part.map_or(last, |(_, to)| to.max(last));
         let width = if asks_for_delay(session) { width * DELAY_CROWDING } else { width };
-        let is_piled =
-            |it: &Viewport| it.axis == Axis::Time && fit::is_piled(trace, it.window(), last, width);
+        let is_piled = |it: &Viewport| {
+            it.axis == Axis::Time && fit::are_events_squeezed(trace, it.window(), last, width)
+        };
         let next = events.map_or(self, |events| on(self.axis, events));
         let shown = events.or(self.part);
         let shown = shown.or_else(|| fit::events_in(trace, next.axis, next.window(), last));
         let Some(shown) = shown.filter(|_| is_piled(&next)) else { return next };
         // Only the time axis can show what the nodes' own clocks read.
         let has_clocks =
-            (0..).map(NodeId).take(trace.cast.len()).any(|it| trace.clocks.matters(it));
+            (0..).map(NodeId).take(trace.cast.len()).any(|it| trace.clocks.is_relevant(it));
         match on(Axis::Time, shown) {
             tight if !is_piled(&tight) => tight,
             _ if has_clocks || self.is_axis_chosen => next,
@@ -203,7 +204,7 @@ impl Viewport {
         let page = 2 * PAGE_EVENTS;
         let end = last - last.saturating_sub(session.cursor) / page * page;
         let [from, to] = [end.saturating_sub(page), end.max(session.cursor)]
-            .map(|event| share_of(&session.trace, self.axis, event));
+            .map(|event| axis_fraction_of(&session.trace, self.axis, event));
         if self.is_pinned || to <= from { self } else { Viewport { from, to, ..self } }
     }
 
@@ -225,12 +226,12 @@ impl Viewport {
 
     /// Returns the playhead's position as a fraction of the axis.
     pub fn playhead(&self, session: &Session) -> f64 {
-        share_of(&session.trace, self.axis, session.cursor)
+        axis_fraction_of(&session.trace, self.axis, session.cursor)
     }
 
     /// Scales the width by `factor`. The point `around`, a fraction of the axis, stays in place.
     pub fn zoomed(self, trace: &Trace, factor: f64, around: f64) -> Viewport {
-        let min_width = least_width(trace, self.axis);
+        let min_width = min_window_width(trace, self.axis);
         let factor = factor.max(min_width / (self.to - self.from).max(1e-9));
         let (from, to) = zoomed((self.from, self.to), factor, around);
         Viewport { from, to, ..self }
@@ -246,8 +247,8 @@ impl Viewport {
     pub fn whole(self, session: &Session) -> Viewport {
         let axis = self.usual_axis;
         // The trace of a live run reaches beyond its present.
-        let last = session.until().filter(|_| session.live.is_some());
-        let to = last.map_or(1.0, |last| fit::growing(&session.trace, axis, (0, last)).1);
+        let last = session.last_revealed_event().filter(|_| session.live.is_some());
+        let to = last.map_or(1.0, |last| fit::growing_window(&session.trace, axis, (0, last)).1);
         Viewport { axis, from: 0.0, to, part: None, ..self }
     }
 
@@ -257,7 +258,7 @@ impl Viewport {
             Axis::Time => Axis::Steps,
             Axis::Steps => Axis::Time,
         };
-        let at = share_of(&session.trace, axis, session.cursor);
+        let at = axis_fraction_of(&session.trace, axis, session.cursor);
         let width = self.to - self.from;
         let from = (at - width / 2.0).clamp(0.0, 1.0 - width);
         Viewport { axis, from, to: from + width, usual_axis: axis, is_axis_chosen: true, ..self }
@@ -270,11 +271,12 @@ impl Viewport {
 /// lanes. Also returns `None` if the run has charts, which share the axis and must show earlier
 /// values.
 fn part_to_follow(session: &Session) -> Option<(u32, u32)> {
-    let has_begun = session.cursor > session.trace.opening;
+    let has_begun = session.cursor > session.trace.opening_event;
     let can_zoom = has_begun && !is_studied(session) && session.trace.charts.is_empty();
     // A reader who has seen all of a prepared run gets an overview.
-    let has_own_faults = !session.is_prepared() && !session.link.interventions.is_empty();
-    let is_reading = session.until().is_some() || session.is_changed() || has_own_faults;
+    let has_own_faults = !session.is_unchanged_original() && !session.link.interventions.is_empty();
+    let is_reading =
+        session.last_revealed_event().is_some() || session.is_changed() || has_own_faults;
     // The ending sums up the whole run.
     let has_ended = session.cursor == session.trace.last();
     session.part_range().filter(|_| can_zoom && is_reading && !has_ended)
@@ -289,7 +291,7 @@ fn recent_action(session: &Session) -> Option<u32> {
 
 /// Whether an exercise lets the user delay a message.
 pub fn asks_for_delay(session: &Session) -> bool {
-    session.exercise.iter().flat_map(|exercise| &exercise.may).any(|it| it.verb == "delay")
+    session.exercise.iter().flat_map(|exercise| &exercise.budget).any(|it| it.verb == "delay")
 }
 
 /// Whether the user studies an event or a cut across the lanes.
@@ -301,6 +303,6 @@ pub fn is_studied(session: &Session) -> bool {
 fn default_width(trace: &Trace, axis: Axis) -> f64 {
     match trace.last() {
         last if last <= PAGE_EVENTS + PAGE_EVENTS / 2 => 1.0,
-        _ => share_of(trace, axis, PAGE_EVENTS).clamp(0.01, 1.0),
+        _ => axis_fraction_of(trace, axis, PAGE_EVENTS).clamp(0.01, 1.0),
     }
 }

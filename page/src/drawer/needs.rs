@@ -71,7 +71,7 @@ fn tab_of(target: Target) -> Tab {
 }
 
 fn needs_diagram(session: &Session) -> bool {
-    is_studied(session) || session.clocks()
+    is_studied(session) || session.shows_clocks()
 }
 
 fn needed_place(session: &Session) -> Option<Place> {
@@ -88,8 +88,8 @@ fn needed_place(session: &Session) -> Option<Place> {
     if session.chapter().is_some() || session.tells_finding() {
         return None;
     }
-    if session.breaks_a_rule() {
+    if session.has_rule_off() {
         return Some(Tab::Algorithm.into());
     }
-    Place::parse(evidence_tab(session.trace.pattern, session.experiment()?.shows)?)
+    Place::parse(evidence_tab(session.trace.pattern, session.experiment()?.purpose)?)
 }

@@ -66,12 +66,12 @@ pub struct HandInProps {
 /// Copies the hand-in link, which holds only the exercise and the learner's changes.
 #[component]
 pub fn HandIn(HandInProps { panel, solved }: &HandInProps) -> Html {
-    let link = panel.session.hand_in();
+    let link = panel.session.hand_in_link();
     let copy_state = use_copy(&link);
     // Check the link's interventions too, because `spent` omits those that the exercise allows
     // without a limit.
     let is_begun = !link.interventions.is_empty()
-        || panel.session.attempt().is_some_and(|attempt| attempt.spent.count > 0);
+        || panel.session.attempt().is_some_and(|attempt| attempt.budget_used.count > 0);
     let (label, confirmation) = if is_begun {
         ("Copy hand-in", "Copied. Send this link to your teacher.")
     } else {

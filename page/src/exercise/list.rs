@@ -9,7 +9,7 @@ use crate::panel::Panel;
 use crate::widgets::icon::icon;
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{base_name, is_practice_only};
-use course::exercise::{Exercise, declared};
+use course::exercise::{Exercise, parse_all};
 use patternscope::guide::home::entries;
 use patternscope::guide::{Page, offered_links};
 use patternscope::patterns::catalog_with_exercises;
@@ -72,7 +72,7 @@ fn page_link(page: Page) -> Html {
 pub fn next_exercise(pattern: &str) -> Html {
     let (catalog, saved) = (catalog_with_exercises(), tab().progress());
     let listed = catalog.listed().iter().find(|it| it.about.name == pattern);
-    let all = listed.map(|it| declared(pattern, it.exercises)).unwrap_or_default();
+    let all = listed.map(|it| parse_all(pattern, it.exercises)).unwrap_or_default();
     let is_unsolved =
         |exercise: &&Exercise| saved.exercise(&format!("{pattern}.{}", exercise.id)).is_none();
     let Some(exercise) = all.iter().find(is_unsolved).or(all.first()) else { return html! {} };
@@ -89,7 +89,7 @@ pub fn next_exercise(pattern: &str) -> Html {
 
 fn items(listed: &CatalogEntry, current_id: Option<&str>) -> Html {
     let pattern = listed.about.name;
-    let (saved, all) = (tab().progress(), declared(pattern, listed.exercises));
+    let (saved, all) = (tab().progress(), parse_all(pattern, listed.exercises));
     let item = |exercise: Exercise| {
         let link = offered_links::exercise(pattern, &exercise.id);
         let solved = saved.exercise(&format!("{pattern}.{}", exercise.id));
@@ -155,7 +155,7 @@ fn solved_count(catalog: &Catalog) -> (usize, usize) {
     let saved = tab().progress();
     let names = catalog.listed().iter().flat_map(|listed| {
         let pattern = listed.about.name;
-        let all = declared(pattern, listed.exercises);
+        let all = parse_all(pattern, listed.exercises);
         all.into_iter().map(move |exercise| format!("{pattern}.{}", exercise.id))
     });
     let names: Vec<String> = names.collect();

@@ -64,7 +64,7 @@ impl Component for MinimalityCheck {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let count = ctx.props().count;
         let (case, cases, unit) = match self.method {
-            Some(Method::Settings) => ("setting", "settings", "runs"),
+            Some(Method::EnumerateSettings) => ("setting", "settings", "runs"),
             _ => ("order of events", "orders of events", "states"),
         };
         let text = self.checked.as_ref().map(|checked| {
@@ -78,7 +78,7 @@ impl Component for MinimalityCheck {
                 Some(CheckResult::TooMany) => {
                     format!("Not known: there are more {cases} than the engine looks at.")
                 }
-                Some(CheckResult::Broken(_)) if self.method == Some(Method::Settings) => {
+                Some(CheckResult::Broken(_)) if self.method == Some(Method::EnumerateSettings) => {
                     format!("The engine has found settings that solve it with only {count}.")
                 }
                 Some(CheckResult::Broken(_)) => {

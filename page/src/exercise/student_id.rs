@@ -114,13 +114,13 @@ pub fn Embedded(panel: &Panel) -> Html {
         <div class="assigned">
             { identity(session) }
             <p role="status" data-test="embedded-verdict">
-                { match (&session.refused, &attempt.missing) {
+                { match (&session.refusal_reason, &attempt.unsolved_reason) {
                     (Some(why), _) => html! {
                         <>{ capitalize(why) }{ ". Nothing was changed." }</>
                     },
                     (None, _) if session.awaits_result() => waiting(panel),
                     (None, None) => html! { <><b>{ "Solved." }</b>{ play_prompt(session) }</> },
-                    (None, Some(_)) if attempt.spent.count == 0 => html! {},
+                    (None, Some(_)) if attempt.budget_used.count == 0 => html! {},
                     (None, Some(why)) => html! {
                         <><b>{ failure_label(session) }</b>{ prose(&capitalize(why)) }{ "." }</>
                     },

@@ -10,14 +10,14 @@ use super::{Film, Msg, video};
 use crate::playback_controls::speed_list;
 use crate::widgets::icon::icon;
 use crate::widgets::progress_bar::ProgressBar;
-use session::footage::Extent;
+use session::footage::FilmExtent;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 impl Film {
     pub(super) fn form(&self, ctx: &Context<Film>) -> Html {
         let session = &self.settings.session;
-        let chip = |text: &str, test: &'static str, extent: Extent| {
+        let chip = |text: &str, test: &'static str, extent: FilmExtent| {
             let pressed = (extent == self.settings.extent).to_string();
             let onclick = self.setter(ctx, move |it, _: MouseEvent| it.extent = extent);
             html! {
@@ -27,14 +27,14 @@ impl Film {
         };
         let whole_label = match session.part() {
             Some(_) => "Whole chapter",
-            None if session.follows() => "Whole story",
+            None if session.follows_story() => "Whole story",
             None => "Whole run",
         };
         html! {
             <div class="film" role="group" aria-label="A GIF or a video">
                 <div class="row">
-                    { chip("Short loop", "film-loop", Extent::Loop) }
-                    { chip(whole_label, "film-whole", Extent::Whole) }
+                    { chip("Short loop", "film-loop", FilmExtent::Loop) }
+                    { chip(whole_label, "film-whole", FilmExtent::Whole) }
                 </div>
                 { self.options(ctx) }
                 { self.summary(ctx) }
@@ -46,7 +46,7 @@ impl Film {
     fn options(&self, ctx: &Context<Film>) -> Html {
         let settings = &self.settings;
         let (from, to) = match settings.extent {
-            Extent::Events(from, to) => (from, to),
+            FilmExtent::Events(from, to) => (from, to),
             _ => self.plan.events_of(&settings.session),
         };
         let event_field =
@@ -61,8 +61,8 @@ impl Film {
                         value={value.to_string()} data-test={test} {onchange} /></label>
                 }
             };
-        let set_from = self.setter(ctx, move |it, from| it.extent = Extent::Events(from, to));
-        let set_to = self.setter(ctx, move |it, to| it.extent = Extent::Events(from, to));
+        let set_from = self.setter(ctx, move |it, from| it.extent = FilmExtent::Events(from, to));
+        let set_to = self.setter(ctx, move |it, to| it.extent = FilmExtent::Events(from, to));
         let set_speed = self.setter(ctx, |it, speed| it.speed = speed);
         let has_diagram = settings.layout == Layout::WithDiagram;
         let other_layout = if has_diagram { Layout::Scene } else { Layout::WithDiagram };
@@ -106,8 +106,8 @@ impl Film {
         let seconds = (self.plan.ms() + 500) / 1_000;
         let title = self.plan.footage.last().map_or("", |segment| segment.title);
         let content = match self.settings.extent {
-            Extent::Loop if title.is_empty() => String::new(),
-            Extent::Loop => format!("The loop leads to “{title}”. "),
+            FilmExtent::Loop if title.is_empty() => String::new(),
+            FilmExtent::Loop => format!("The loop leads to “{title}”. "),
             _ => "The film leaves time to read each text. ".to_string(),
         };
         format!("{content}It plays for about {seconds}\u{a0}s.")
@@ -116,7 +116,7 @@ impl Film {
     /// Returns the reason why this film cannot be made, if any.
     pub(super) fn problem(&self) -> Option<String> {
         let (settings, last) = (&self.settings, self.settings.session.trace.last());
-        if matches!(settings.extent, Extent::Events(from, to) if from >= to || to > last) {
+        if matches!(settings.extent, FilmExtent::Events(from, to) if from >= to || to > last) {
             Some(format!("Choose a first event before the last one, and none after event {last}."))
         } else if self.plan.ms() > DURATION_MAX_MS {
             let (seconds, limit) = (self.plan.ms().div_ceil(1_000), DURATION_MAX_MS / 1_000);

@@ -28,11 +28,11 @@ use session::Session;
 use session::footage::Segment;
 use sim::Time;
 use std::rc::Rc;
-use view::diagram::fit::Events;
+use view::diagram::fit::EventBounds;
 use view::diagram::fold;
 use view::{
-    Anchor, Drawing, Point, Shape, Sheet, SpacetimeOptions, TopologyOptions, lane_height, max_zoom,
-    spacetime, stage, svg, topology,
+    Anchor, Drawing, DrawingKind, Point, Shape, SpacetimeOptions, TopologyOptions, lane_height,
+    max_zoom, spacetime, stage, svg, topology,
 };
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -88,7 +88,7 @@ impl Layout {
     pub fn room(self, session: &Session) -> Option<Room> {
         let [_, _, width, height] = self.places().stage;
         let text_px = if self == Layout::Scene { SCENE_TEXT_PX } else { MIN_SIZE };
-        Room::fitting(width, height, text_px).into_iter().find(|it| session.scene(*it).is_some())
+        Room::legible_in(width, height, text_px).into_iter().find(|it| session.scene(*it).is_some())
     }
 
     fn places(self) -> Places {
@@ -189,17 +189,17 @@ impl Renderer {
         let area = renderer.places.diagram.ok_or(JsValue::NULL)?;
         let mut options = diagram(session, area, explained_events(session));
         let shown = Viewport::shown(session);
-        if !session.follows() || shown.is_pinned() || is_studied(session) {
+        if !session.follows_story() || shown.is_pinned() || is_studied(session) {
             (options.axis, options.from, options.to) = (shown.axis, shown.from, shown.to);
         }
         let fixed_diagram = Some(SpacetimeOptions {
             selected: session.selected,
-            until: session.until(),
+            last_revealed: session.last_revealed_event(),
             hides_future: session.has_open_question(),
-            clocks: session.clocks(),
-            compared: session.compared,
+            shows_logical_clocks: session.shows_clocks(),
+            compared: session.compared_event,
             cut: session.cut.clone(),
-            differs: session.previous.as_ref().and_then(|(_, differs)| *differs),
+            divergence_event: session.previous.as_ref().and_then(|(_, differs)| *differs),
             ..options
         });
         let mut below = session.event_sentence();
@@ -222,7 +222,8 @@ impl Renderer {
             pause(0.0).await;
         }
         let bar = self.progress_bar(f64::from(frame.at_ms) / f64::from(plan.ms()));
-        let mut text = svg(&self.caption_scene(segment, frame), Sheet::Diagram, &self.caption_css);
+        let mut text =
+            svg(&self.caption_scene(segment, frame), DrawingKind::Diagram, &self.caption_css);
         text.truncate(text.rfind("</svg>").unwrap_or(text.len()));
         let image = load(&format!("{text}{stage}{diagram}{bar}</svg>")).await?;
         let (width, height) = (self.canvas.width().into(), self.canvas.height().into());
@@ -275,11 +276,11 @@ impl Renderer {
             width: area_width / self.zoom,
             height: area_height / self.zoom,
             selected: self.fixed_diagram.as_ref().and_then(|it| it.selected),
-            whole: !session.follows(),
+            shows_all_nodes: !session.follows_story(),
             ..TopologyOptions::default()
         };
         let scene = topology(&session.trace, frame.event, &options);
-        self.positioned(scene, frame, Sheet::Stage, [left, top, self.zoom])
+        self.positioned(scene, frame, DrawingKind::Stage, [left, top, self.zoom])
     }
 
     fn diagram(&self, frame: Frame, plan: &Plan, area: [f64; 4]) -> String {
@@ -288,10 +289,11 @@ impl Renderer {
         let options = self.fixed_diagram.clone();
         let options = options.unwrap_or_else(|| diagram(session, area, plan.events_of(session)));
         // Hide later events, which would give away what happens next.
-        let until = Some(options.until.unwrap_or(frame.event).max(frame.event));
-        let scene = spacetime(&session.trace, frame.event, &SpacetimeOptions { until, ..options });
+        let last_revealed = Some(options.last_revealed.unwrap_or(frame.event).max(frame.event));
+        let scene =
+            spacetime(&session.trace, frame.event, &SpacetimeOptions { last_revealed, ..options });
         let zoom = diagram_zoom(session).min(area_height / scene.height);
-        self.positioned(scene, frame, Sheet::Diagram, [left, top, zoom])
+        self.positioned(scene, frame, DrawingKind::Diagram, [left, top, zoom])
     }
 
     /// Returns the bar along the bottom edge, which shows that a resting film has not ended.
@@ -306,7 +308,7 @@ impl Renderer {
         &self,
         mut scene: Drawing,
         frame: Frame,
-        sheet: Sheet,
+        sheet: DrawingKind,
         place: [f64; 3],
     ) -> String {
         move_to(&mut scene.shapes, frame.time);
@@ -375,7 +377,7 @@ fn css_variable<'a>(css: &'a str, name: &str) -> Option<&'a str> {
 fn diagram(
     session: &Session,
     [_, _, area_width, area_height]: [f64; 4],
-    events: Events,
+    events: EventBounds,
 ) -> SpacetimeOptions {
     let (trace, zoom) = (&session.trace, diagram_zoom(session));
     let (width, height) = (area_width / zoom, area_height / zoom);
@@ -387,8 +389,8 @@ fn diagram(
         }
         _ => {
             let lanes = Rc::from(fold::most_relevant_nodes(trace, &options, None, LANES));
-            let lane_height = lane_height(LANES, height - fold::BAND);
-            SpacetimeOptions { lanes: Some(lanes), lane_height, ..options }
+            let lane_height = lane_height(LANES, height - fold::BAND_HEIGHT);
+            SpacetimeOptions { nodes_with_lane: Some(lanes), lane_height, ..options }
         }
     }
 }

@@ -17,7 +17,7 @@ use export::{Export, Progress, estimate_size, export_film};
 use frame::Layout;
 use plan::Plan;
 use session::Session;
-use session::footage::Extent;
+use session::footage::FilmExtent;
 use settings::Settings;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -66,7 +66,7 @@ impl Component for Film {
         let Props { session, format } = ctx.props().clone();
         let speed = session.film_speed();
         let settings =
-            Settings { session, extent: Extent::Loop, layout: Layout::Scene, speed, format };
+            Settings { session, extent: FilmExtent::Loop, layout: Layout::Scene, speed, format };
         let mut film = Film {
             plan: Rc::new(settings.plan()),
             settings,

@@ -8,7 +8,7 @@ use session::clip::Kind;
 use session::footage::Segment;
 use sim::Time;
 use view::Axis;
-use view::diagram::fit::{self, Events};
+use view::diagram::fit::{self, EventBounds};
 
 /// Maximum duration of a film. The longest chapter fits.
 pub const DURATION_MAX_MS: u32 = 240_000;
@@ -77,15 +77,15 @@ impl Plan {
         let Segment { session, clip, .. } = &self.footage[index];
         // A change of layout sets out from whatever is showing, which may be another run.
         if clip.kind == Kind::Layout && index > 0 {
-            let shown = self.footage[index - 1].clip.end()?;
+            let shown = self.footage[index - 1].clip.end_scene()?;
             return clip.frame(&session.trace, shown, share);
         }
-        clip.frame(&session.trace, &*clip.start(&session.trace)?, share)
+        clip.frame(&session.trace, &*clip.start_scene(&session.trace)?, share)
     }
 
     /// Returns the first and the last event that the film shows of the run of `session`.
-    pub fn events_of(&self, session: &Session) -> Events {
-        let own = self.footage.iter().filter(|it| it.session.link.same_experiment(&session.link));
+    pub fn events_of(&self, session: &Session) -> EventBounds {
+        let own = self.footage.iter().filter(|it| it.session.link.same_run(&session.link));
         let ends = own.map(|it| (it.clip.from, it.clip.to));
         ends.reduce(|(from, _), (_, to)| (from, to)).unwrap_or((0, session.trace.last()))
     }
@@ -98,17 +98,17 @@ impl Plan {
 
 /// Returns the events that the text of a story's part may refer to: the way to that part, and what
 /// happened shortly before.
-pub fn explained_events(session: &Session) -> Events {
-    let recent = session.cursor.saturating_sub(HISTORY).max(session.trace.opening);
+pub fn explained_events(session: &Session) -> EventBounds {
+    let recent = session.cursor.saturating_sub(HISTORY).max(session.trace.opening_event);
     let way = session.part_range().map_or(session.cursor, |(from, _)| from);
     (recent.min(way).min(session.cursor), session.cursor)
 }
 
 /// Returns the axis and the window on which a diagram of this `width` shows `events`.
-pub fn diagram_window(trace: &Trace, events: Events, width: f64) -> (Axis, (f64, f64)) {
-    let by_time = fit::around(trace, Axis::Time, events);
-    if fit::is_piled(trace, by_time, events.1, width) {
-        (Axis::Steps, fit::around(trace, Axis::Steps, events))
+pub fn diagram_window(trace: &Trace, events: EventBounds, width: f64) -> (Axis, (f64, f64)) {
+    let by_time = fit::window_around(trace, Axis::Time, events);
+    if fit::are_events_squeezed(trace, by_time, events.1, width) {
+        (Axis::Steps, fit::window_around(trace, Axis::Steps, events))
     } else {
         (Axis::Time, by_time)
     }

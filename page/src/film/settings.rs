@@ -8,7 +8,7 @@ use super::frame::Layout;
 use super::plan::{GIF_FRAME_MS, Plan, VIDEO_FRAME_MS};
 use patternscope::patterns::catalog;
 use session::Session;
-use session::footage::Extent;
+use session::footage::FilmExtent;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -33,7 +33,7 @@ impl Format {
 #[derive(Clone, PartialEq)]
 pub struct Settings {
     pub session: Rc<Session>,
-    pub extent: Extent,
+    pub extent: FilmExtent,
     pub layout: Layout,
     /// The speed, in percent.
     pub speed: u16,
@@ -45,7 +45,7 @@ impl Settings {
     pub fn plan(&self) -> Plan {
         let room = self.layout.room(&self.session);
         let frame_ms = if self.format == Format::Gif { GIF_FRAME_MS } else { VIDEO_FRAME_MS };
-        Plan::new(self.session.footage(&catalog(), self.extent, room), self.speed, frame_ms)
+        Plan::new(self.session.film_segments(&catalog(), self.extent, room), self.speed, frame_ms)
     }
 }
 

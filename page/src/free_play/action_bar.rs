@@ -3,7 +3,7 @@
 use super::icons::{glyph, tone};
 use crate::code;
 use crate::panel::Panel;
-use lesson::live::{AnyIntervention, Button, Style};
+use lesson::live::{ActionStyle, AnyIntervention, Button};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn action_bar(panel: &Panel) -> Html {
     let session = &panel.session;
     let Some(run) = session.trace.live() else { return html! {} };
-    let switches = run.journal.switches_at(session.intervention_time());
+    let switches = run.journal.traffic_and_chaos_at(session.intervention_time());
     html! { <Bar panel={panel.clone()} {switches} /> }
 }
 
@@ -27,7 +27,8 @@ impl PartialEq for Props {
     fn eq(&self, other: &Props) -> bool {
         let (ours, theirs) = (&self.panel.session, &other.panel.session);
         Rc::ptr_eq(&ours.trace, &theirs.trace)
-            && (ours.cursor, ours.is_full()) == (theirs.cursor, theirs.is_full())
+            && (ours.cursor, ours.has_reached_limit())
+                == (theirs.cursor, theirs.has_reached_limit())
             && (self.switches, &self.panel.send) == (other.switches, &other.panel.send)
     }
 }
@@ -39,14 +40,14 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
     let mut buttons = session.trace.live_buttons(session.cursor);
     let is_challenge = session.link.pattern == code::PATTERN;
     // Traffic does nothing in a challenge without requests.
-    let has_clients = !is_challenge || buttons.iter().any(|it| it.style == Style::Request);
+    let has_clients = !is_challenge || buttons.iter().any(|it| it.style == ActionStyle::Request);
     // The bar beside the code editor is narrow.
     if let Some(repair) = buttons.last_mut().filter(|_| is_challenge) {
         repair.label = "Repair".into();
     }
     let flip_traffic = AnyIntervention::Traffic((!traffic).then_some(run.traffic_version));
     let flip_chaos = if chaos { AnyIntervention::ChaosOff } else { AnyIntervention::ChaosOn };
-    let (in_rows, others) = buttons.split_at(buttons.partition_point(|it| it.row.is_some()));
+    let (in_rows, others) = buttons.split_at(buttons.partition_point(|it| it.node_row.is_some()));
     let has_rows = !in_rows.is_empty();
     let class =
         classes!("live-bar", (others.len() > 4).then_some("five"), has_rows.then_some("by-node"));
@@ -54,7 +55,8 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
         <div {class} role="group" aria-label="Actions" data-test="actions">
             if has_rows {
                 <div class="node-rows">
-                    { for in_rows.chunk_by(|a, b| a.row == b.row).map(|it| node_row(panel, it)) }
+                    { for in_rows.chunk_by(|a, b| a.node_row == b.node_row)
+                        .map(|it| node_row(panel, it)) }
                 </div>
             }
             { for others.iter().map(|it| button(panel, it)) }
@@ -70,7 +72,7 @@ fn Bar(Props { panel, switches }: &Props) -> Html {
 
 /// The buttons of one node, in its color.
 fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
-    let Some((node, color)) = buttons[0].row else { return html! {} };
+    let Some((node, color)) = buttons[0].node_row else { return html! {} };
     let name = panel.session.trace.name(node);
     let style =
         format!("--own: var({}); --own-bg: var({})", color.variable(), color.tint().variable());
@@ -83,7 +85,7 @@ fn node_row(panel: &Panel, buttons: &[Button]) -> Html {
 }
 
 fn button(panel: &Panel, button: &Button) -> Html {
-    let action = button.action.as_ref().filter(|_| !panel.session.is_full());
+    let action = button.action.as_ref().filter(|_| !panel.session.has_reached_limit());
     action_button(
         button,
         action.map(|intervention| panel.on(panel.session.add(intervention))),
@@ -94,7 +96,7 @@ fn button(panel: &Panel, button: &Button) -> Html {
 /// A button of the bar. One that opens a list says whether that `is_open`. One without `onclick`
 /// keeps the keyboard focus, so it is not `disabled`.
 pub(super) fn action_button(
-    Button { id, label, detail, style, .. }: &Button,
+    Button { id, label, subtext: detail, style, .. }: &Button,
     onclick: Option<Callback<MouseEvent>>,
     is_open: Option<bool>,
 ) -> Html {
@@ -117,7 +119,7 @@ fn switch(
     html! {
         <label>
             <input type="checkbox" role="switch" class="switch" data-test={id} checked={is_on}
-                disabled={panel.session.is_full()} onclick={panel.on(action)} />
+                disabled={panel.session.has_reached_limit()} onclick={panel.on(action)} />
             { label }
         </label>
     }

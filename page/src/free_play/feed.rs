@@ -58,7 +58,7 @@ fn all_notices(panel: &Panel) -> Html {
         <>
             { found_banner(panel) }
             { notices(panel) }
-            if session.is_full() {
+            if session.has_reached_limit() {
                 <p class="notice info" role="status" data-test="full">
                     <span>{ "This run has reached the lab's limit, so its clock has stopped. " }
                         <a href={href(&session.start_over())}>{ "Start over" }</a></span>
@@ -74,8 +74,8 @@ fn all_notices(panel: &Panel) -> Html {
 /// The feed's newest entry as running text, for the playback bar.
 pub fn latest(session: &Session) -> Html {
     let Some(item) = session.feed(1).pop() else { return html! {} };
-    let told = item.outcomes.iter().rev().find_map(|outcome| match outcome {
-        Outcome::Told(text) => Some(prose(text)),
+    let told = item.lines.iter().rev().find_map(|outcome| match outcome {
+        Outcome::Sentence(text) => Some(prose(text)),
         Outcome::Pending(..) => None,
     });
     html! {
@@ -87,11 +87,11 @@ pub fn latest(session: &Session) -> Html {
 /// The feed's newest entry as a heading, with the news at which the run is paused.
 pub fn headline(session: &Session) -> Html {
     let Some(item) = session.feed(1).pop() else { return html! {} };
-    let news = session.news().filter(|news| *news != item.title).map(Outcome::Told);
+    let news = session.pause_summary().filter(|news| *news != item.title).map(Outcome::Sentence);
     html! {
         <div class="live-headline">
             <h1>{ &*item.title }</h1>
-            { for news.as_ref().or(item.outcomes.last())
+            { for news.as_ref().or(item.lines.last())
                 .map(|it| outcome(it, session.intervention_time())) }
         </div>
     }
@@ -100,7 +100,7 @@ pub fn headline(session: &Session) -> Html {
 /// Whether `item` shows a running time. Other entries do not get the clock, so that they are not
 /// rendered again when it moves.
 fn is_pending(item: &FeedItem) -> bool {
-    item.outcomes.iter().any(|outcome| matches!(outcome, Outcome::Pending(..)))
+    item.lines.iter().any(|outcome| matches!(outcome, Outcome::Pending(..)))
 }
 
 #[derive(Properties, PartialEq)]
@@ -130,7 +130,7 @@ struct EntryProps {
 #[component]
 fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
     let time = item.time;
-    let earlier = match item.earlier {
+    let earlier = match item.earlier_repeats {
         0 => None,
         1 => Some("This happened once before.".to_string()),
         times => Some(format!("This happened {times} times before.")),
@@ -145,7 +145,7 @@ fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
                 <span class="rewind">{ "Rewind" }</span>
             </button>
             <div>
-                { for item.outcomes.iter().map(|it| outcome(it, *now)) }
+                { for item.lines.iter().map(|it| outcome(it, *now)) }
                 { for earlier.map(|text| html! { <p class="soft">{ text }</p> }) }
             </div>
         </li>
@@ -154,7 +154,7 @@ fn Entry(EntryProps { item, now, send }: &EntryProps) -> Html {
 
 fn outcome(outcome: &Outcome, now: Time) -> Html {
     match outcome {
-        Outcome::Told(text) => html! { <p>{ prose(text) }</p> },
+        Outcome::Sentence(text) => html! { <p>{ prose(text) }</p> },
         Outcome::Pending(state, since) => html! {
             <p class="pending">{ format!("{state} for {} so far", duration(now.since(*since))) }</p>
         },

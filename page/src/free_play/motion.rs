@@ -11,7 +11,7 @@ use crate::deferred_redraw;
 use crate::stage::scene_patch::{Handle, Layers};
 use crate::widgets::player::reduced_motion;
 use lesson::draw::Scene;
-use session::{Action, LivePicture, Session, Viewing};
+use session::{Action, LivePicture, Session, ViewOptions};
 use sim::Time;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -79,7 +79,7 @@ impl Component for Motion {
         self.request = None;
         let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms);
         let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
-        self.picture.age(elapsed_ms);
+        self.picture.advance_transition(elapsed_ms);
         let is_held = session.playing && (*holds || waits_for_user(ctx.props()));
         if std::mem::replace(&mut self.is_held, is_held) != is_held {
             set_held.emit(is_held);
@@ -133,8 +133,8 @@ impl Motion {
         let Props { session, clock, scene, .. } = ctx.props();
         clock.follow(session);
         let room = scene.as_ref().map(|scene| scene.room);
-        let viewing = Viewing { room, shows_events: false, reduces_motion: reduced_motion() };
-        self.picture.follow(session, viewing);
+        let viewing = ViewOptions { room, shows_events: false, reduces_motion: reduced_motion() };
+        self.picture.transition_to(session, viewing);
         self.draw(ctx, scene.as_deref());
         self.request_frame();
     }

@@ -2,7 +2,7 @@
 //! and a bar for each of the latest requests.
 
 use lesson::Tone;
-use lesson::live::{Figure, Journal, LiveRun, Request, Score, ScoreName, duration};
+use lesson::live::{Figure, Journal, LiveRun, Score, ScoreSpec, ScoredRequest, duration};
 use session::Session;
 use yew::prelude::*;
 
@@ -26,15 +26,16 @@ pub fn scoreboard(session: &Session, test: &'static str) -> Html {
 
 /// The other scores, and the latest requests.
 pub fn more_scores(session: &Session) -> Html {
-    let has_more =
-        |run: &&LiveRun| run.setup.scores.len() > MAIN_SCORES || !run.setup.requests.is_empty();
+    let has_more = |run: &&LiveRun| {
+        run.setup.scores.len() > MAIN_SCORES || !run.setup.request_bars_label.is_empty()
+    };
     let Some(run) = session.trace.live().filter(has_more) else { return html! {} };
-    let requests: Vec<Request> = run.journal.requests_at(session.cursor).collect();
+    let requests: Vec<ScoredRequest> = run.journal.requests_at(session.cursor).collect();
     html! {
         <section class="live-more" aria-label="More scores" data-test="more-scores">
             { for figures(session, run).skip(MAIN_SCORES) }
-            if !run.setup.requests.is_empty() {
-                <Bars label={run.setup.requests} {requests} />
+            if !run.setup.request_bars_label.is_empty() {
+                <Bars label={run.setup.request_bars_label} {requests} />
             }
         </section>
     }
@@ -42,12 +43,12 @@ pub fn more_scores(session: &Session) -> Html {
 
 fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
     let before = session.scores_before();
-    let figure = move |(index, (name, score)): (usize, (ScoreName, Score))| {
+    let figure = move |(index, (name, score)): (usize, (ScoreSpec, Score))| {
         let (value, remark) = score.text(session.intervention_time());
         let was = before.get(index).and_then(Option::as_ref);
         let remark = was.map_or(remark, |was| format!("was {was}"));
         let tone = match score.tone {
-            _ if matches!(score.figure, Figure::None | Figure::Rate(_, 0)) => Some("unknown"),
+            _ if matches!(score.value, Figure::None | Figure::Rate(_, 0)) => Some("unknown"),
             Tone::Good => Some("tone-good"),
             Tone::Warn => Some("tone-warn"),
             Tone::Bad => Some("tone-bad"),
@@ -65,7 +66,7 @@ fn figures(session: &Session, run: &LiveRun) -> impl Iterator<Item = Html> {
 #[derive(Properties, PartialEq)]
 struct BarsProps {
     label: &'static str,
-    requests: Vec<Request>,
+    requests: Vec<ScoredRequest>,
 }
 
 #[component]
@@ -73,7 +74,7 @@ fn Bars(BarsProps { label, requests }: &BarsProps) -> Html {
     let longest = requests.iter().map(|request| request.wait.0).max().unwrap_or(0).max(1);
     let bar = |index: usize| {
         let x = index * PITCH;
-        let Some(Request { wait, is_bad }) = requests.get(index) else {
+        let Some(ScoredRequest { wait, is_bad }) = requests.get(index) else {
             return html! { <path class="unused" d={format!("M{x} 39h11")} /> };
         };
         let height = (wait.0 * HEIGHT / longest).max(3);
@@ -94,8 +95,8 @@ fn Bars(BarsProps { label, requests }: &BarsProps) -> Html {
     html! {
         <div class="live-recent">
             <span>{ *label }</span>
-            <svg viewBox={format!("0 0 {} 41", Journal::RECENT * PITCH - 4)} role="img"
-                aria-label={summary}>{ for (0..Journal::RECENT).map(bar) }</svg>
+            <svg viewBox={format!("0 0 {} 41", Journal::RECENT_REQUESTS * PITCH - 4)} role="img"
+                aria-label={summary}>{ for (0..Journal::RECENT_REQUESTS).map(bar) }</svg>
         </div>
     }
 }

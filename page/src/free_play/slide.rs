@@ -4,7 +4,7 @@ use crate::panel::Panel;
 use crate::stage::clicks::item_key;
 use crate::stage::scene::Fitted;
 use crate::widgets::gesture::{Drag, Phase};
-use lesson::live::Click;
+use lesson::live::ClickEffect;
 use session::Action;
 use yew::prelude::*;
 
@@ -21,12 +21,12 @@ struct Held {
 pub fn use_slide(
     panel: &Panel,
     fitted: Option<Fitted>,
-    clicks: &[(String, Click)],
+    clicks: &[(String, ClickEffect)],
     otherwise: Callback<Drag>,
 ) -> (Callback<PointerEvent>, Callback<Drag>) {
     let held = use_mut_ref(|| None::<Held>);
-    let mark = |(key, click): &(String, Click)| match click {
-        Click::Slide(_, setting) => Some((key.clone(), *setting)),
+    let mark = |(key, click): &(String, ClickEffect)| match click {
+        ClickEffect::DragSetting(_, setting) => Some((key.clone(), *setting)),
         _ => None,
     };
     let marks: Vec<_> = clicks.iter().filter_map(mark).collect();
@@ -42,7 +42,7 @@ pub fn use_slide(
         let Some(Held { setting, value: last }) = held.take() else { return otherwise.emit(drag) };
         let value = fitted.as_ref().filter(|_| drag.phase != Phase::Canceled).and_then(|it| {
             let to = it.frame.at(drag.to.x, drag.to.y);
-            panel.session.trace.live_slide(setting, it.scene.room, to)
+            panel.session.trace.live_dragged_value(setting, it.scene.room, to)
         });
         held.replace(Some(Held { setting, value: value.clone() }));
         if value.is_some() && value != last {

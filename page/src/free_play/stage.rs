@@ -24,7 +24,7 @@ use lesson::run::Trace;
 use session::{Action, Session};
 use sim::NodeId;
 use std::rc::Rc;
-use view::ring::overlay::Side;
+use view::ring::overlay::PanelPosition;
 use view::{Target, TopologyOptions, number};
 use yew::prelude::*;
 
@@ -140,7 +140,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         effect,
         line: cut_line.clone(),
         fitted: fitted.clone(),
-        side: Side::Top,
+        side: PanelPosition::Top,
         set: line.setter(),
     });
     let menu = session.selected.zip(fitted).map(|(target, fitted)| menu::Props {
@@ -148,7 +148,7 @@ pub fn LiveStage(Props { run, clock, set_held, is_covered, framing }: &Props) ->
         target,
         effect,
         place: fitted.bounds(target).map(|bounds| Place::Beside(fitted, bounds)),
-        side: Side::Top,
+        side: PanelPosition::Top,
         inspect: run.inspect.clone(),
     });
     html! {

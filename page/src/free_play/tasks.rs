@@ -15,7 +15,7 @@ const NOT_OWN: &str = "This run completed a task without you. Start over to try 
 /// Returns whether each task is ticked.
 #[hook]
 pub fn use_ticks(session: &Session) -> Vec<bool> {
-    let first = use_context::<PlayContext>().unwrap_or_default().authors.person;
+    let first = use_context::<PlayContext>().unwrap_or_default().authors.first_human_action;
     let all = session.trace.live().map_or(&[][..], |run| run.setup.tasks);
     let ticks = use_memo((all, session.completed_tasks(), first), |_| {
         let done = session.tasks_completed_from(first);
@@ -29,7 +29,7 @@ pub fn use_ticks(session: &Session) -> Vec<bool> {
 pub fn tasks(session: &Session, run: &LiveRun, ticks: &[bool]) -> Html {
     let (all, completed) = (run.setup.tasks, session.completed_tasks());
     let mut open = all.iter().zip(ticks).filter(|(_, is_done)| !**is_done).peekable();
-    let [_, chaos] = run.journal.switches_at(session.intervention_time());
+    let [_, chaos] = run.journal.traffic_and_chaos_at(session.intervention_time());
     let note = if chaos && open.peek().is_some() {
         Some(CHAOS)
     } else {

@@ -6,9 +6,9 @@ use crate::panel::Panel;
 use crate::playback_controls::{buttons, play_button};
 use crate::text::prose;
 use crate::widgets::size::use_size;
-use lesson::live::{LiveRun, Style, duration};
+use lesson::live::{ActionStyle, LiveRun, duration};
 use lesson::run::trace::RecordKind;
-use session::{Action, CRAWL, LiveClock, SPEEDS, Session};
+use session::{Action, CRAWL_SPEED_PERCENT, LiveClock, SPEEDS, Session};
 use sim::{Span, Time};
 use view::number;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -52,7 +52,7 @@ pub fn controls(panel: &Panel, special: Option<State>, news: Option<Html>) -> Ht
 /// Says how a paused run goes on. `test` is the hint's test id.
 pub fn play_hint(session: &Session, test: &'static str) -> Html {
     html! {
-        if !session.playing && !session.is_full() {
+        if !session.playing && !session.has_reached_limit() {
             <b class="play-hint" data-test={test}>{ "Press Play, or step to the next change. " }</b>
         }
     }
@@ -159,7 +159,7 @@ fn Speed(SpeedProps { slowdown_tenths, percent, send, test }: &SpeedProps) -> Ht
     };
     html! {
         <select class="speed" aria-label="Speed" data-test={*test} {onchange}>
-            { for [CRAWL].into_iter().chain(SPEEDS).map(option) }
+            { for [CRAWL_SPEED_PERCENT].into_iter().chain(SPEEDS).map(option) }
         </select>
     }
 }
@@ -173,7 +173,7 @@ fn scrubber(panel: &Panel, run: &LiveRun, clock: LiveClock) -> Html {
             event.target_unchecked_into::<HtmlInputElement>().value().parse().unwrap_or(0);
         Action::Seek(Time(start.0 + length * step / STEPS))
     });
-    let marks = run.journal.marks(clock.present).rev().take(MARKS_MAX);
+    let marks = run.journal.timeline_marks(clock.present).rev().take(MARKS_MAX);
     let marks: Vec<_> = marks.map(|(time, style)| (step_of(time), style)).collect();
     let done = format!("--done:{}%", percent(step_of(clock.now)));
     html! {
@@ -193,7 +193,7 @@ fn percent(step: u64) -> String {
 #[derive(Properties, PartialEq)]
 struct MarksProps {
     /// The position and the look of each mark, newest first.
-    marks: Vec<(u64, Style)>,
+    marks: Vec<(u64, ActionStyle)>,
 }
 
 #[component]
@@ -206,10 +206,10 @@ fn Marks(MarksProps { marks }: &MarksProps) -> Html {
 
 /// Returns marks that do not overlap on a timeline of this width. Incidents are kept first, then
 /// faults, and among equals the oldest, so that a new mark does not displace one of its kind.
-fn spaced(marks: &[(u64, Style)], width: f64) -> Vec<(u64, Style)> {
+fn spaced(marks: &[(u64, ActionStyle)], width: f64) -> Vec<(u64, ActionStyle)> {
     let rank = |style| ["is-incident", "is-fault"].iter().position(|it| *it == tone(style));
     let is_apart = |a: u64, b: u64| a.abs_diff(b) as f64 * width >= MARK_PX * STEPS as f64;
-    let mut kept: Vec<(u64, Style)> = Vec::new();
+    let mut kept: Vec<(u64, ActionStyle)> = Vec::new();
     for wanted in [Some(0), Some(1), None] {
         for &(step, style) in marks.iter().rev().filter(|(_, style)| rank(*style) == wanted) {
             if kept.iter().all(|(other, _)| is_apart(step, *other)) {
@@ -223,7 +223,7 @@ fn spaced(marks: &[(u64, Style)], width: f64) -> Vec<(u64, Style)> {
 #[derive(Properties, PartialEq)]
 struct MarkProps {
     step: u64,
-    look: Style,
+    look: ActionStyle,
 }
 
 /// A mark. Late in a run, only a few of them move at a time.

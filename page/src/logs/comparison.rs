@@ -7,7 +7,7 @@ use super::event_links::{events, list};
 use super::msg::Msg;
 use super::pane::Pane;
 use logs::Execution;
-use logs::compare::{Difference, compare, flagged};
+use logs::compare::{Difference, compare, trace_with_flags};
 use logs::timestamps::with_vector_clocks;
 use session::{Action, Session};
 use std::rc::Rc;
@@ -65,16 +65,19 @@ impl LogViewer {
             [one, other] => Some(compare(&one.execution, &other.execution)),
             _ => None,
         };
-        let first = self.difference.as_ref().map(|it| [it.first.first(), it.second.first()]);
+        let first = self
+            .difference
+            .as_ref()
+            .map(|it| [it.only_in_first.first(), it.only_in_second.first()]);
         let first = first.map(|both| both.map(|event| event.copied()));
         let none = Vec::new();
-        let only = self.difference.as_ref().map(|it| [&it.first, &it.second]);
+        let only = self.difference.as_ref().map(|it| [&it.only_in_first, &it.only_in_second]);
         for (at, pane) in self.panes.iter_mut().enumerate() {
             let only = only.map_or(&none, |only| only[at]);
             let trace = if only.is_empty() {
                 pane.execution.trace.clone()
             } else {
-                flagged(&pane.execution, only)
+                trace_with_flags(&pane.execution, only)
             };
             let stamped = with_vector_clocks(&trace).map(Rc::new);
             pane.session = Rc::new(Session::of_log(stamped.unwrap_or(trace)));
@@ -87,11 +90,12 @@ impl LogViewer {
 
     /// Returns the events that only one pane has, with each pane's name.
     pub(super) fn comparison(&self) -> Option<Comparison<'_>> {
-        let Difference { first, second, shared } = self.difference.as_ref()?;
+        let Difference { only_in_first, only_in_second, shared_count } =
+            self.difference.as_ref()?;
         let [one, other] = self.panes.as_slice() else { return None };
-        let only = [(one, first), (other, second)]
+        let only = [(one, only_in_first), (other, only_in_second)]
             .map(|(pane, events)| (self.name(pane.place), &*pane.execution, events));
-        Some(Comparison { shared: *shared, only })
+        Some(Comparison { shared: *shared_count, only })
     }
 
     /// The selectors for the shown execution and the one to compare it with.

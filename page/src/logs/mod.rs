@@ -38,7 +38,7 @@ use course::catalog::Catalog;
 use gloo_timers::callback::Timeout;
 use lesson::link::Link;
 use logs::compare::Difference;
-use logs::{Columns, Execution, Expressions, Source};
+use logs::{Columns, Execution, Expressions, LogFile};
 use msg::{Msg, RegexField};
 use open_form::{DropListener, FormState, open_form};
 use opening::{Job, Selection};
@@ -67,7 +67,7 @@ struct OpenLog {
     executions: Vec<Rc<Execution>>,
     columns: Option<Columns>,
     /// The log's files, kept so that they can be parsed again with a different column mapping.
-    sources: Vec<Source>,
+    sources: Vec<LogFile>,
 }
 
 /// The log viewer.
@@ -75,7 +75,7 @@ pub struct LogViewer {
     catalog: Rc<Catalog>,
     expressions: Expressions,
     /// The files or pasted text that were opened most recently, even if parsing them failed.
-    last_sources: Vec<Source>,
+    last_sources: Vec<LogFile>,
     /// The beginning of the log that was most recently opened or pasted. The form previews the
     /// user's regular expression on it.
     sample: AttrValue,
@@ -144,13 +144,13 @@ impl Component for LogViewer {
                 self.on_file_loaded(ctx, selection, index, source)
             }
             Msg::Pasted(text) => {
-                self.open(ctx, vec![Source::new("Pasted log".to_string(), text.into_bytes())]);
+                self.open(ctx, vec![LogFile::new("Pasted log".to_string(), text.into_bytes())]);
             }
             Msg::Slice => return self.slice(ctx),
             Msg::Sample(text) => self.sample = text.into(),
             Msg::Suggest => self.expressions.event = logs::suggest_expression(&self.sample),
             Msg::Edit(RegexField::Event, text) => self.expressions.event = text,
-            Msg::Edit(RegexField::Separator, text) => self.expressions.between = text,
+            Msg::Edit(RegexField::Separator, text) => self.expressions.execution_separator = text,
             Msg::Reparse => self.open(ctx, self.last_sources.clone()),
             Msg::Column(meaning, place) => self.remap_column(ctx, meaning, place),
             Msg::Found(found) => {

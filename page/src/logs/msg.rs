@@ -1,7 +1,7 @@
 //! The messages that the log viewer's controls and its parser send to the viewer. `mod.rs` handles
 //! them.
 
-use logs::{Found, Meaning, Source};
+use logs::{LogFile, Meaning, SearchMatches};
 use session::Action;
 use sim::NodeId;
 use web_sys::File;
@@ -13,7 +13,7 @@ pub enum Msg {
     Files(Vec<File>),
     /// The browser has loaded one of the chosen files. Holds the id of the batch of files, the
     /// file's index in that batch, and its contents or an error.
-    Read(u32, usize, Result<Source, String>),
+    Read(u32, usize, Result<LogFile, String>),
     /// Parse the log for one more time slice.
     Slice,
     /// The text in the paste field has changed. Holds the beginning of that text, for the preview.
@@ -30,7 +30,7 @@ pub enum Msg {
     /// or `None` if no column has that meaning.
     Column(Meaning, Option<usize>),
     /// The result of the regular expression search.
-    Found(Result<Found, String>),
+    Found(Result<SearchMatches, String>),
     /// Show the execution at (log index, execution index) in this pane. `None` closes the pane.
     Show(usize, Option<(usize, usize)>),
     /// The user performed an action in this pane's diagram or event list.

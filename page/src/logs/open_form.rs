@@ -165,7 +165,7 @@ pub fn open_form(send: &Callback<Msg>, state: FormState<'_>) -> Html {
                 { field(RegexField::Event, "Expression for an event", &expressions.event,
                     r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})", "log-expression") }
                 { field(RegexField::Separator, "Expression between two executions",
-                    &expressions.between, r"^=== (?<trace>.*) ===$", "log-between") }
+                    &expressions.execution_separator, r"^=== (?<trace>.*) ===$", "log-between") }
                 if !sample.trim().is_empty() {
                     <Preview text={sample.clone()} expressions={expressions.clone()} />
                 }

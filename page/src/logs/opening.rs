@@ -6,7 +6,7 @@ use super::msg::Msg;
 use super::sliced_parsing::Loader;
 use super::{LogViewer, OpenLog};
 use crate::browser::read_file;
-use logs::{Expressions, Log, LogReader, Meaning, Source, size_error};
+use logs::{Expressions, Log, LogFile, LogReader, Meaning, size_error};
 use std::rc::Rc;
 use web_sys::File;
 use yew::Context;
@@ -20,7 +20,7 @@ pub struct Selection {
     /// Increases each time the user chooses files, so that a file from an earlier selection is
     /// ignored if it finishes loading late.
     number: u32,
-    sources: Vec<Option<Source>>,
+    sources: Vec<Option<LogFile>>,
 }
 
 /// A log that is being parsed.
@@ -51,7 +51,7 @@ impl LogViewer {
         for (index, (file, name)) in files.iter().zip(names).enumerate() {
             let link = ctx.link().clone();
             read_file(file, move |bytes| {
-                let source = bytes.map(|bytes| Source::new(name, bytes));
+                let source = bytes.map(|bytes| LogFile::new(name, bytes));
                 link.send_message(Msg::Read(number, index, source));
             });
         }
@@ -64,7 +64,7 @@ impl LogViewer {
         ctx: &Context<Self>,
         number: u32,
         index: usize,
-        file: Result<Source, String>,
+        file: Result<LogFile, String>,
     ) {
         if number != self.selection.number {
             return;
@@ -86,9 +86,9 @@ impl LogViewer {
         self.open(ctx, sources);
     }
 
-    pub(super) fn open(&mut self, ctx: &Context<Self>, sources: Vec<Source>) {
-        let name = name_of(sources.iter().map(Source::name));
-        self.sample = sources.first().and_then(Source::start).unwrap_or_default().into();
+    pub(super) fn open(&mut self, ctx: &Context<Self>, sources: Vec<LogFile>) {
+        let name = name_of(sources.iter().map(LogFile::name));
+        self.sample = sources.first().and_then(LogFile::leading_text).unwrap_or_default().into();
         self.last_sources.clone_from(&sources);
         self.start(ctx, name, LogReader::new(sources, self.expressions.clone(), None), None);
     }
@@ -105,7 +105,7 @@ impl LogViewer {
         let OpenLog { name, sources, columns: Some(columns), .. } = &mut self.logs[place.0] else {
             return;
         };
-        columns.choose(meaning, column);
+        columns.assign_meaning(meaning, column);
         let columns = Some(columns.clone());
         let reader = LogReader::new(sources.clone(), Expressions::default(), columns);
         let name = name.clone();

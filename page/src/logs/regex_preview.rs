@@ -3,7 +3,7 @@
 
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use logs::{Expressions, Found, Match, Search};
+use logs::{Expressions, Match, Search, SearchMatches};
 use yew::prelude::*;
 
 /// Pause in typing after which the search starts, in milliseconds.
@@ -22,7 +22,7 @@ pub struct Props {
 
 pub enum Msg {
     Search,
-    Found(Result<Found, String>),
+    Found(Result<SearchMatches, String>),
 }
 
 #[derive(Default)]
@@ -64,7 +64,7 @@ impl Component for Preview {
             },
             Msg::Found(found) => {
                 let Some((_, names)) = self.search.take() else { return false };
-                let first = |found: Found| {
+                let first = |found: SearchMatches| {
                     found.parts.into_iter().map(|it| it.matches).find(|it| !it.is_empty())
                 };
                 let none = || "The expression finds no event at the start of the log.".to_string();

@@ -2,7 +2,7 @@
 //! expression that is invalid or exceeds the time limit gets an error message.
 
 use gloo_timers::callback::Timeout;
-use logs::{Answer, Found, Search};
+use logs::{Answer, Search, SearchMatches};
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::{Event, MessageEvent, Worker};
@@ -28,7 +28,10 @@ impl Drop for RegexSearch {
 impl RegexSearch {
     /// Starts a search. `notify` receives the matches or an error message. Returns `None` if the
     /// worker cannot be started.
-    pub fn start(search: &Search, notify: &Callback<Result<Found, String>>) -> Option<RegexSearch> {
+    pub fn start(
+        search: &Search,
+        notify: &Callback<Result<SearchMatches, String>>,
+    ) -> Option<RegexSearch> {
         let worker = Worker::new("./expressions.js").ok()?;
         let handler = {
             let notify = notify.clone();

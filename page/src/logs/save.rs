@@ -12,7 +12,7 @@ use logs::{Execution, export};
 use session::Session;
 use sim::NodeId;
 use std::rc::Rc;
-use view::{Anchor, Axis, Point, Shape, Sheet, SpacetimeOptions, Target, spacetime};
+use view::{Anchor, Axis, DrawingKind, Point, Shape, SpacetimeOptions, Target, spacetime};
 use yew::prelude::*;
 
 /// An execution to export, and the base name of its files.
@@ -83,15 +83,15 @@ fn save(log: &SaveLogProps, format: Format, status: &UseStateSetter<String>) {
         Format::Png => return save_picture(log, format!("{name}.png"), status),
         Format::Shiviz => ("text/plain", "shiviz.log", export::shiviz(execution)),
         // Plain `.csv` could give the export the same name as the CSV file that the user opened.
-        Format::Table => ("text/csv", "events.csv", export::table(execution)),
+        Format::Table => ("text/csv", "events.csv", export::csv(execution)),
         Format::Json => ("application/json", "json", export::json(execution)),
     };
-    let caveat = if execution.notes.iter().any(|note| note.is_wrong) {
+    let caveat = if execution.notes.iter().any(|note| note.is_contradiction) {
         " It has what the diagram shows, without the contradictions of your log."
     } else {
         ""
     };
-    let has_fields = execution.told.iter().any(|details| !details.fields.is_empty());
+    let has_fields = execution.event_details.iter().any(|details| !details.fields.is_empty());
     let fields = match format {
         Format::Shiviz if has_fields => " Only JSON and Table keep the other fields of your log.",
         _ => "",
@@ -107,12 +107,12 @@ fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String
     let (session, trace) = (&log.session, &log.session.trace);
     let options = SpacetimeOptions {
         lane_height: LANE_HEIGHT,
-        lanes: log.lanes.clone(),
+        nodes_with_lane: log.lanes.clone(),
         axis: Axis::Steps,
         selected: session.selected,
-        compared: session.compared,
+        compared: session.compared_event,
         cut: session.cut.clone(),
-        clocks: session.clocks(),
+        shows_logical_clocks: session.shows_clocks(),
         ..whole_run_options(trace)
     };
     let status = status.clone();
@@ -123,7 +123,7 @@ fn save_picture(log: &SaveLogProps, name: String, status: &UseStateSetter<String
         scene.shapes.push(Shape::text(at, Anchor::Start, line, "lane-name"));
         scene.height += LINE_HEIGHT;
     }
-    save_drawing(name, &scene, Sheet::Diagram, status_callback(status));
+    save_drawing(name, &scene, DrawingKind::Diagram, status_callback(status));
 }
 
 /// Returns the caption's lines: the current event and, if an event is selected, why some events are

@@ -4,7 +4,7 @@
 use super::msg::Msg;
 use super::regex_search::RegexSearch;
 use gloo_timers::callback::Timeout;
-use logs::{Found, Log, LogReader, Progress};
+use logs::{Log, LogReader, Progress, SearchMatches};
 use yew::Callback;
 
 /// Main-thread time slice, in milliseconds.
@@ -49,9 +49,9 @@ impl Loader {
     }
 
     /// Resumes parsing with the result of the regular expression search, which ran in a worker.
-    pub fn answer(&mut self, found: Result<Found, String>) {
+    pub fn answer(&mut self, found: Result<SearchMatches, String>) {
         self.search = None;
-        self.reader.answer(found);
+        self.reader.provide_matches(found);
         self.schedule();
     }
 }

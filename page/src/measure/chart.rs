@@ -111,16 +111,19 @@ pub fn of_settings(session: &Session) -> Vec<Chart> {
 /// or else that of the changed setting.
 pub fn preferred(session: &Session) -> Option<String> {
     let last = with_kept(session.trace.pattern, |kept| kept.chart.clone());
-    last.or_else(|| Some(values_id(session.change()?.settings.first()?.name)))
+    last.or_else(|| Some(values_id(session.settings_change()?.settings.first()?.name)))
 }
 
 /// Returns the setting that `wanted` names, or else the one that was compared last, or else the
 /// pattern's suggestion.
 fn compared_setting(session: &Session, wanted: &str) -> Option<&'static str> {
     let (params, values) = (&session.declared.params, &session.declared.values);
-    let last = with_kept(session.trace.pattern, |kept| Some(kept.comparison.shown.as_ref()?.name));
-    let choices = Variants::choices(params, values);
+    let last =
+        with_kept(session.trace.pattern, |kept| Some(kept.comparison.shown.as_ref()?.param_name));
+    let choices = Variants::comparable_params(params, values);
     let offered = |name: &str| choices.iter().copied().find(|it| *it == name);
     let chosen = [wanted.strip_prefix(EACH), last].into_iter().flatten().find_map(offered);
-    chosen.or_else(|| Variants::first(params, values, session.declared.study.compare))
+    chosen.or_else(|| {
+        Variants::default_param(params, values, session.declared.study.compared_setting)
+    })
 }

@@ -67,7 +67,7 @@ impl Component for Compare {
     fn create(ctx: &Context<Self>) -> Compare {
         let session = &ctx.props().panel.session;
         let state = with_kept(session.trace.pattern, |kept| kept.comparison.clone());
-        let link = session.link.experiment();
+        let link = session.link.run_inputs();
         let mut compare = Compare { link, state, pending: None, jobs: Vec::new() };
         compare.start(ctx);
         compare
@@ -75,7 +75,7 @@ impl Component for Compare {
 
     /// Recomputes for another run or setting, reusing the columns whose runs are unchanged.
     fn changed(&mut self, ctx: &Context<Self>, old: &Props) -> bool {
-        let link = ctx.props().panel.session.link.experiment();
+        let link = ctx.props().panel.session.link.run_inputs();
         if link != self.link || ctx.props().name != old.name {
             self.link = link;
             self.start(ctx);
@@ -130,7 +130,8 @@ impl Compare {
     /// The result in plain words, once all runs have finished.
     fn verdict(&self, variants: &Variants) -> Html {
         let lesson = catalog().get(&self.link.pattern);
-        let Some(lesson) = lesson.filter(|_| variants.done() == variants.all.len()) else {
+        let Some(lesson) = lesson.filter(|_| variants.finished_count() == variants.all.len())
+        else {
             return html! {};
         };
         let findings = variants.findings(lesson);
@@ -154,12 +155,13 @@ impl Compare {
         (self.pending, self.jobs) = (None, Vec::new());
         let Some(lesson) = catalog().get(&self.link.pattern) else { return };
         let name = ctx.props().name;
-        let old = self.state.shown.as_ref().filter(|old| old.name == name);
+        let old = self.state.shown.as_ref().filter(|old| old.param_name == name);
         self.pending = match old {
-            Some(old) => old.again(lesson, &self.link),
+            Some(old) => old.for_new_run(lesson, &self.link),
             None => Variants::new(lesson, &self.link, name),
         };
-        let is_complete = self.pending.as_ref().is_some_and(|it| it.done() == it.all.len());
+        let is_complete =
+            self.pending.as_ref().is_some_and(|it| it.finished_count() == it.all.len());
         self.state.was_seen &= is_complete;
         if old.is_none() || self.pending.is_none() {
             self.state.shown = self.pending.clone();
@@ -172,7 +174,8 @@ impl Compare {
     }
 
     fn show_if_done(&mut self) {
-        let finished = self.pending.take_if(|pending| pending.done() == pending.all.len());
+        let finished =
+            self.pending.take_if(|pending| pending.finished_count() == pending.all.len());
         self.state.shown = finished.or(self.state.shown.take());
     }
 
@@ -195,20 +198,20 @@ impl Compare {
                 style={format!("--choices:{all}")}>
                 <table class="card">
                     <caption class="hidden">
-                        { format!("{}: every value with the same seed", variants.label) }
+                        { format!("{}: every value with the same seed", variants.param_label) }
                     </caption>
                     <thead><tr>
-                        <th scope="col">{ variants.label }</th>
+                        <th scope="col">{ variants.param_label }</th>
                         { for variants.all.iter().map(|variant| head(panel, variants, variant)) }
                     </tr></thead>
                     <tbody>
                         { for differing.iter().map(|line| row(variants, line)) }
-                        if differing.is_empty() && variants.done() == all {
+                        if differing.is_empty() && variants.finished_count() == all {
                             <tr><td class="plain" colspan={width.clone()}>
                                 { "Nothing comes out differently in this run." }</td></tr>
                         }
                     </tbody>
-                    if !same.is_empty() && variants.done() == all {
+                    if !same.is_empty() && variants.finished_count() == all {
                         <tbody class="same">
                             <tr><th colspan={width}>
                                 <button class="inline"
@@ -238,7 +241,7 @@ fn settings(Props { panel, name: chosen, choose }: &Props) -> Html {
     };
     html! {
         <select aria-label="Setting" data-test="variants-param" {onchange}>
-            { for Variants::choices(params, values).into_iter().map(option) }
+            { for Variants::comparable_params(params, values).into_iter().map(option) }
         </select>
     }
 }
@@ -246,8 +249,8 @@ fn settings(Props { panel, name: chosen, choose }: &Props) -> Html {
 /// A column header. Clicking it applies the column's value.
 fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
     let send = panel.send.clone();
-    let typed = variant.link.param(variants.name).map(str::to_string);
-    let action = Action::SetParam(variants.name, typed);
+    let typed = variant.link.param(variants.param_name).map(str::to_string);
+    let action = Action::SetParam(variants.param_name, typed);
     let onclick = Callback::from(move |event: MouseEvent| {
         // Leave clicks that open a new tab or window to the browser.
         if event.button() == 0 && !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
@@ -257,8 +260,8 @@ fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
     });
     let title = (!variant.about.is_empty()).then_some(variant.about);
     html! {
-        <th scope="col" class={variant.here.then_some("here")} data-test="variant">
-            if variant.here {
+        <th scope="col" class={variant.is_current.then_some("here")} data-test="variant">
+            if variant.is_current {
                 <span aria-current="true" {title}>{ &variant.value }</span>
                 <small>{ "this run" }</small>
             } else {
@@ -269,12 +272,12 @@ fn head(panel: &Panel, variants: &Variants, variant: &Variant) -> Html {
 }
 
 fn row(variants: &Variants, line: &Line) -> Html {
-    let here = variants.here().and_then(|at| line.cells[at].as_ref());
+    let here = variants.current_index().and_then(|at| line.cells[at].as_ref());
     let cell = |(variant, cell): (&Variant, &Option<Cell>)| {
         let other = cell.as_ref().map(|it| &it.text) != here.map(|it| &it.text);
         let class = classes!(
-            variant.here.then_some("here"),
-            (other && variant.done()).then_some("changed"),
+            variant.is_current.then_some("here"),
+            (other && variant.is_finished()).then_some("changed"),
             cell.as_ref().and_then(tone),
         );
         html! { <td {class}>{ content(variant, cell.as_ref()) }</td> }
@@ -291,12 +294,12 @@ fn row(variants: &Variants, line: &Line) -> Html {
 fn content(variant: &Variant, cell: Option<&Cell>) -> Html {
     match cell {
         Some(Cell { text, tone: Tone::Bad, event: Some(event) }) => {
-            let link = Link { at: Some(event.to_string()), ..variant.link.clone() };
+            let link = Link { cursor_event: Some(event.to_string()), ..variant.link.clone() };
             let label = format!("{text} at event {event}, with {}", variant.value);
             html! { <a href={href(&link)} aria-label={label}>{ text }</a> }
         }
         Some(cell) => prose(&cell.text),
-        None if variant.done() => html! { "–" },
+        None if variant.is_finished() => html! { "–" },
         None => html! { "…" },
     }
 }

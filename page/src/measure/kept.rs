@@ -4,7 +4,7 @@
 use super::compare::Comparison;
 use super::survey::Surveyed;
 use lesson::SortedMap;
-use session::trade_offs::Assumed;
+use session::trade_offs::ChangedAssumptions;
 use std::cell::RefCell;
 
 #[derive(Default)]
@@ -13,7 +13,7 @@ pub struct Kept {
     /// The id of the chart that was shown last.
     pub chart: Option<String>,
     /// The assumptions of **All values** that the learner has changed.
-    pub assumed: Assumed,
+    pub assumed: ChangedAssumptions,
     /// The surveys by the name of their sweep. The one without a name is that of the learner's run.
     pub surveys: SortedMap<Option<&'static str>, Surveyed>,
     pub comparison: Comparison,

@@ -81,7 +81,7 @@ pub fn Presented(panel: &Panel) -> Html {
     let session = &panel.session;
     use_back(panel.send.reform(|()| Action::ShowValues(None)));
     let charts = chart::of_settings(session);
-    let wanted = session.shown_values.map(place::values_id).unwrap_or_default();
+    let wanted = session.all_values_setting.map(place::values_id).unwrap_or_default();
     let Some(shown) = charts.iter().find(|it| it.has_id(&wanted)).or(charts.first()) else {
         return html! {};
     };

@@ -31,9 +31,9 @@ pub fn of(id: String) -> Place {
 #[hook]
 pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
     let Panel { session, send } = panel;
-    let has_drawer = !session.is_presented() && session.showing().is_none();
+    let has_drawer = !session.is_presented() && session.demonstration_spec().is_none();
     let (drawer, send) = (drawer.dispatcher(), send.clone());
-    use_effect_with(session.shown_values.filter(|_| has_drawer), move |name| {
+    use_effect_with(session.all_values_setting.filter(|_| has_drawer), move |name| {
         if let Some(name) = name {
             drawer.dispatch(Change::Show(of(values_id(name))));
             send.emit(Action::ShowValues(None));
@@ -43,13 +43,14 @@ pub fn use_requested_values(panel: &Panel, drawer: &Drawer) {
 
 /// Covers the scene of a presentation with **All values**, while that is open.
 pub fn values_cover(panel: &Panel) -> Html {
-    html! { if panel.session.shown_values.is_some() { { trade_off(Part::AllValues, panel) } } }
+    let is_open = panel.session.all_values_setting.is_some();
+    html! { if is_open { { trade_off(Part::AllValues, panel) } } }
 }
 
 /// Returns the panel's `send`, which also uncovers the scene when the story moves to another part.
 pub fn uncovering(Panel { session, send }: &Panel) -> Callback<Action> {
     let send = send.clone();
-    if session.shown_values.is_none() || session.showing().is_some() {
+    if session.all_values_setting.is_none() || session.demonstration_spec().is_some() {
         return send;
     }
     Callback::from(move |action| {

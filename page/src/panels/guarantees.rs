@@ -14,7 +14,7 @@ use crate::widgets::icon::icon;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use patternscope::patterns::catalog;
 use session::Session;
-use session::verdict::{GuaranteeStatus, Sign};
+use session::verdict::{GuaranteeStatus, StatusIcon};
 use view::Target;
 use yew::prelude::*;
 
@@ -67,7 +67,8 @@ pub(super) fn guarantees(panel: &Panel) -> Html {
     let session = &panel.session;
     let may_fail = |verdict: &&Verdict| verdict.promised.is_err() && verdict.when != "sometimes";
     let (allowed, promised): (Vec<_>, Vec<_>) = session.trace.verdicts.iter().partition(may_fail);
-    let is_broken = |verdict: &&Verdict| session.guarantee_status(verdict).sign == Sign::Broken;
+    let is_broken =
+        |verdict: &&Verdict| session.guarantee_status(verdict).icon == StatusIcon::Broken;
     html! {
         <>
             <section class="allowed" data-test="not-promised">
@@ -105,7 +106,7 @@ fn search(session: &Session, guarantees: Vec<String>) -> Html {
 /// A guarantee that is not promised, with the reason and its own search.
 fn allowed_item(panel: &Panel, verdict: &Verdict) -> Html {
     let status = panel.session.guarantee_status(verdict);
-    let is_broken = status.sign == Sign::Broken;
+    let is_broken = status.icon == StatusIcon::Broken;
     let Highlight { enter, leave, class } = panel.highlight(status.event.map(Target::Event));
     html! {
         <li class={classes!(is_broken.then_some("broken"), class)} key={verdict.name}
@@ -137,20 +138,20 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
     let promised = verdict.promised.is_ok();
     let is_unjudged = matches!(verdict.status, VerdictStatus::Unjudged(_))
         && panel.session.cursor == panel.session.trace.last();
-    let (class, icon_name) = match status.sign {
-        Sign::Holds if promised => ("holds", "check"),
-        Sign::Broken => ("broken", "cross"),
-        Sign::Open if promised => ("open", "circle"),
-        Sign::Holds | Sign::Open => ("unpromised", "bar"),
+    let (class, icon_name) = match status.icon {
+        StatusIcon::Holds if promised => ("holds", "check"),
+        StatusIcon::Broken => ("broken", "cross"),
+        StatusIcon::Open if promised => ("open", "circle"),
+        StatusIcon::Holds | StatusIcon::Open => ("unpromised", "bar"),
     };
-    let is_awaited = promised && status.sign == Sign::Open && !is_unjudged;
+    let is_awaited = promised && status.icon == StatusIcon::Open && !is_unjudged;
     let Highlight { enter, leave, class: highlight_class } =
         panel.highlight(status.event.map(Target::Event));
     html! {
         <li class={classes!(class, highlight_class)} key={verdict.name} data-test="guarantee"
             onpointerenter={enter} onpointerleave={leave}>
             { icon(icon_name) }
-            <details open={status.sign == Sign::Broken || is_unjudged}>
+            <details open={status.icon == StatusIcon::Broken || is_unjudged}>
                 <summary>
                     { verdict.title }
                     if is_unjudged {
@@ -160,15 +161,16 @@ fn item(panel: &Panel, verdict: &Verdict) -> Html {
                         { " " }{ &status.words }</span>
                 </summary>
                 <p class="hint">
-                    if status.sign == Sign::Broken {
-                        <b>{ panel.session.trace.statements().headline(verdict) }{ ". " }</b>
+                    if status.icon == StatusIcon::Broken {
+                        <b>{ panel.session.trace.statements().violation_headline(verdict) }{ ". " }
+                            </b>
                     }
                     { status_text(panel, &status) }
                 </p>
                 if let Err(why) = &verdict.promised {
                     <p class="hint"><em>{ "Not guaranteed here. " }</em>{ sentence(why) }</p>
                 }
-                if status.sign != Sign::Broken {
+                if status.icon != StatusIcon::Broken {
                     <p class="hint">{ verdict.about }</p>
                 }
             </details>

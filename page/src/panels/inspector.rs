@@ -7,7 +7,7 @@ use crate::panels::message_card::message_card;
 use crate::text;
 use crate::widgets::cells::{Cells, columns, tone};
 use crate::widgets::node_picker::{has_many_nodes, node_field, nodes};
-use lesson::inspect::changed;
+use lesson::inspect::changed_row_names;
 use lesson::{Card, Durability, Row};
 use session::{Action, Session};
 use sim::{NodeId, Status};
@@ -34,7 +34,7 @@ pub fn inspector(panel: &Panel) -> Html {
     super::add_styles();
     let session = &panel.session;
     let node = inspected_node(session);
-    let stage = session.trace.stage();
+    let stage = session.trace.state_queries();
     let card = stage.card(session.cursor, node);
     let before = session.cursor.checked_sub(1).map(|at| stage.card(at, node));
     let (card, old) = (&card, before.as_ref());
@@ -85,17 +85,17 @@ fn node_picker(panel: &Panel) -> Html {
 
 fn rows(panel: &Panel, node: NodeId, card: &Card, old: Option<&Card>) -> Html {
     let session = &panel.session;
-    let stage = session.trace.stage();
+    let stage = session.trace.state_queries();
     let status = match stage.statuses(session.cursor)[node.index()] {
         Status::Up => "up",
         Status::Paused => "paused",
         Status::Down => "crashed",
     };
     let clock = stage.clocks(session.cursor)[node.index()];
-    let disk = stage.disks(session.cursor)[node.index()];
+    let disk = stage.fsync_latencies(session.cursor)[node.index()];
     let now = session.trace.record(session.cursor).time;
     let is_skewed = i64::try_from(now.0) != Ok(clock.0);
-    let new = old.map(|old| changed(old, card)).unwrap_or_default();
+    let new = old.map(|old| changed_row_names(old, card)).unwrap_or_default();
     let row = |row: &Row| {
         let old_row = old.and_then(|old| old.rows.iter().find(|old_row| old_row.name == row.name));
         let has_changed = new.contains(&row.name.as_str());
@@ -142,18 +142,18 @@ fn comparison(panel: &Panel, node: NodeId) -> Html {
         return html! {};
     }
     let trace = &session.trace;
-    let pair = session.pair(node);
-    let chosen = session.beside.filter(|_| session.selected == Some(Target::Node(node)));
+    let pair = session.compare_counters(node);
+    let chosen = session.compared_node.filter(|_| session.selected == Some(Target::Node(node)));
     let onchange = panel.send.reform(move |event: Event| {
         let select: HtmlSelectElement = event.target_unchecked_into();
-        Action::Beside(node, select.value().parse().ok().map(NodeId))
+        Action::CompareNodes(node, select.value().parse().ok().map(NodeId))
     });
     let option = |other: &NodeId| {
         html! { <option value={other.0.to_string()} selected={chosen == Some(*other)}>
         { trace.name(*other) }</option> }
     };
     if has_many_nodes(trace) && pair.is_none() {
-        let compare = panel.send.reform(move |other| Action::Beside(node, other));
+        let compare = panel.send.reform(move |other| Action::CompareNodes(node, other));
         let field = node_field(trace, "", None, ("Compare with", "compare with"), compare);
         return html! { <div class="pair">{ field }</div> };
     }
@@ -200,7 +200,7 @@ fn state_row(
             let old = old_row.cloned();
             let label = format!("{}: {}", row.name, row.value);
             let name = row.name.clone();
-            let origin = move |cell| Action::Origin(node, name.clone(), cell);
+            let origin = move |cell| Action::SelectCellOrigin(node, name.clone(), cell);
             let show_origin = panel.send.reform(origin);
             html! { <Cells {node} {label} row={row.clone()} {old} on_click={show_origin} /> }
         }

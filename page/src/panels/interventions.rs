@@ -6,7 +6,7 @@ use crate::panel::{Highlight, Panel};
 use crate::text;
 use crate::widgets::icon::icon;
 use lesson::link::intervention::split_time;
-use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::run::trace::{InterventionSource, PlannedIntervention};
 use lesson::sort_by_key;
 use session::Action;
 use view::Target;
@@ -23,12 +23,12 @@ pub fn Interventions(panel: &Panel) -> Html {
         (planned.skipped, planned.time.is_none(), planned.time, planned.event)
     });
     let is_scripted = (interventions.iter())
-        .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
+        .any(|planned| matches!(planned.source, InterventionSource::Script(_)) && !planned.skipped);
     // A run without the story's script would list more lines that it lacks than lines that it has.
     let (unused, listed): (Vec<_>, Vec<_>) =
         interventions.into_iter().partition(|planned| planned.skipped && !is_scripted);
     let row = |planned: &PlannedIntervention| match planned.source {
-        Source::Link(index) if *edited == Some(index) => html! {
+        InterventionSource::Link(index) if *edited == Some(index) => html! {
             <Editor key={format!("edit-{index}")} panel={panel.clone()} {index}
                 close={close(&edited)} />
         },
@@ -65,14 +65,18 @@ fn item(
     edited: &UseStateHandle<Option<u32>>,
 ) -> Html {
     let (class, change, verb, icon_name) = match planned.source {
-        Source::Script(line) if planned.skipped => {
-            ("act skipped", Action::Unskip(line), "Restore", "undo")
+        InterventionSource::Script(line) if planned.skipped => {
+            ("act skipped", Action::UnskipScriptLine(line), "Restore", "undo")
         }
-        Source::Script(line) => ("act script", Action::Skip(line), "Remove", "cross"),
-        Source::Link(index) => ("act own", Action::RemoveIntervention(index), "Remove", "cross"),
-        Source::Given(_) => ("act given", Action::Settle, "", ""),
+        InterventionSource::Script(line) => {
+            ("act script", Action::SkipScriptLine(line), "Remove", "cross")
+        }
+        InterventionSource::Link(index) => {
+            ("act own", Action::RemoveIntervention(index), "Remove", "cross")
+        }
+        InterventionSource::Given(_) => ("act given", Action::DiscardPreviousRun, "", ""),
     };
-    let is_given = matches!(planned.source, Source::Given(_));
+    let is_given = matches!(planned.source, InterventionSource::Given(_));
     let test = if planned.skipped { "unskip" } else { "remove-act" };
     let past = planned.event.is_some_and(|event| event <= panel.session.cursor);
     let description = match planned.parse_error {
@@ -94,7 +98,7 @@ fn item(
         _ => None,
     };
     let edit = match planned.source {
-        Source::Link(index) => {
+        InterventionSource::Link(index) => {
             let edited = edited.setter();
             let label = format!("Change: {description}");
             html! {
@@ -103,7 +107,7 @@ fn item(
                     { icon("pencil") }</button>
             }
         }
-        Source::Script(_) | Source::Given(_) => html! {},
+        InterventionSource::Script(_) | InterventionSource::Given(_) => html! {},
     };
     let Highlight { enter, leave, class: highlight_class } =
         panel.highlight(planned.event.map(Target::Event));

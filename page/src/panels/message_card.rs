@@ -5,8 +5,8 @@
 use crate::panel::{Highlight, Panel, event_button};
 use crate::stage::choices::{is_in_flight, message_choices, message_name};
 use crate::text;
-use lesson::run::trace::{Ending, Message};
-use sim::Loss;
+use lesson::run::trace::{Message, MessageOutcome};
+use sim::LossReason;
 use view::Target;
 use yew::prelude::*;
 
@@ -23,7 +23,7 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
     html! {
         <div class="letter" data-test="letter" onpointerenter={enter} onpointerleave={leave}>
             <h3>{ text::prose(trace.message_title(message)) }</h3>
-            <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(message.sent)) }
+            <p>{ format!("From {from} to {to}. Sent at {} in ", text::time(message.sent_at)) }
                 { event_button(panel, message.sent_by) }{ ". " }{ ending(panel, message) }</p>
             <div class="row">
                 if !choices.is_empty() && !is_in_flight(&panel.session, at) {
@@ -36,13 +36,13 @@ pub fn message_card(panel: &Panel, at: u32) -> Html {
 }
 
 fn ending(panel: &Panel, message: &Message) -> Html {
-    let (text, event) = match message.ending {
-        Ending::Arrived(event) => ("Arrives in ", event),
-        Ending::Lost(event, Loss::Weather) => ("Lost by chance in ", event),
-        Ending::Lost(event, Loss::Cut) => ("Lost on a cut connection in ", event),
-        Ending::Lost(event, Loss::Down) => ("Its receiver was down in ", event),
-        Ending::Lost(event, Loss::Dropped) => ("Dropped by hand in ", event),
-        Ending::Open(_) => return html! { "Still on its way when the run ends." },
+    let (text, event) = match message.outcome {
+        MessageOutcome::Arrived(event) => ("Arrives in ", event),
+        MessageOutcome::Lost(event, LossReason::Random) => ("Lost by chance in ", event),
+        MessageOutcome::Lost(event, LossReason::Cut) => ("Lost on a cut connection in ", event),
+        MessageOutcome::Lost(event, LossReason::Down) => ("Its receiver was down in ", event),
+        MessageOutcome::Lost(event, LossReason::Dropped) => ("Dropped by hand in ", event),
+        MessageOutcome::InFlight(_) => return html! { "Still on its way when the run ends." },
     };
     html! { <>{ text }{ event_button(panel, event) }{ "." }</> }
 }

@@ -9,8 +9,8 @@ use crate::widgets::progress_bar::ProgressBar;
 use crate::workers::{self, Job};
 use lesson::link::Link;
 use lesson::{
-    AnyLesson, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected, Pace,
-    SortedMap, Timers, format_number,
+    AnyLesson, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected,
+    SortedMap, TimedBounds, Timers, format_number,
 };
 use session::Session;
 use session::jobs::{Report, Request};
@@ -50,8 +50,8 @@ impl Headlines {
     fn new(lesson: &dyn AnyLesson, check: &Check) -> Headlines {
         let (statements, guarantee) = (lesson.statements(), check.guarantee);
         Headlines {
-            broken: statements.violation(guarantee, lesson.title_of(guarantee)),
-            held: statements.absent(guarantee).unwrap_or("nothing was broken").to_string(),
+            broken: statements.violation_text(guarantee, lesson.title_of(guarantee)),
+            held: statements.absent_text(guarantee).unwrap_or("nothing was broken").to_string(),
             settings: settings(lesson, check),
         }
     }
@@ -174,7 +174,8 @@ impl Checks {
 
 /// Describes a check's bounds, such as "Clinic B: read the record; up to 1 message lost".
 fn bounds(check: &Check, requests: &[String]) -> String {
-    let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
+    let Bounds { opening_moves, crashes, restarts, drops, duplicates, delivery_mode, timers } =
+        check.bounds;
     let limits = [
         (crashes, "crash", "crashes"),
         (restarts, "restart", "restarts"),
@@ -185,7 +186,7 @@ fn bounds(check: &Check, requests: &[String]) -> String {
     let mut parts: Vec<String> = limits
         .map(|(count, one, many)| format!("{count} {}", if count == 1 { one } else { many }))
         .collect();
-    if mail == DeliveryMode::Kept {
+    if delivery_mode == DeliveryMode::Redeliverable {
         parts.push("messages lost, late and repeated at will".to_string());
     }
     match timers {
@@ -193,9 +194,9 @@ fn bounds(check: &Check, requests: &[String]) -> String {
         Timers::Any => parts.push("timers at any moment".to_string()),
         Timers::AtMost(1) => parts.push("1 timer at any moment".to_string()),
         Timers::AtMost(limit) => parts.push(format!("{limit} timers at any moment")),
-        Timers::Counted(pace) => parts.extend(time_bounds(pace)),
+        Timers::DiscreteTime(pace) => parts.extend(time_bounds(pace)),
     }
-    let begins = match opening.len() {
+    let begins = match opening_moves.len() {
         0 => String::new(),
         moves => format!("begins after {moves} moves that are given"),
     };
@@ -206,29 +207,29 @@ fn bounds(check: &Check, requests: &[String]) -> String {
 }
 
 /// Describes the bounds of a check with discrete time.
-fn time_bounds(pace: &Pace) -> Vec<String> {
-    let Pace { tick, ticks, longest, rates, failing, pauses } = pace;
+fn time_bounds(pace: &TimedBounds) -> Vec<String> {
+    let TimedBounds { tick, ticks, max_delay_ticks, clock_rates, fallible_nodes, pauses } = pace;
     let mut parts = vec![format!("{ticks} ticks of {tick}")];
-    parts.push(match longest {
+    parts.push(match max_delay_ticks {
         0 => "messages within their tick".to_string(),
-        longest => format!("messages {longest} late"),
+        max_delay_ticks => format!("messages {max_delay_ticks} late"),
     });
     let percent = |rate: &u32| Percent(*rate).to_string();
-    for (code, rates) in *rates {
-        let rates: Vec<String> = rates.iter().map(percent).collect();
-        parts.push(format!("the clock of {code} at {}", rates.join(" or ")));
+    for (code, clock_rates) in *clock_rates {
+        let clock_rates: Vec<String> = clock_rates.iter().map(percent).collect();
+        parts.push(format!("the clock of {code} at {}", clock_rates.join(" or ")));
     }
     if *pauses > 0 {
         parts.push(format!("{pauses} pause{}", if *pauses == 1 { "" } else { "s" }));
     }
-    if !failing.is_empty() {
-        parts.push(format!("only {} fails", failing.join(", ")));
+    if !fallible_nodes.is_empty() {
+        parts.push(format!("only {} fails", fallible_nodes.join(", ")));
     }
     parts
 }
 
 fn result(headlines: &Headlines, check: &Check, checked: &Checked, session: &Session) -> Html {
-    let others = session.other_settings(check.params);
+    let others = session.differing_settings(check.params);
     let headline = |text: &str| match &others {
         Some(others) => format!("Not your settings. With {others}, {text}"),
         None => capitalize(text),
@@ -259,7 +260,7 @@ fn result(headlines: &Headlines, check: &Check, checked: &Checked, session: &Ses
 
 fn broken(headline: &str, check: &Check, counterexample: &Counterexample) -> Html {
     let Counterexample { why, moves, run } = counterexample;
-    let given = check.bounds.opening.len();
+    let given = check.bounds.opening_moves.len();
     let (count, then) = (moves.len() - given, if given > 0 { " more" } else { "" });
     let list = |moves: &[String]| {
         html! {
@@ -301,7 +302,7 @@ struct OpenRunProps {
 fn OpenRun(OpenRunProps { link, event }: &OpenRunProps) -> Html {
     let drawer = use_drawer();
     let uncover = move |_: MouseEvent| drawer.iter().for_each(|it| it.dispatch(Change::MoveOn));
-    let at_violation = Link { at: Some(event.to_string()), ..link.clone() };
+    let at_violation = Link { cursor_event: Some(event.to_string()), ..link.clone() };
     html! {
         <p class="row">
             <a class="button small" data-test="counterexample" href={href(link)}

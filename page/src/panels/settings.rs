@@ -61,7 +61,7 @@ fn Fields(panel: &Panel) -> Html {
     if session.live.is_some() && matches_media("(max-height: 364px)") {
         listed = [above, listed].concat();
     }
-    let own = session.own_settings();
+    let own = session.learner_settings();
     let changed = folded.iter().filter(|param| own.contains(&param.name)).count();
     let note = (changed > 0).then(|| format!("{changed} changed"));
     let row = |param: &Param| {
@@ -114,7 +114,7 @@ fn Faults(panel: &Panel) -> Html {
 fn Changes(panel: &Panel) -> Html {
     let Some(history) = use_context::<History>() else { return html! {} };
     let link = &panel.session.link;
-    let is_default = link.same_experiment(&Link::of(&link.pattern));
+    let is_default = link.same_run(&Link::of(&link.pattern));
     let go = |by: i32| history.go_history.reform(move |_: MouseEvent| by);
     html! {
         <p class="undo-row">

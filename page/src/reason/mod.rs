@@ -19,7 +19,7 @@ use yew::prelude::*;
 pub fn Reason(panel: &Panel) -> Html {
     adopt_styles(include_str!("style.css"));
     let session = &panel.session;
-    let (id, event) = session.guide_reason().map_or(("", 0), |reason| (reason.id, reason.event));
+    let (id, event) = session.guide_reference().map_or(("", 0), |reason| (reason.id, reason.event));
     let entry = use_memo(id.to_string(), |id| explanation(id));
     use_effect_with((id.to_string(), event), {
         let (send, is_waiting) = (panel.send.clone(), session.cursor == 0 && !session.playing);
@@ -95,8 +95,8 @@ fn is_of_another_run(session: &Session, id: &str) -> bool {
 /// Lists the story parts up to the current event, newest first.
 fn happened(session: &Session) -> Html {
     let stops = session.stops();
-    let past = stops.iter().rev().filter(|stop| stop.at <= session.cursor);
-    let parts = past.flat_map(|stop| stop.parts.iter().rev().map(|part| (stop.at, part)));
+    let past = stops.iter().rev().filter(|stop| stop.event <= session.cursor);
+    let parts = past.flat_map(|stop| stop.parts.iter().rev().map(|part| (stop.event, part)));
     let items: Vec<Html> = parts
         .filter(|(_, part)| !is_of_another_run(session, part.name))
         .map(|(at, part)| {

@@ -79,7 +79,7 @@ impl State {
     /// Goes on with `playback`, which has the same runs in other pictures.
     fn restage(&mut self, playback: &Shared) {
         let earlier = std::mem::replace(&mut self.playback, playback.clone());
-        let like = |position: f64| playback.0.position_like(&earlier.0, position);
+        let like = |position: f64| playback.0.equivalent_position(&earlier.0, position);
         (self.position, self.target) = (like(self.position), self.target.map(like));
         self.stepped = None;
     }
@@ -91,15 +91,15 @@ impl State {
     /// Shows the step that follows the position `from`, and returns the position of its end.
     fn show_step(&mut self, from: f64) -> f64 {
         let shown = self.shown();
-        self.stepped = Some(ByAddress(Rc::new(shown.0.with_step(from))));
-        shown.0.next(from)
+        self.stepped = Some(ByAddress(Rc::new(shown.0.single_step(from))));
+        shown.0.next_step_end(from)
     }
 
     /// Plays the next step. One that is still moving ends first.
     fn step_forward(&mut self) {
         let stepping = self.target.filter(|_| self.is_step);
-        let from = stepping.unwrap_or(self.position.max(self.playback.0.opening()));
-        if from >= self.playback.0.end {
+        let from = stepping.unwrap_or(self.position.max(self.playback.0.motion_start()));
+        if from >= self.playback.0.end_position {
             return;
         }
         let to = self.show_step(from);
@@ -109,11 +109,11 @@ impl State {
 
     fn step_back(&mut self) {
         let playback = self.playback.0.clone();
-        self.position = playback.previous(self.position);
+        self.position = playback.previous_step_end(self.position);
         self.target = None;
         self.stepped = None;
         if self.position > 0.0 {
-            self.show_step(playback.previous(self.position));
+            self.show_step(playback.previous_step_end(self.position));
         }
     }
 
@@ -135,10 +135,14 @@ impl State {
             self.stepped = None;
         }
         let playback = self.shown().0;
-        let (position, is_over) = (self.position, self.position >= playback.end);
-        let goal = if position < playback.stop { playback.stop } else { playback.end };
+        let (position, is_over) = (self.position, self.position >= playback.end_position);
+        let goal = if position < playback.stop_position {
+            playback.stop_position
+        } else {
+            playback.end_position
+        };
         // Only a playback that starts by itself waits for its title to be read.
-        let start = position.max(playback.opening());
+        let start = position.max(playback.motion_start());
         (self.position, self.target) = match (msg, playing) {
             (Msg::Frame(now_ms, _), _) if is_dialog_open() => {
                 self.last_frame_ms = Some(now_ms);
@@ -148,19 +152,22 @@ impl State {
                 let target = self.target;
                 let last_ms = self.last_frame_ms.replace(now_ms).unwrap_or(now_ms - 16.0);
                 let elapsed_ms = (now_ms - last_ms).clamp(0.0, FRAME_MAX_MS);
-                let next = position + playback.rate() * elapsed_ms * f64::from(speed) / 100.0;
+                let next =
+                    position + playback.distance_per_ms() * elapsed_ms * f64::from(speed) / 100.0;
                 (target.map_or(position, |it| it.min(next)), target.filter(|it| next < *it))
             }
             (Msg::Open(Opening::Start), _) => (0.0, None),
-            (Msg::Open(Opening::Playing), _) if !reduced_motion() => (0.0, Some(playback.stop)),
-            (Msg::Open(_), _) => (playback.stop, None),
+            (Msg::Open(Opening::Playing), _) if !reduced_motion() => {
+                (0.0, Some(playback.stop_position))
+            }
+            (Msg::Open(_), _) => (playback.stop_position, None),
             (Msg::Toggle, Some(_)) => (position, None),
             (Msg::NextPart, Some(target)) => (target, None),
             (Msg::Toggle | Msg::NextPart, None) if !is_over => (start, Some(goal)),
             (Msg::Toggle | Msg::NextPart | Msg::Replay, _) => {
-                (playback.opening(), Some(playback.stop))
+                (playback.motion_start(), Some(playback.stop_position))
             }
-            (Msg::Seek(position), _) => (position.clamp(0.0, playback.end), None),
+            (Msg::Seek(position), _) => (position.clamp(0.0, playback.end_position), None),
             (Msg::Next | Msg::Previous, _) => (position, self.target),
         };
     }
@@ -171,7 +178,7 @@ impl State {
 #[hook]
 pub fn use_clock(playback: &Shared, opening: Opening, speed: u16) -> Clock {
     let state = use_mut_ref(|| State::new(playback, opening));
-    if !Rc::ptr_eq(&state.borrow().playback.0.shown, &playback.0.shown) {
+    if !Rc::ptr_eq(&state.borrow().playback.0.demonstration, &playback.0.demonstration) {
         state.replace(State::new(playback, opening));
     } else if state.borrow().playback != *playback {
         state.borrow_mut().restage(playback);

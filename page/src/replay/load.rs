@@ -5,7 +5,7 @@ use crate::app::derive;
 use crate::by_address::ByAddress;
 use crate::chunks::{self, LoadState, Place, Urgency, use_chunks};
 use crate::context::AppContext;
-use session::trade_offs::{Excerpt, Playback, Side};
+use session::trade_offs::{DemonstrationRun, Excerpt, Playback};
 use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -53,7 +53,7 @@ pub(super) fn use_playback(context: &AppContext, excerpts: &[Excerpt]) -> Result
 fn load(
     context: AppContext,
     excerpts: Vec<Excerpt>,
-    mut sides: Vec<Side>,
+    mut sides: Vec<DemonstrationRun>,
     done: Callback<Option<Shared>>,
 ) {
     let Some(excerpt) = excerpts.get(sides.len()).cloned() else {

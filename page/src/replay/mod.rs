@@ -49,7 +49,7 @@ pub struct Props {
 /// Plays the run of `link` in a box of its own.
 pub fn single(context: &AppContext, link: &Link) -> Html {
     let excerpts = vec![Excerpt { link: link.clone(), ..Excerpt::default() }];
-    let view = link.clocks.is_some().then(scene::event_clocks);
+    let view = link.show_clocks.is_some().then(scene::event_clocks);
     html! {
         <div class="run-player" data-test="replay">
             <Replay context={context.clone()} {excerpts} {view} /></div>
@@ -88,7 +88,7 @@ fn Loaded(LoadedProps { playback, phase, on_phase, view }: &LoadedProps) -> Html
     let (speed, set_speed) = use_speed();
     let clock = use_clock(&staged.playback, opening, speed);
     let reached = match clock.position {
-        position if position >= clock.playback.0.stop => Phase::Stopped,
+        position if position >= clock.playback.0.stop_position => Phase::Stopped,
         position if position > 0.0 => Phase::Playing,
         _ => Phase::Waiting,
     };

@@ -9,7 +9,7 @@ use crate::widgets::size::use_size;
 use crate::widgets::svg::picture;
 use lesson::draw::{Rect, Scene};
 use patternscope::guide::event_clocks;
-use session::trade_offs::{OwnPicture, Side};
+use session::trade_offs::{CustomPicture, DemonstrationRun};
 use std::rc::Rc;
 use view::{TopologyOptions, number};
 use yew::prelude::*;
@@ -22,7 +22,7 @@ const LARGE_TEXT_PX: f64 = 20.0;
 #[derive(Clone, PartialEq)]
 pub struct View {
     /// Returns the picture that the playback moves for a side, unless that is the pattern's scene.
-    pub picture: Callback<Side, Option<OwnPicture>>,
+    pub picture: Callback<DemonstrationRun, Option<CustomPicture>>,
     /// Takes the place of `SideView`.
     pub show: Callback<Props, Html>,
 }
@@ -41,7 +41,7 @@ pub struct Props {
 pub fn SideView(Props { playback, index, event, scene }: &Props) -> Html {
     let container = use_node_ref();
     let size @ (width, height) = use_size(&container);
-    let trace = &playback.0.shown.sides[*index].trace;
+    let trace = &playback.0.demonstration.sides[*index].trace;
     let redraw = use_force_update();
     let on_ring_loaded = use_callback((), move |(), ()| redraw.force_update());
     let mut label = scene.as_ref().map_or(&trace.record(*event).text, |it| &it.summary).clone();
@@ -101,10 +101,10 @@ pub fn fixed_picture(
 
 /// Returns the view of a side's events with their vector clocks.
 pub(super) fn event_clocks() -> View {
-    let picture = Callback::from(|Side { trace, .. }: Side| {
+    let picture = Callback::from(|DemonstrationRun { trace, .. }: DemonstrationRun| {
         event_clocks::scene(&trace, 0)?;
         let painter = Rc::new(move |event| event_clocks::scene(&trace, event));
-        Some(OwnPicture { painter, rewording: None })
+        Some(CustomPicture { painter, rewording: None })
     });
     View { picture, show: Callback::from(|side: Props| html! { <SideView ..side /> }) }
 }

@@ -10,7 +10,7 @@ use crate::by_address::ByAddress;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use crate::widgets::live_region::Announcement;
-use session::trade_offs::{Playback, PlaybackKind, SIDES, Side};
+use session::trade_offs::{DemonstrationRun, Playback, PlaybackKind, SIDE_LABELS};
 use yew::prelude::*;
 
 /// Time in ms that a text must rest before a screen reader is told, so that a drag is silent.
@@ -25,20 +25,20 @@ pub struct Props {
 #[component]
 pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
-    let sides = || playback.shown.sides.iter().enumerate();
-    let (has_ended, is_pair) = (position >= playback.stop, sides().len() > 1);
+    let sides = || playback.demonstration.sides.iter().enumerate();
+    let (has_ended, is_pair) = (position >= playback.stop_position, sides().len() > 1);
     let is_change = playback.kind == PlaybackKind::Change;
-    let actor = playback.actor(position);
+    let actor = playback.subtitled_side(position);
     // The reader's choice holds until another side acts.
-    let occasion = (ByAddress(playback.shown.clone()), actor);
+    let occasion = (ByAddress(playback.demonstration.clone()), actor);
     let switched = use_state(|| None);
     let chosen = match &*switched {
         Some((of, index)) if *of == occasion => *index,
         _ => actor.unwrap_or(if is_change && has_ended { sides().len() - 1 } else { 0 }),
     };
-    let option = |(index, side): (usize, &Side)| {
+    let option = |(index, side): (usize, &DemonstrationRun)| {
         let (switched, occasion) = (switched.setter(), occasion.clone());
-        let ending = if is_change { &side.outcome.mark } else { &side.outcome.text };
+        let ending = if is_change { &side.outcome.timeline_label } else { &side.outcome.text };
         html! {
             <button aria-pressed={(index == chosen).to_string()}
                 data-test={format!("show-switch-{index}")}
@@ -67,7 +67,8 @@ pub fn Sides(props @ Props { clock, staged }: &Props) -> Html {
 /// step. Subtitles that go by during playback are not announced.
 fn spoken(clock: &Clock) -> String {
     let (playback, position) = (&*clock.playback.0, clock.position);
-    let has_ended = position == playback.stop || clock.is_playing && position > playback.stop;
+    let has_ended =
+        position == playback.stop_position || clock.is_playing && position > playback.stop_position;
     let outcomes = if has_ended { outcomes(playback) } else { String::new() };
     if clock.is_playing || !outcomes.is_empty() {
         return outcomes;
@@ -84,18 +85,18 @@ fn spoken(clock: &Clock) -> String {
 }
 
 fn outcomes(playback: &Playback) -> String {
-    let told = |(index, side): (usize, &Side)| {
+    let told = |(index, side): (usize, &DemonstrationRun)| {
         let name = name(playback, index).map_or_else(String::new, |name| format!("{name}, "));
         format!("{name}{}: {} ", side.label, side.outcome.text)
     };
-    let sides = playback.shown.sides.iter().enumerate();
+    let sides = playback.demonstration.sides.iter().enumerate();
     sides.filter(|(_, side)| !side.outcome.text.is_empty()).map(told).collect()
 }
 
 /// Returns the words before the label of a side.
 fn name(playback: &Playback, index: usize) -> Option<&'static str> {
     match playback.kind {
-        PlaybackKind::Change if playback.shown.sides.len() > 1 => Some(SIDES[index]),
+        PlaybackKind::Change if playback.demonstration.sides.len() > 1 => Some(SIDE_LABELS[index]),
         PlaybackKind::Change => Some("One of the counted runs"),
         PlaybackKind::Excerpts => None,
     }
@@ -104,8 +105,8 @@ fn name(playback: &Playback, index: usize) -> Option<&'static str> {
 /// The side with this `index`. `chosen` is the one that shows if there is no room for both.
 fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
     let (playback, position) = (&*clock.playback.0, clock.position);
-    let side = &playback.shown.sides[index];
-    let (event, _) = playback.moment(index, position);
+    let side = &playback.demonstration.sides[index];
+    let (event, _) = playback.event_and_time(index, position);
     let scene = playback.picture(index, position);
     let props = scene::Props { playback: clock.playback.clone(), index, event, scene };
     let picture = match &staged.view {
@@ -114,7 +115,7 @@ fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
         None => html! { <SideView ..props /> },
     };
     let is_idle = playback.is_idle(index, position);
-    let is_acting = playback.shown.sides.len() > 1 && playback.is_idle(1 - index, position);
+    let is_acting = playback.demonstration.sides.len() > 1 && playback.is_idle(1 - index, position);
     let class = classes!(
         "show-side",
         (playback.kind == PlaybackKind::Change && index == 1).then_some("now"),
@@ -122,7 +123,7 @@ fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
         is_idle.then_some("idle"),
         is_acting.then_some("acting"),
         playback.has_outcome(index, position).then_some("arrived"),
-        (position >= playback.stop).then_some("ended"),
+        (position >= playback.stop_position).then_some("ended"),
         side.is_worse.then_some("worse"),
     );
     html! {
@@ -130,7 +131,7 @@ fn side(Props { clock, staged }: &Props, index: usize, chosen: usize) -> Html {
             if let Some(name) = name(playback, index) {
                 <h3>
                     <span>{ name }</span>{ " " }<b>{ &side.label }</b>
-                    if let Some(time) = playback.own_time(index, position) {
+                    if let Some(time) = playback.resting_time(index, position) {
                         <small>{ " at " }{ playback.text(time) }</small>
                     }
                 </h3>
@@ -154,14 +155,14 @@ pub fn words(clock: &Clock) -> String {
 /// Returns the name of the side that the subtitle is about, unless it is about both.
 fn speaker(clock: &Clock) -> Option<&str> {
     let playback = &*clock.playback.0;
-    let actor = playback.actor(clock.position).filter(|_| !words(clock).is_empty())?;
-    Some(name(playback, actor).unwrap_or(&playback.shown.sides[actor].label))
+    let actor = playback.subtitled_side(clock.position).filter(|_| !words(clock).is_empty())?;
+    Some(name(playback, actor).unwrap_or(&playback.demonstration.sides[actor].label))
 }
 
 /// The subtitle below the sides.
 fn subtitle(clock: &Clock) -> Html {
     let (playback, words) = (&*clock.playback.0, words(clock));
-    let is_resting = clock.position == 0.0 || clock.position >= playback.end;
+    let is_resting = clock.position == 0.0 || clock.position >= playback.end_position;
     html! {
         <section class={classes!("show-words", is_resting.then_some("resting"))}
             aria-label="What happened">
@@ -176,9 +177,9 @@ fn subtitle(clock: &Clock) -> Html {
 }
 
 /// The link that opens a side's run in its own pattern, at `event`.
-fn open_link(side: &Side, event: u32) -> Html {
+fn open_link(side: &DemonstrationRun, event: u32) -> Html {
     let mut link = side.link.clone();
-    link.at = Some(event.to_string());
+    link.cursor_event = Some(event.to_string());
     html! {
         <a href={href(&link)} data-test="open-run"
             aria-label={format!("Open this run: {}", side.label)}>

@@ -40,7 +40,7 @@ pub(super) fn transport(clock: &Clock, set_speed: Callback<u16>) -> Html {
 
 /// **Step back** and **Step**.
 pub fn step_buttons(Clock { playback, position, send, .. }: &Clock) -> Html {
-    let (has_earlier, has_later) = (*position > 0.0, *position < playback.0.end);
+    let (has_earlier, has_later) = (*position > 0.0, *position < playback.0.end_position);
     html! {
         <>
             <button class="button back" aria-label="Step back" title="One step back: ←"

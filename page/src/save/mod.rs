@@ -12,7 +12,7 @@ use lesson::draw::Room;
 use patternscope::patterns::catalog;
 use pictures::{save_svg, scene};
 use session::Session;
-use view::{Sheet, stage};
+use view::{DrawingKind, stage};
 use yew::Callback;
 
 pub use download::{blob, blob_of, download, save_text, status_message};
@@ -22,9 +22,9 @@ pub use pictures::{drawing_css, save_drawing, whole_run_options};
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Format {
     /// A drawing as vector graphics.
-    Svg(Sheet),
+    Svg(DrawingKind),
     /// A drawing as a bitmap.
-    Png(Sheet),
+    Png(DrawingKind),
     /// The run as a document.
     Json,
     /// The run as a sequence diagram.
@@ -52,7 +52,7 @@ pub fn save(session: &Session, format: Format, notify: Callback<String>) {
     let (link, trace) = (&session.link, &session.trace);
     let (mime, text) = match format {
         Format::Svg(sheet) | Format::Png(sheet) => {
-            if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == Sheet::Stage) {
+            if let Some(scene) = session.scene(Room::Wide).filter(|_| sheet == DrawingKind::Stage) {
                 let (text, area) = (stage::to_svg(&scene, &drawing_css()), scene.room.area());
                 return save_svg(name, text, (area.width, area.height), notify);
             }

@@ -10,7 +10,9 @@ use lesson::run::Trace;
 use session::Session;
 use std::fmt::Write;
 use view::svg::raster::Pixels;
-use view::{Drawing, Sheet, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology};
+use view::{
+    Drawing, DrawingKind, SpacetimeOptions, TopologyOptions, diagram_with_charts, svg, topology,
+};
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{
@@ -26,7 +28,7 @@ const WIDTHS: (f64, f64) = (800.0, 3_200.0);
 const RANGE_WIDTH: f64 = 1_200.0;
 
 /// Saves a drawing as SVG or PNG, depending on `name`, and calls `notify` with a status message.
-pub fn save_drawing(name: String, scene: &Drawing, sheet: Sheet, notify: Callback<String>) {
+pub fn save_drawing(name: String, scene: &Drawing, sheet: DrawingKind, notify: Callback<String>) {
     save_svg(name, svg(scene, sheet, &drawing_css()), (scene.width, scene.height), notify);
 }
 
@@ -52,19 +54,20 @@ pub fn whole_run_options(trace: &Trace) -> SpacetimeOptions {
 
 /// Returns the drawing to save: the stage at the current event, or the visible range of the
 /// diagram with its charts.
-pub(super) fn scene(session: &Session, sheet: Sheet) -> Drawing {
+pub(super) fn scene(session: &Session, sheet: DrawingKind) -> Drawing {
     let (trace, selected) = (&session.trace, session.selected);
     match sheet {
-        Sheet::Stage => {
+        DrawingKind::Stage => {
             let options = TopologyOptions { selected, ..TopologyOptions::default() };
             topology(trace, session.cursor, &options)
         }
-        Sheet::Diagram => {
-            let clocks = session.clocks();
+        DrawingKind::Diagram => {
+            let shows_logical_clocks = session.shows_clocks();
             let Viewport { axis, from, to, .. } = Viewport::shown(session);
             let whole = whole_run_options(trace);
             let width = if to - from < 1.0 { RANGE_WIDTH } else { whole.width };
-            let options = SpacetimeOptions { selected, clocks, axis, from, to, width, ..whole };
+            let options =
+                SpacetimeOptions { selected, shows_logical_clocks, axis, from, to, width, ..whole };
             diagram_with_charts(trace, trace.last(), &options)
         }
     }
@@ -106,7 +109,7 @@ fn png(name: String, text: String, size: Pixels, notify: Callback<String>) {
         let done = Closure::once_into_js(move |blob: Option<Blob>| {
             let saved = blob.is_some_and(|blob| download(&name, &blob).is_ok());
             let mut status = status_message(&name, saved);
-            if saved && size.fewer {
+            if saved && size.is_downscaled {
                 let _ = write!(
                     status,
                     " The picture is scaled down to {} × {} pixels, because browsers hold no more. \

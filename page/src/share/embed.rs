@@ -17,7 +17,7 @@ const TALL_HEIGHT: u32 = 740;
 /// not report whether the run was reproduced exactly.
 fn iframe(shared: &Shared, part: Embed) -> String {
     let link = Link { run: None, embed: Some(part.word().to_string()), ..shared.link() };
-    let address = url(&link.address());
+    let address = url(&link.to_url_safe());
     let (address, title) = (Escaped(&address), Escaped(shared.session.declared.about.title));
     let is_tall = part == Embed::Chart || shared.session.exercise.is_some();
     let height = if is_tall { TALL_HEIGHT } else { HEIGHT };

@@ -4,7 +4,7 @@ use crate::film::{self, Film, export_still};
 use crate::save::{self, Format};
 use session::Session;
 use std::rc::Rc;
-use view::Sheet;
+use view::DrawingKind;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -18,11 +18,11 @@ enum Kind {
 
 /// The value, the label and the kind of each format.
 const FORMATS: [(&str, &str, Kind); 10] = [
-    ("stage-png", "Scene, PNG", Kind::File(Format::Png(Sheet::Stage))),
-    ("stage-svg", "Scene, SVG", Kind::File(Format::Svg(Sheet::Stage))),
+    ("stage-png", "Scene, PNG", Kind::File(Format::Png(DrawingKind::Stage))),
+    ("stage-svg", "Scene, SVG", Kind::File(Format::Svg(DrawingKind::Stage))),
     ("slide", "Slide with its text, PNG", Kind::Slide),
-    ("diagram-png", "Diagram, PNG", Kind::File(Format::Png(Sheet::Diagram))),
-    ("diagram-svg", "Diagram, SVG", Kind::File(Format::Svg(Sheet::Diagram))),
+    ("diagram-png", "Diagram, PNG", Kind::File(Format::Png(DrawingKind::Diagram))),
+    ("diagram-svg", "Diagram, SVG", Kind::File(Format::Svg(DrawingKind::Diagram))),
     ("gif", "Animation, GIF", Kind::Film(film::Format::Gif)),
     ("video", "Animation, video", Kind::Film(film::Format::Video)),
     ("json", "Run, JSON", Kind::File(Format::Json)),

@@ -21,13 +21,17 @@ pub(super) struct Shared {
 impl Shared {
     pub fn link(&self) -> Link {
         let link = self.session.share();
-        if self.is_at_moment { link } else { Link { at: None, select: None, with: None, ..link } }
+        if self.is_at_moment {
+            link
+        } else {
+            Link { cursor_event: None, select: None, with: None, ..link }
+        }
     }
 
     /// Returns the full URL. A link to this moment also has the open tab and the latest change.
     pub fn address(&self) -> String {
         let link = self.link();
-        url(&if self.is_at_moment { self.view.address(&link) } else { link.address() })
+        url(&if self.is_at_moment { self.view.address(&link) } else { link.to_url_safe() })
     }
 }
 

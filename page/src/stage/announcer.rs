@@ -11,8 +11,8 @@ use crate::panel::Panel;
 use crate::text;
 use crate::widgets::live_region::LiveRegion;
 use session::predictions::Question;
-use session::tour::{GradedAnswer, Page};
-use session::{Embed, Guess, Narrator, Session};
+use session::tour::{GradedAnswer, PanelContent};
+use session::{Embed, Guess, NarrationSource, Session};
 use yew::prelude::*;
 
 /// Confirms a press whose result takes seconds to come.
@@ -38,29 +38,29 @@ impl Heard {
     /// Returns the state in which all of `session` counts as heard.
     fn all_of(session: &Session) -> Heard {
         Heard {
-            passages: passages(session, &session.page()),
+            passages: passages(session, &session.panel_content()),
             event: spoken_event(session),
             subject: subject(session),
             settings: session.link.params.clone(),
-            is_running: session.is_running(),
+            is_running: session.can_pause(),
             text: String::new(),
         }
     }
 
     fn follow_playback(&mut self, session: &Session) {
         // An answer may start playback, and must be confirmed all the same.
-        let choice = session.page().question.as_ref().and_then(choice);
+        let choice = session.panel_content().question.as_ref().and_then(choice);
         if let Some(choice) = choice.filter(|choice| !self.passages.contains(choice)) {
             self.passages.push(choice.clone());
             self.text = choice;
-        } else if session.is_running() && !self.is_running && session.exercise.is_none() {
+        } else if session.can_pause() && !self.is_running && session.exercise.is_none() {
             self.text = PLAYING.to_string();
         }
     }
 
     /// Takes in a session at rest. `code` is the sentence about the line that runs.
     fn come_to_rest(&mut self, session: &Session, code: &str) {
-        let passages = passages(session, &session.page());
+        let passages = passages(session, &session.panel_content());
         let event = spoken_event(session);
         let mut new = passages.clone();
         new.retain(|passage| !self.passages.contains(passage));
@@ -83,7 +83,7 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
     let shows_code = tab == Some(Tab::Algorithm) || session.embed() == Some(Embed::Code);
     let heard = use_mut_ref(|| Heard::all_of(session));
     let mut heard = heard.borrow_mut();
-    let is_at_rest = !session.playing && !session.is_settling();
+    let is_at_rest = !session.playing && !session.is_part_still_moving();
     let has_card = session.has_changed_setting() && !session.embedded();
     let is_new_change = has_card && heard.settings != session.link.params;
     if heard.subject != subject(session) || is_new_change && is_at_rest {
@@ -95,7 +95,7 @@ pub fn Announcer(Panel { session, .. }: &Panel) -> Html {
         heard.follow_playback(session);
     }
     heard.settings.clone_from(&session.link.params);
-    heard.is_running = session.is_running();
+    heard.is_running = session.can_pause();
     html! { <LiveRegion text={heard.text.clone()} test="announcement" /> }
 }
 
@@ -141,10 +141,11 @@ fn place(session: &Session) -> Option<String> {
 }
 
 /// Returns the texts of the story column, in reading order.
-pub fn passages(session: &Session, page: &Page) -> Vec<String> {
+pub fn passages(session: &Session, page: &PanelContent) -> Vec<String> {
     let mut all = Vec::new();
     let has_story = session.exercise.is_none() && !session.hides_story();
-    let is_on_the_way = session.follows() && session.narrator() != Narrator::Part;
+    let is_on_the_way =
+        session.follows_story() && session.narration_source() != NarrationSource::Part;
     if has_story {
         all.extend(place(session));
     }
@@ -153,10 +154,10 @@ pub fn passages(session: &Session, page: &Page) -> Vec<String> {
             let (heading, body) = session.heading_and_text(part);
             all.push(format!("{} {body}", text::with_period(heading)));
         }
-        all.extend(page.judged.iter().filter_map(verdict));
+        all.extend(page.recent_answers.iter().filter_map(verdict));
         all.extend(session.experiment_result().map(|result| format!("Result: {result}")));
     }
-    let notes = session.notes().iter().filter(|note| note.at == session.cursor);
+    let notes = session.notes().iter().filter(|note| note.event == session.cursor);
     all.extend(notes.map(|note| format!("Note from the link: {}", note.text)));
     all.extend(page.question.as_ref().and_then(choice));
     if let Some((_, question)) = session.question() {
@@ -175,7 +176,7 @@ fn choice(question: &Question) -> Option<String> {
 fn verdict(GradedAnswer { question, reason }: &GradedAnswer) -> Option<String> {
     let right = question.question.options[question.answer?.0];
     let verdict = match choice(question) {
-        Some(choice) if question.verdict() == Some(true) => format!("{choice} That is right."),
+        Some(choice) if question.is_correct() == Some(true) => format!("{choice} That is right."),
         Some(choice) => format!("{choice} The answer is “{right}”."),
         None => format!("The answer is “{right}”."),
     };

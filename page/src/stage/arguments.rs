@@ -139,7 +139,7 @@ impl Argument {
             ArgKind::Node(kind) => {
                 let run = trace.clone();
                 let pick = self.set.reform(move |node: NodeId| run.cast[node.index()].code.clone());
-                node_select(trace, kind, trace.node(&value), label, pick)
+                node_select(trace, kind, trace.node_by_code(&value), label, pick)
             }
         }
     }
@@ -169,7 +169,7 @@ fn read(trace: &Trace, arg: &ArgSpec, text: &str) -> Option<Arg> {
         // Replace dots, which separate arguments in a link.
         ArgKind::Word(_) => Some(Arg::Word(text.trim().replace('.', " "))),
         ArgKind::Number(..) => text.trim().parse().ok().map(Arg::Number),
-        ArgKind::Node(_) => trace.node(text).map(Arg::Node),
+        ArgKind::Node(_) => trace.node_by_code(text).map(Arg::Node),
     }
 }
 
@@ -185,7 +185,7 @@ fn options(session: &Session, to: NodeId, arg: &ArgSpec) -> Vec<ListOption> {
                 let text = row.name.strip_prefix(prefix)?.trim_start().to_string();
                 Some(ListOption { label: format!("{text}: {}", row.value), text })
             };
-            let rows = session.trace.stage().card(session.cursor, to).rows;
+            let rows = session.trace.state_queries().card(session.cursor, to).rows;
             rows.into_iter().filter_map(option).collect()
         }
         ArgKind::Number(..) | ArgKind::Node(_) => Vec::new(),

@@ -6,7 +6,7 @@ use crate::workers;
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::Session;
-use session::blame::Blame;
+use session::blame::BlameTrials;
 use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -15,16 +15,17 @@ use yew::prelude::*;
 pub struct Props {
     pub session: Rc<Session>,
     /// Receives a run's link and the findings so far, after each background run.
-    pub notify: Callback<(Link, Blame)>,
+    pub notify: Callback<(Link, BlameTrials)>,
 }
 
 /// An invisible component that starts the background runs for each run of the session.
 #[component]
 pub fn BlameSearch(Props { session, notify }: &Props) -> Html {
     let (session, notify) = (session.clone(), notify.clone());
-    use_effect_with(session.link.experiment(), move |link| {
+    use_effect_with(session.link.run_inputs(), move |link| {
         let lesson = catalog().get(session.trace.pattern);
-        let planned = lesson.map(|lesson| Blame::new(lesson, &session, &disabled_lines(&session)));
+        let planned =
+            lesson.map(|lesson| BlameTrials::new(lesson, &session, &disabled_lines(&session)));
         let blame = RefCell::new(planned.unwrap_or_default());
         let runs = blame.borrow().pending_runs();
         let link = link.clone();

@@ -12,7 +12,7 @@ use crate::widgets::icon::icon;
 use crate::widgets::live_region::LiveRegion;
 use lesson::link::Link;
 use lesson::run::trace::{Verdict, VerdictStatus};
-use session::blame::Blame;
+use session::blame::BlameTrials;
 use session::{Action, Session};
 use yew::prelude::*;
 
@@ -23,19 +23,19 @@ const ROOMY: &str = "(min-width: 960px) and (min-height: 720px)";
 /// the label of a button.
 pub struct VerdictBanner {
     /// The latest findings, with the link of their run.
-    found: Option<(Link, Blame)>,
-    notify: Callback<(Link, Blame)>,
+    found: Option<(Link, BlameTrials)>,
+    notify: Callback<(Link, BlameTrials)>,
 }
 
 impl Component for VerdictBanner {
-    type Message = (Link, Blame);
+    type Message = (Link, BlameTrials);
     type Properties = Panel;
 
     fn create(ctx: &Context<Self>) -> VerdictBanner {
         VerdictBanner { found: None, notify: ctx.link().callback(|found| found) }
     }
 
-    fn update(&mut self, _: &Context<Self>, found: (Link, Blame)) -> bool {
+    fn update(&mut self, _: &Context<Self>, found: (Link, BlameTrials)) -> bool {
         self.found = Some(found);
         true
     }
@@ -43,8 +43,8 @@ impl Component for VerdictBanner {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let panel = ctx.props();
         let session = &panel.session;
-        let found = self.found.as_ref().filter(|(link, _)| link.same_experiment(&session.link));
-        let unknown = Blame::default();
+        let found = self.found.as_ref().filter(|(link, _)| link.same_run(&session.link));
+        let unknown = BlameTrials::default();
         let blame = found.map_or(&unknown, |(_, blame)| blame);
         // The search starts before the cursor reaches the violation, so that the button appears
         // together with the banner.
@@ -70,7 +70,7 @@ pub fn banner_headline(session: &Session) -> Option<String> {
     if !is_in_frame || session.has_what_if() {
         return None;
     }
-    session.violation(&Blame::default()).map(|violation| violation.headline)
+    session.violation(&BlameTrials::default()).map(|violation| violation.headline)
 }
 
 /// Whether the run breaks a guarantee while a rule is off, and the banner is to report it.
@@ -82,7 +82,7 @@ fn may_blame_a_rule(session: &Session) -> bool {
     session.trace.verdicts.iter().any(is_broken) && !disabled_lines(session).is_empty()
 }
 
-fn banner(panel: &Panel, blame: &Blame) -> Html {
+fn banner(panel: &Panel, blame: &BlameTrials) -> Html {
     // The What if card says what a change breaks. The banner would add what the chapter breaks.
     if panel.session.has_what_if() {
         return html! {};
@@ -103,14 +103,14 @@ fn banner(panel: &Panel, blame: &Blame) -> Html {
                     <button class="quiet" data-test="to-violation"
                         onclick={panel.on(Action::Go(violation.event))}>
                         { format!("Go to event {}", violation.event) }</button>
-                    if let Some(why) = &violation.unpromised {
+                    if let Some(why) = &violation.why_not_promised {
                         <span title={capitalize(why)}>{ "Not guaranteed here" }</span>
                     }
                 </p>
             </details>
             if let Some(line) = violation.culprit {
                 <button class="quiet" data-test="switch-back"
-                    onclick={panel.on(Action::Switch(line, true))}>
+                    onclick={panel.on(Action::SwitchLine(line, true))}>
                     { "Switch the rule back on" }</button>
             }
         </section>

@@ -4,7 +4,7 @@
 use crate::app::navigate;
 use crate::panel::Panel;
 use lesson::CommandSpec;
-use lesson::live::{AnyIntervention, Style, duration};
+use lesson::live::{ActionStyle, AnyIntervention, duration};
 use lesson::run::trace::Message;
 use session::controls::can_affect;
 use session::{Action, Session};
@@ -20,7 +20,7 @@ const DELAY_FACTOR: u64 = 5;
 /// An intervention that one click makes.
 pub struct Choice {
     pub label: String,
-    pub style: Style,
+    pub style: ActionStyle,
     pub test_id: String,
     pub intervention: AnyIntervention,
     /// Its time, if that is earlier than the current one.
@@ -28,15 +28,18 @@ pub struct Choice {
 }
 
 impl Choice {
-    fn new(label: &str, style: Style, intervention: AnyIntervention) -> Choice {
+    fn new(label: &str, style: ActionStyle, intervention: AnyIntervention) -> Choice {
         let test_id = intervention.verb().to_string();
         Choice { label: label.to_string(), style, test_id, intervention, time: None }
     }
 
     /// Returns the choice of a command, without its arguments.
     pub fn command(node: NodeId, spec: &CommandSpec) -> Choice {
-        let choice =
-            Choice::new(spec.label, Style::Request, AnyIntervention::command(node, spec.verb, []));
+        let choice = Choice::new(
+            spec.label,
+            ActionStyle::Request,
+            AnyIntervention::command(node, spec.verb, []),
+        );
         Choice { test_id: format!("do-{}", spec.verb), ..choice }
     }
 
@@ -83,7 +86,7 @@ pub enum Effect {
 impl Effect {
     /// Returns where `intervention` takes effect. A fault stays in its chapter.
     pub fn of(self, session: &Session, intervention: &AnyIntervention) -> Effect {
-        if session.keeps(intervention) { Effect::InPlace } else { self }
+        if session.keeps_in_story(intervention) { Effect::InPlace } else { self }
     }
 }
 
@@ -97,7 +100,7 @@ pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, ti
         Effect::InPlace => panel.send.emit(action(session, intervention, time)),
         Effect::Branch => {
             let time = time.unwrap_or_else(|| session.intervention_time());
-            let link = session.branch(time, &intervention.text(&session.trace.cast));
+            let link = session.branch_link(time, &intervention.text(&session.trace.cast));
             // Going through the address loads the code of free play.
             navigate(&link);
         }
@@ -105,35 +108,40 @@ pub fn perform(panel: &Panel, effect: Effect, intervention: &AnyIntervention, ti
 }
 
 pub fn status(session: &Session, node: NodeId) -> Status {
-    session.trace.stage().statuses(session.cursor)[node.index()]
+    session.trace.state_queries().statuses(session.cursor)[node.index()]
 }
 
 /// Returns the choices that apply to the node's status: crash, pause, resume or restart.
 fn status_choices(session: &Session, node: NodeId) -> Vec<Choice> {
-    let crash = Choice::new("Crash", Style::Crash, AnyIntervention::crash(node));
+    let crash = Choice::new("Crash", ActionStyle::Crash, AnyIntervention::crash(node));
     let mut all = match status(session, node) {
-        Status::Up => vec![crash, Choice::new("Pause", Style::Pause, AnyIntervention::pause(node))],
-        Status::Paused => {
-            vec![crash, Choice::new("Resume", Style::Repair, AnyIntervention::resume(node))]
+        Status::Up => {
+            vec![crash, Choice::new("Pause", ActionStyle::Pause, AnyIntervention::pause(node))]
         }
-        Status::Down => vec![Choice::new("Restart", Style::Repair, AnyIntervention::restart(node))],
+        Status::Paused => {
+            vec![crash, Choice::new("Resume", ActionStyle::Repair, AnyIntervention::resume(node))]
+        }
+        Status::Down => {
+            vec![Choice::new("Restart", ActionStyle::Repair, AnyIntervention::restart(node))]
+        }
     };
-    all.retain(|choice| session.accepts(&choice.intervention));
+    all.retain(|choice| session.budget_allows(&choice.intervention));
     all
 }
 
 /// Returns the choices for a node's status and for its connections.
 pub fn node_choices(session: &Session, node: NodeId) -> Vec<Choice> {
-    let (cast, cuts) = (&session.trace.cast, session.trace.stage().cuts(session.cursor));
+    let (cast, cuts) = (&session.trace.cast, session.trace.state_queries().cuts(session.cursor));
     let is_connected = cuts.iter().filter(|(from, _)| *from == node).count() + 1 < cast.len();
     let network = [
-        is_connected.then(|| Choice::new("Cut off", Style::Split, AnyIntervention::split([node]))),
+        is_connected
+            .then(|| Choice::new("Cut off", ActionStyle::Split, AnyIntervention::split([node]))),
         (!cuts.is_empty())
-            .then(|| Choice::new("Heal the network", Style::Repair, AnyIntervention::Heal)),
+            .then(|| Choice::new("Heal the network", ActionStyle::Repair, AnyIntervention::Heal)),
     ];
     let mut all = status_choices(session, node);
     all.extend(
-        network.into_iter().flatten().filter(|choice| session.accepts(&choice.intervention)),
+        network.into_iter().flatten().filter(|choice| session.budget_allows(&choice.intervention)),
     );
     all
 }
@@ -163,17 +171,22 @@ pub fn message_choices(session: &Session, id: u32, message: &Message) -> Vec<Cho
         ..Choice::new(label, style, AnyIntervention::Message(message.name, fault))
     };
     let delay = suggested_delay(session, message).map(|span| {
-        fault(&format!("Delay by {}", duration(span)), Style::Pause, MessageFault::Delay(span))
+        fault(
+            &format!("Delay by {}", duration(span)),
+            ActionStyle::Pause,
+            MessageFault::Delay(span),
+        )
     });
-    let deliver = fault("Deliver now", Style::Request, MessageFault::Deliver);
+    let deliver = fault("Deliver now", ActionStyle::Request, MessageFault::Deliver);
     let all = [
-        Some(fault("Drop", Style::Crash, MessageFault::Drop)),
-        Some(fault("Hold", Style::Pause, MessageFault::Hold)),
-        Some(fault("Duplicate", Style::Split, MessageFault::Duplicate)),
+        Some(fault("Drop", ActionStyle::Crash, MessageFault::Drop)),
+        Some(fault("Hold", ActionStyle::Pause, MessageFault::Hold)),
+        Some(fault("Duplicate", ActionStyle::Split, MessageFault::Duplicate)),
         delay,
         is_in_flight.then_some(Choice { time: None, ..deliver }),
     ];
-    let allowed = all.into_iter().flatten().filter(|choice| session.accepts(&choice.intervention));
+    let allowed =
+        all.into_iter().flatten().filter(|choice| session.budget_allows(&choice.intervention));
     let is_futile = |intervention: &AnyIntervention| match intervention {
         AnyIntervention::Message(_, fault) => !can_affect(message, *fault),
         _ => false,
@@ -191,8 +204,8 @@ pub fn suggested_delay(session: &Session, message: &Message) -> Option<Span> {
         return None;
     }
     if let Some(run) = session.trace.live() {
-        return Some(run.setup.screen_ms(DELAY_MS));
+        return Some(run.setup.span_of_screen_ms(DELAY_MS));
     }
-    let flight = session.trace.end_time(message)?.since(message.sent);
+    let flight = session.trace.message_end_time(message)?.since(message.sent_at);
     Some(Span(flight.0.div_ceil(1_000).max(1) * 1_000 * DELAY_FACTOR))
 }

@@ -14,9 +14,9 @@ use crate::browser::find;
 use crate::chunks::Wait;
 use crate::panel::Panel;
 use lesson::draw::{Item, Scene, Subject};
-use lesson::live::{AnyIntervention, Click, Target as Aim};
+use lesson::live::{AnyIntervention, ClickEffect, Target as Aim};
 use lesson::run::Trace;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use patternscope::patterns::catalog;
 use session::{Action, Session};
 use std::cell::Cell;
@@ -44,7 +44,7 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
     let notify = notify.clone();
     use_effect_with(Rc::as_ptr(&session.trace), move |_| {
         let is_wanted = Rc::new(Cell::new(session.trace.last() <= EVENTS_MAX));
-        let (wanted, link) = (is_wanted.clone(), session.live_until(session.trace.last()));
+        let (wanted, link) = (is_wanted.clone(), session.live_link_until(session.trace.last()));
         let chunks = vec![format!("{}-live", link.pattern)];
         let compute = move |()| {
             let Some(lesson) = catalog().get(&link.pattern).filter(|_| wanted.get()) else {
@@ -69,14 +69,18 @@ pub fn Twin(Props { session, notify }: &Props) -> Html {
 fn effects(twin: Trace) -> Effects {
     Callback::from(move |(panel, effect, scene): (Panel, Effect, Rc<Scene>)| {
         let (session, event) = (&panel.session, panel.session.cursor);
-        let is_twin = twin.record(event).chain == session.trace.record(event).chain;
+        let is_twin =
+            twin.record(event).running_digest == session.trace.record(event).running_digest;
         let mut clicks = if is_twin { clicks_in(&twin, event, &scene) } else { Vec::new() };
         clicks.retain(|(_, click)| match click {
-            Click::Intervention(_, intervention) => session.offers(intervention.verb()),
-            Click::Set(..) => session.exercise.is_none(),
-            Click::Menu(_) => true,
+            ClickEffect::Intervention(_, intervention) => session.offers_verb(intervention.verb()),
+            ClickEffect::ChangeSetting(..) => session.exercise.is_none(),
+            ClickEffect::Menu(_) => true,
             // In a story, these parts of a node open its menu.
-            Click::Rewind(..) | Click::Cue(..) | Click::Rows(..) | Click::Slide(..) => false,
+            ClickEffect::Rewind(..)
+            | ClickEffect::Cue(..)
+            | ClickEffect::ShowOperatorRows(..)
+            | ClickEffect::DragSetting(..) => false,
         });
         acting(&panel, effect, &scene, clicks)
     })
@@ -84,7 +88,7 @@ fn effects(twin: Trace) -> Effects {
 
 /// Returns the effects in `scene` after `event` of the live run `trace`: those of the top-level
 /// items, and those of the parts of nodes, of acting items and of the inset.
-pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)> {
+pub fn clicks_in(trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
     let mut clicks = trace.live_clicks(event, scene);
     let responds = |item: &&Item| {
         matches!(item.subject, Some(Subject::Node(_)))
@@ -105,7 +109,7 @@ pub fn acting(
     panel: &Panel,
     effect: Effect,
     scene: &Scene,
-    clicks: Vec<(String, Click)>,
+    clicks: Vec<(String, ClickEffect)>,
 ) -> Acting {
     let (handles, panel) = (all_handles(&panel.session, scene, &clicks), panel.clone());
     let intervene = Callback::from(move |key: String| {
@@ -116,39 +120,41 @@ pub fn acting(
 }
 
 /// Carries out `click`.
-pub fn apply(panel: &Panel, effect: Effect, click: &Click) {
+pub fn apply(panel: &Panel, effect: Effect, click: &ClickEffect) {
     let open_menu = |node| panel.send.emit(Action::Select(Some(Target::Node(node))));
     let session = &panel.session;
     match click {
-        Click::Intervention(_, intervention)
+        ClickEffect::Intervention(_, intervention)
             if effect.of(session, intervention) == Effect::Branch || session.live.is_some() =>
         {
             perform(panel, effect, intervention, None);
         }
-        Click::Intervention(_, intervention) => {
+        ClickEffect::Intervention(_, intervention) => {
             let intervention = without_role(session, intervention);
             // A preset argument could waste one of an exercise's few interventions.
             let has_choice = session.exercise.is_some() && has_arguments(&intervention);
             match aim(&intervention).and_then(Aim::node) {
-                Some(node) if has_choice || !session.accepts(&intervention) => {
+                Some(node) if has_choice || !session.budget_allows(&intervention) => {
                     suggest_word_of(intervention);
                     open_menu(node);
                 }
                 _ => perform(panel, effect, &intervention, None),
             }
         }
-        Click::Set(_, name, value) => {
+        ClickEffect::ChangeSetting(_, name, value) => {
             panel.send.emit(Action::Select(None));
             panel.send.emit(Action::SetParam(name, Some(value.to_string())));
         }
-        Click::Menu(node) => open_menu(*node),
-        Click::Rewind(_, event) => {
+        ClickEffect::Menu(node) => open_menu(*node),
+        ClickEffect::Rewind(_, event) => {
             panel.send.emit(Action::Select(None));
             panel.send.emit(Action::Seek(session.trace.record(*event).time));
         }
-        Click::Cue(_, cue) => panel.send.emit(Action::Cue(cue)),
-        Click::Rows(_, node, operator) => panel.send.emit(Action::ShowRows(*node, *operator)),
-        Click::Slide(_, setting) => focus_setting(setting),
+        ClickEffect::Cue(_, cue) => panel.send.emit(Action::Cue(cue)),
+        ClickEffect::ShowOperatorRows(_, node, operator) => {
+            panel.send.emit(Action::ShowRows(*node, *operator))
+        }
+        ClickEffect::DragSetting(_, setting) => focus_setting(setting),
     }
 }
 
@@ -195,10 +201,10 @@ fn has_arguments(intervention: &AnyIntervention) -> bool {
 /// resolves roles, so one is tried out.
 fn without_role(session: &Session, intervention: &AnyIntervention) -> AnyIntervention {
     let resolve = |role: &Aim| {
-        let link =
-            session.branch(session.intervention_time(), &intervention.text(&session.trace.cast));
+        let link = session
+            .branch_link(session.intervention_time(), &intervention.text(&session.trace.cast));
         let trace = catalog().get(&link.pattern)?.run(&link);
-        let source = Source::Link(link.interventions.len() as u32 - 1);
+        let source = InterventionSource::Link(link.interventions.len() as u32 - 1);
         let node =
             trace.record(trace.interventions.iter().find(|it| it.source == source)?.event?).node?;
         intervention.map_targets(&|it| Some(if it == role { node.into() } else { it.clone() }))
@@ -210,10 +216,11 @@ fn without_role(session: &Session, intervention: &AnyIntervention) -> AnyInterve
 }
 
 /// Returns the handles of the items that act, and those of the nodes and messages.
-fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> Rc<[Handle]> {
+fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, ClickEffect)]) -> Rc<[Handle]> {
     let selectable = handles(session, scene);
     let acting = clicks.iter().enumerate().map(|(index, (key, click))| {
-        let is_same = |(key, other): &(String, Click)| other == click && !key.starts_with('/');
+        let is_same =
+            |(key, other): &(String, ClickEffect)| other == click && !key.starts_with('/');
         let own = match scene.item(key).and_then(|item| item.subject) {
             Some(Subject::Node(node)) => {
                 selectable.iter().find(|it| it.of == Handled::Target(Target::Node(node)))
@@ -221,7 +228,7 @@ fn all_handles(session: &Session, scene: &Scene, clicks: &[(String, Click)]) -> 
             _ => None,
         };
         let label = match (own, click.label(&session.trace)) {
-            (Some(own), _) if matches!(click, Click::Menu(_)) => own.label.clone(),
+            (Some(own), _) if matches!(click, ClickEffect::Menu(_)) => own.label.clone(),
             (Some(own), action) => format!("{action}. {}", own.label),
             (None, action) => action.to_string(),
         };

@@ -117,7 +117,7 @@ fn Settings(Props { panel, shown }: &Props) -> Html {
     let params = shown.iter().filter_map(|(name, label)| Some((declared.params.get(name)?, label)));
     let params = params.filter(|(param, _)| param.applies(&declared.values));
     let mut changed = Vec::new();
-    if let Some(change) = panel.session.change() {
+    if let Some(change) = panel.session.settings_change() {
         changed.extend(change.settings.iter().map(|it| it.name).chain(change.moved));
     }
     params.map(|(param, label)| setting(panel, param, label, &changed)).collect()

@@ -19,7 +19,7 @@ const SLICE_MS: u32 = 4;
 #[hook]
 pub fn use_look_ahead(session: &Rc<Session>, player: &Player) {
     let job = Rc::new((session.clone(), player.clone()));
-    if session.live.is_none() && (session.clip().is_none() || session.is_reading()) {
+    if session.live.is_none() && (session.clip().is_none() || session.is_in_reading_pause()) {
         let quiet_ms = if session.has_changed_setting() { CHANGED_QUIET_MS } else { QUIET_MS };
         continue_in(quiet_ms, Rc::downgrade(&job));
     }

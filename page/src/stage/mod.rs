@@ -40,11 +40,11 @@ use menu::split::CutMenu;
 use partition_gesture::{CutLine, draw_line, on_drag};
 use ring::Ring;
 use scene::{Fitted, SceneView};
-use session::{Action, Narrator, Session};
+use session::{Action, NarrationSource, Session};
 use setting_lines::use_setting_lines;
 use sim::NodeId;
 use std::rc::Rc;
-use view::ring::overlay::Side;
+use view::ring::overlay::PanelPosition;
 use view::{Target, TopologyOptions};
 use yew::prelude::*;
 
@@ -105,8 +105,8 @@ pub fn Stage(props: &Props) -> Html {
     let measured = width > 0.0 && height > 0.0;
     let moment = (session.trace.digest(), use_experiment(&session.link), session.cursor);
     let rooms = scene::rooms(undivided, props.text_px);
-    let planned = session.clip().and_then(|clip| clip.end()).cloned().map(ByAddress);
-    let style = (planned, use_motion(), session.narrator() == Narrator::Step);
+    let planned = session.clip().and_then(|clip| clip.end_scene()).cloned().map(ByAddress);
+    let style = (planned, use_motion(), session.narration_source() == NarrationSource::Step);
     let scene = use_memo((moment, style, session.direction(), rooms), |(.., rooms)| {
         rooms.iter().find_map(|room| session.scene(*room)).map(Rc::new)
     });
@@ -126,9 +126,9 @@ pub fn Stage(props: &Props) -> Html {
         height: height / zoom,
         selected: session.selected,
         hovered: session.hovered,
-        compared: session.beside,
+        compared: session.compared_node,
         compact: width < 460.0 || height < 230.0,
-        whole: !session.follows(),
+        shows_all_nodes: !session.follows_story(),
     };
     let pick = {
         let (selected, send, line) = (session.selected, props.send.clone(), line.setter());
@@ -137,7 +137,7 @@ pub fn Stage(props: &Props) -> Html {
             if let (true, Some(Target::Node(node)), Some(Target::Node(other))) =
                 (extends, selected, target)
             {
-                return send.emit(Action::Beside(node, Some(other)));
+                return send.emit(Action::CompareNodes(node, Some(other)));
             }
             // A second click deselects.
             send.emit(Action::Select(if target == selected { None } else { target }));
@@ -166,7 +166,8 @@ pub fn Stage(props: &Props) -> Html {
         }),
         _ => None,
     };
-    let side = ring.map_or(Side::Top, |ring| (ring.best_side)(&session.trace, &options, size));
+    let side =
+        ring.map_or(PanelPosition::Top, |ring| (ring.best_side)(&session.trace, &options, size));
     let verdict = (*scene).as_ref().and_then(|scene| session.status(scene));
     html! {
         <>
@@ -228,10 +229,10 @@ pub fn mechanism_class(session: &Session) -> Option<&'static str> {
 /// Returns the CSS class `stepping` if the subtitle speaks in place of the story's text, and also
 /// `playing` while a way plays.
 pub fn narrator_class(session: &Session) -> Option<&'static str> {
-    match session.narrator() {
-        Narrator::Part => None,
-        Narrator::Step => Some("stepping"),
-        Narrator::Title => Some("stepping playing"),
+    match session.narration_source() {
+        NarrationSource::Part => None,
+        NarrationSource::Step => Some("stepping"),
+        NarrationSource::Title => Some("stepping playing"),
     }
 }
 

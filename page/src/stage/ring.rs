@@ -9,7 +9,7 @@ use crate::widgets::svg::{self, SvgDrawing};
 use lesson::chunk;
 use lesson::run::Trace;
 use sim::NodeId;
-use view::ring::overlay::{Side, beside, best_side};
+use view::ring::overlay::{PanelPosition, best_panel_position, panel_corner_near};
 use view::{Drawing, Point, TopologyOptions, max_zoom, sides_of_line, topology};
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ pub struct Ring {
     pub max_zoom: fn(&Trace, Size, f64) -> f64,
     pub sides_of_line: fn(&Trace, &TopologyOptions, Point, Point) -> Sides,
     pub beside: fn(&Trace, &TopologyOptions, NodeId, Size) -> Point,
-    pub best_side: fn(&Trace, &TopologyOptions, Size) -> Side,
+    pub best_side: fn(&Trace, &TopologyOptions, Size) -> PanelPosition,
 }
 
 impl Ring {
@@ -42,7 +42,14 @@ fn drawing(props: svg::Props) -> Html {
 }
 
 fn functions() -> Ring {
-    Ring { drawing, topology, max_zoom, sides_of_line, beside, best_side }
+    Ring {
+        drawing,
+        topology,
+        max_zoom,
+        sides_of_line,
+        beside: panel_corner_near,
+        best_side: best_panel_position,
+    }
 }
 
 #[derive(Properties, PartialEq)]

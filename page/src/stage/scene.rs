@@ -9,8 +9,8 @@ use super::clicks::{Acting, use_listeners};
 use super::scene_patch::{Handle, Handled};
 use crate::widgets::gesture::{Gestures, Phase, use_handlers};
 use lesson::draw::text::MIN_SIZE;
-use lesson::draw::{Capsule, Point, Progress, Rect, Room, Scene};
-use session::{Emphasis, Narrator, Session};
+use lesson::draw::{Capsule, DeliveryProgress, Point, Rect, Room, Scene};
+use session::{Emphasis, NarrationSource, Session};
 use sim::{NodeId, Status};
 use std::rc::Rc;
 use view::stage::sides_of_line;
@@ -31,7 +31,7 @@ const TRANSITION_MS: f64 = 700.0;
 /// Returns the rooms to try, best first. A wide stage gets a wide scene even if its text is then
 /// small, because the narrow room omits detail and would leave most of the stage empty.
 pub fn rooms((width, height): (f64, f64), text_px: f64) -> Vec<Room> {
-    let mut rooms = Room::fitting(width, height, text_px);
+    let mut rooms = Room::legible_in(width, height, text_px);
     if width > LAPTOP_PX || width > WIDE_RATIO * height && width > WIDE_PX {
         rooms.retain(|room| *room != Room::Narrow);
         rooms.extend([Room::Presenting, Room::Narrow]);
@@ -73,7 +73,7 @@ impl Fitted {
         match target {
             Target::Node(node) => self.scene.node(node).map(|item| item.bounds),
             Target::Message(id) => {
-                self.scene.visible_capsules().find(|it| it.flight.id == id).map(Capsule::bounds)
+                self.scene.visible_capsules().find(|it| it.message.id == id).map(Capsule::bounds)
             }
             Target::Event(_) => None,
         }
@@ -98,11 +98,12 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
     let view_box = fitted.view_box();
     let before = use_mut_ref(|| session.clone()).replace(session.clone());
     let duration_ms = duration_ms(&before, session);
-    let playback = (session.clip().is_some() && !session.is_reading()).then(|| session.clone());
+    let playback =
+        (session.clip().is_some() && !session.is_in_reading_pause()).then(|| session.clone());
     let rewound = session.rewinds_from(&before).then(|| session.before_clip()).flatten();
     let previous_scene = use_mut_ref(|| scene.clone()).replace(scene.clone());
     // A step that interrupts another sets out from that one's result, so that no two states mix.
-    let is_step = !session.is_running() && !before.is_running() && session.cursor != before.cursor;
+    let is_step = !session.can_pause() && !before.can_pause() && session.cursor != before.cursor;
     let start = match rewound {
         Some(rewound) => rewound.scene(scene.room).map(Rc::new),
         None => is_step.then_some(previous_scene),
@@ -115,7 +116,7 @@ pub fn SceneView(Props { session, fitted, gestures, acting, on_draw }: &Props) -
             onpointerup={handlers.up(Phase::Dropped)} onpointercancel={handlers.up(Phase::Canceled)}
             onpointerover={handlers.over()} onpointerleave={handlers.leave()}>
             <Animation scene={scene.clone()} handles={acting.handles.clone()} {duration_ms}
-                position={(session.cursor, session.page().number)} {playback} {start}
+                position={(session.cursor, session.panel_content().stop_number)} {playback} {start}
                 on_draw={on_draw.clone()} />
         </svg>
     }
@@ -129,8 +130,8 @@ fn duration_ms(before: &Session, session: &Session) -> f64 {
     } else {
         session.previous.is_some() && !Rc::ptr_eq(&session.trace, &before.trace)
     };
-    let has_skipped = before.narrator() == Narrator::Title
-        && session.narrator() == Narrator::Part
+    let has_skipped = before.narration_source() == NarrationSource::Title
+        && session.narration_source() == NarrationSource::Part
         && session.cursor >= before.cursor;
     if is_edited || has_skipped {
         0.0
@@ -153,7 +154,7 @@ pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
         Handle { of: Handled::Target(target), class: format!("{kind}{mark}"), label }
     };
     let names = labels::nodes(trace, cursor, &scene.summary);
-    let states = names.into_iter().zip(trace.stage().statuses(cursor));
+    let states = names.into_iter().zip(trace.state_queries().statuses(cursor));
     let nodes = (0..).map(NodeId).zip(states).map(|(node, (name, status))| {
         let kind = match status {
             Status::Up => "node",
@@ -163,14 +164,20 @@ pub fn handles(session: &Session, scene: &Scene) -> Rc<[Handle]> {
         handle(Target::Node(node), kind, name)
     });
     let messages = scene.visible_capsules().map(|capsule| {
-        let (transit, now) = (capsule.flight, trace.record(cursor).time);
+        let (transit, now) = (capsule.message, trace.record(cursor).time);
         let message = &trace.messages[transit.id as usize];
         let label = if transit.is_in_transit() {
-            labels::message_label_so_far(trace, message, now, transit.progress == Progress::Waiting)
+            labels::message_label_so_far(
+                trace,
+                message,
+                now,
+                transit.progress == DeliveryProgress::QueuedAtPausedNode,
+            )
         } else {
             labels::message_label(trace, message)
         };
-        let kind = if transit.progress == Progress::Held { "letter held" } else { "letter" };
+        let kind =
+            if transit.progress == DeliveryProgress::Held { "letter held" } else { "letter" };
         handle(Target::Message(transit.id), kind, label)
     });
     nodes.chain(messages).collect()

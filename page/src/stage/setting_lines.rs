@@ -12,7 +12,7 @@ use crate::widgets::svg::number;
 use lesson::draw::{Scene, SettingLine};
 use session::Action;
 use std::rc::Rc;
-use view::stage::line_in;
+use view::stage::foot_and_opacity;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -36,16 +36,20 @@ pub fn use_setting_lines(
 ) -> (Html, Option<Callback<Rc<Scene>>>) {
     let (root, drag) = (use_node_ref(), use_mut_ref(|| None::<Drag>));
     let Some(fitted) = fitted else { return (html! {}, None) };
-    let lines = panel.session.setting_lines(&fitted.scene);
+    let lines = panel.session.draggable_lines(&fitted.scene);
     let on_draw = (!lines.is_empty()).then(|| {
         let (root, lines, scale) = (root.clone(), lines.clone(), fitted.scale);
         Callback::from(move |picture: Rc<Scene>| follow_lines(&root, &lines, &picture, scale))
     });
     let grip = |line: SettingLine| {
         let Fitted { scale, frame, .. } = *fitted;
-        let [left, top, height, knob] =
-            [line.foot.x - frame.x, line.foot.y - line.height - frame.y, line.height, line.knob]
-                .map(|length| number(length * scale));
+        let [left, top, height, knob] = [
+            line.lower_end.x - frame.x,
+            line.lower_end.y - line.height - frame.y,
+            line.height,
+            line.knob_height,
+        ]
+        .map(|length| number(length * scale));
         let style = format!(
             "left:{left}px;top:{top}px;height:{height}px;--knob:{knob}px;color:var({});\
              translate:var(--{name}-shift);opacity:var(--{name}-opacity)",
@@ -96,8 +100,9 @@ fn follow_lines(root: &NodeRef, lines: &[SettingLine], picture: &Scene, scale: f
     let Some(root) = root.cast::<Element>() else { return };
     let mut style = String::new();
     for line in lines {
-        let (foot, opacity) = line_in(picture, line).unwrap_or((line.foot, 0.0));
-        let [x, y] = [foot.x - line.foot.x, foot.y - line.foot.y].map(|it| number(it * scale));
+        let (foot, opacity) = foot_and_opacity(picture, line).unwrap_or((line.lower_end, 0.0));
+        let [x, y] =
+            [foot.x - line.lower_end.x, foot.y - line.lower_end.y].map(|it| number(it * scale));
         let (name, opacity) = (line.setting, number(opacity));
         style += &format!("--{name}-shift:{x}px {y}px;--{name}-opacity:{opacity};");
     }
@@ -118,8 +123,9 @@ impl Drag {
             return None;
         }
         let (least, most) = param.range_for(&declared.values);
-        let value = (self.line.value_at)(self.line.foot.x + moved).clamp(least, most);
+        let value = (self.line.value_at)(self.line.lower_end.x + moved).clamp(least, most);
         let is_new = self.sent.replace(value) != Some(value);
-        is_new.then(|| Action::SetParam(param.name, Some(param.text(param.of(value)))))
+        is_new
+            .then(|| Action::SetParam(param.name, Some(param.text(param.value_from_amount(value)))))
     }
 }

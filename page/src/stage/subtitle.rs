@@ -10,7 +10,7 @@ use crate::by_address::ByAddress;
 use crate::story::paragraph::colored;
 use crate::text;
 use session::what_if::is_result;
-use session::{Passage, Session, Subtitle, Viewing};
+use session::{Passage, Session, Subtitle, ViewOptions};
 use view::stage::describe_cuts;
 use yew::prelude::*;
 
@@ -20,7 +20,7 @@ pub use session::clip::sentence;
 pub struct Props {
     pub run: Run,
     /// The player's viewing, which its own equality does not cover.
-    pub viewing: Viewing,
+    pub viewing: ViewOptions,
 }
 
 /// The subtitle below a scene with settings. Like the story, it lets the scene answer a change
@@ -46,7 +46,7 @@ pub fn subtitle(run: &Run) -> Html {
     let has_news = !cuts.is_empty() || violation.is_some();
     let class = classes!(
         "subtitle",
-        (subtitle == Subtitle::Unused && !has_news).then_some("silent"),
+        (subtitle == Subtitle::NotStarted && !has_news).then_some("silent"),
         (matches!(subtitle, Subtitle::Title(_)) && !has_news).then_some("titled"),
     );
     let passage = |passage: Passage| match passage.color {
@@ -64,7 +64,7 @@ pub fn subtitle(run: &Run) -> Html {
         // The column has the result in place of this title.
         Subtitle::Title(_) if session.part().is_some_and(is_result) => html! {},
         Subtitle::Title(title) => html! { <span class="part-title" key={*title}>{ *title }</span> },
-        Subtitle::Blank | Subtitle::Unused => html! {},
+        Subtitle::Blank | Subtitle::NotStarted => html! {},
     };
     html! {
         <section {class} aria-label="What happened">

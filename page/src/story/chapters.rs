@@ -64,7 +64,7 @@ pub fn OtherBars(props: &OtherBarsProps) -> Html {
 
 /// The link to chapter 1, for a reader who begins with chapter 2 and has never read the first.
 pub fn problem_link(session: &Session) -> Option<Html> {
-    let link = session.problem_link().filter(|_| !has_read(&session.link.pattern, 0))?;
+    let link = session.first_chapter_link().filter(|_| !has_read(&session.link.pattern, 0))?;
     Some(html! {
         <a class="to-problem" data-test="start-with-problem" href={href(&link)}>
             { "Start with the problem" }</a>

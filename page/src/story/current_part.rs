@@ -7,16 +7,16 @@ use crate::browser::{href, is_narrow};
 use crate::lazy::{LazyView, lazy};
 use crate::panel::Panel;
 use crate::text::prose;
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::StoryPart;
 use lesson::telling::ToldPart;
-use session::Narrator;
-use session::tour::Page;
+use session::NarrationSource;
+use session::tour::PanelContent;
 use yew::prelude::*;
 
 /// The current part of the story, with its question and graded answers. During an exercise, it
 /// shows the task instead.
-pub fn current_part(panel: &Panel, page: &Page) -> Html {
+pub fn current_part(panel: &Panel, page: &PanelContent) -> Html {
     if let Some(exercise) = &panel.session.exercise {
         return html! {
             <section class="telling" aria-label="Exercise">
@@ -38,17 +38,17 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
             </section>
         };
     }
-    if panel.session.follows() && panel.session.narrator() != Narrator::Part {
+    if panel.session.follows_story() && panel.session.narration_source() != NarrationSource::Part {
         return on_the_way(panel, page);
     }
     // An experiment's result includes the story's ending.
     let result = panel.session.experiment_ending();
     let settings_note = panel.session.own_settings_note().filter(|_| !panel.session.has_what_if());
-    let parts = page.parts.iter().filter(|part| result.is_none() || part.name != ENDING);
+    let parts = page.parts.iter().filter(|part| result.is_none() || part.name != ENDING_PART_ID);
     html! {
         <section class="telling" aria-label="The story so far">
             { announcement(panel) }
-            if page.parts.is_empty() && page.number == 0 {
+            if page.parts.is_empty() && page.stop_number == 0 {
                 if let Some(experiment) = panel.session.experiment() {
                     <p class="watch">{ experiment.watch }</p>
                 } else {
@@ -57,7 +57,7 @@ pub fn current_part(panel: &Panel, page: &Page) -> Html {
                 }
             }
             { for parts.map(|part| told_part(panel, part, "beat-text")) }
-            { for page.judged.iter().map(|one| question::graded_answer(panel, one)) }
+            { for page.recent_answers.iter().map(|one| question::graded_answer(panel, one)) }
             { for panel.session.part().map(|part| extras(panel, part)) }
             if let Some(result) = result {
                 <p class="experiment-result" data-test="experiment-result">
@@ -90,12 +90,12 @@ fn told_part(panel: &Panel, part: &StoryPart, test: &'static str) -> Html {
 
 /// The column between two parts, with any note or question. It keeps the last part while the
 /// reader steps, and otherwise has the title of the next.
-fn on_the_way(panel: &Panel, page: &Page) -> Html {
+fn on_the_way(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
     let title = page.parts.first().map_or(session.declared.about.scenario, |part| part.title);
     // In the other layouts, the subtitle takes the text's place.
     let has_column = !is_narrow() && !session.is_presented() && !session.embedded();
-    let behind = if has_column { session.parts_behind() } else { Vec::new() };
+    let behind = if has_column { session.last_told_parts() } else { Vec::new() };
     let ahead = (behind.is_empty() && session.is_heading_for(page)).then_some("ahead");
     html! {
         <section class={classes!("telling", "on-the-way", ahead)} aria-label="The story so far">
@@ -104,7 +104,7 @@ fn on_the_way(panel: &Panel, page: &Page) -> Html {
                 <h2 key={title}>{ title }</h2>
             }
             { for behind.iter().map(|part| told_part(panel, part, "last-text")) }
-            if !session.is_settling() {
+            if !session.is_part_still_moving() {
                 { notes(panel) }
             }
             if let Some(open_question) = &page.question {

@@ -9,7 +9,7 @@ use crate::header::{Browse, ListKind};
 use crate::measure::place;
 use crate::panel::Panel;
 use crate::widgets::icon::icon;
-use lesson::{Experiment, Shows};
+use lesson::{Experiment, ExperimentPurpose};
 use patternscope::patterns::catalog;
 use session::experiment_link;
 use std::cell::Cell;
@@ -145,7 +145,7 @@ fn list<'p>(panel: &Panel, experiments: impl Iterator<Item = &'p Experiment>) ->
 /// Returns the experiments that the pattern suggests, followed by all others.
 fn ranked(panel: &Panel) -> Vec<&'static Experiment> {
     let session = &panel.session;
-    let ids = session.storyboard().map_or(&[][..], |storyboard| storyboard.suggested);
+    let ids = session.storyboard().map_or(&[][..], |storyboard| storyboard.suggested_experiments);
     let lesson = catalog().get(session.declared.about.name);
     let mut all: Vec<&Experiment> = ids.iter().filter_map(|id| lesson?.experiment(id)).collect();
     for experiment in session.declared.experiments.iter().filter(|it| !it.query.is_empty()) {
@@ -211,7 +211,7 @@ fn groups(panel: &Panel) -> Vec<Html> {
         ungrouped = &ungrouped[..at];
     }
     let (broken, claims): (Vec<&Experiment>, Vec<&Experiment>) =
-        ungrouped.iter().partition(|experiment| experiment.shows == Shows::Mistake);
+        ungrouped.iter().partition(|experiment| experiment.purpose == ExperimentPurpose::Mistake);
     all.push(group(panel, "Broken rules", "", &broken));
     all.push(group(panel, "What the pattern claims", "", &claims));
     all.reverse();

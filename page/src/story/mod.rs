@@ -47,20 +47,20 @@ pub fn Column(panel: &Panel) -> Html {
 #[component]
 fn Story(panel: &Panel) -> Html {
     let session = &panel.session;
-    let page = session.page();
+    let page = session.panel_content();
     let column = use_node_ref();
     let is_question_below = use_scrolling(session, &page, &column);
     let onscroll = is_question_below.then(|| on_scroll(is_question_below.setter()));
     let show_question = is_question_below.then(|| on_show_question(is_question_below.setter()));
-    let note = session.notes_now().first().map(|note| note.at);
+    let note = session.notes_now().first().map(|note| note.event);
     use_effect_with(note, |_| scroll_into_view(".column .own-note", (0.0, 12.0)));
     // When the run changes, scroll to the notice about the change, which is above the story. The
     // selector skips the notice for teachers below an exercise, which is always there.
     let experiment = use_experiment(&session.link);
     use_effect_with(experiment, |_| scroll_into_view(".notice:not(.assign > *)", (0.0, 0.0)));
     let is_experiment = session.original_experiment().is_some() && session.exercise.is_none();
-    let is_told = !session.is_settling();
-    let is_over = is_told && session.has_told_run() && session.chapter().is_none();
+    let is_told = !session.is_part_still_moving();
+    let is_over = is_told && session.is_at_story_end() && session.chapter().is_none();
     let with_card = session.has_what_if().then_some("with-card");
     let with_change = session.has_changed_setting().then_some("with-change");
     let with_fold = is_experiment.then_some("with-fold");
@@ -81,7 +81,7 @@ fn Story(panel: &Panel) -> Html {
                     { announcement(panel) }
                     { notes(panel) }
                     { lazy(LazyView::Solve, panel) }
-                } else if session.guide_reason().is_some() {
+                } else if session.guide_reference().is_some() {
                     { lazy(LazyView::Reason, panel) }
                 } else if session.hides_story() {
                     { current_part(panel, &page) }

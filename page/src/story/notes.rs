@@ -9,7 +9,7 @@ use yew::prelude::*;
 /// Says that the link has notes, until the reader reaches the first one.
 pub fn announcement(panel: &Panel) -> Html {
     let session = &panel.session;
-    let Some(first) = session.notes().first().filter(|first| first.at > session.cursor) else {
+    let Some(first) = session.notes().first().filter(|first| first.event > session.cursor) else {
         return html! {};
     };
     let count = pluralize(session.notes().len() as u64, "note");
@@ -17,7 +17,7 @@ pub fn announcement(panel: &Panel) -> Html {
         <div class="notice info has-notes" data-test="has-notes">
             <span>{ format!("This link comes with {count}. ") }
                 <button class="inline" data-test="first-note"
-                    onclick={panel.on(Action::Go(first.at))}>{ "Go to note 1" }</button>
+                    onclick={panel.on(Action::Go(first.event))}>{ "Go to note 1" }</button>
             </span>
         </div>
     }
@@ -29,7 +29,7 @@ pub fn notes(panel: &Panel) -> Html {
     if now.is_empty() {
         return html! {};
     }
-    let last = all.partition_point(|note| note.at <= panel.session.cursor);
+    let last = all.partition_point(|note| note.event <= panel.session.cursor);
     let numbers = match now.len() {
         1 => format!("Note {last}"),
         count => format!("Notes {} to {last}", last + 1 - count),

@@ -8,7 +8,7 @@ use crate::widgets::icon::icon;
 use lesson::link::Link;
 use lesson::run::digest::DigestMatch;
 use session::Action;
-use sim::End;
+use sim::RunEndReason;
 use yew::prelude::*;
 
 /// The notices, if there are any.
@@ -44,15 +44,15 @@ fn notice(panel: &Panel, class: &'static str, test: &'static str, body: Html) ->
         <p class={classes!("notice", class)} data-test={test}>
             <span>{ body }</span>
             <button class="button square small bare" aria-label="Dismiss"
-                onclick={panel.on(Action::Settle)}>{ icon("cross") }</button>
+                onclick={panel.on(Action::DiscardPreviousRun)}>{ icon("cross") }</button>
         </p>
     }
 }
 
 /// A notice that says whether the shared run was reproduced.
 fn shared(panel: &Panel) -> Option<Html> {
-    let (class, body) = match panel.session.shared? {
-        DigestMatch::Yes => {
+    let (class, body) = match panel.session.digest_match? {
+        DigestMatch::Same => {
             ("good", html! { "Reproduced: this is exactly the run that was shared." })
         }
         DigestMatch::Differs(first, last) => {
@@ -68,7 +68,7 @@ fn shared(panel: &Panel) -> Option<Html> {
             </> };
             ("warn", body)
         }
-        DigestMatch::Earlier(events) => {
+        DigestMatch::FromEarlierRelease(events) => {
             let now = match panel.session.trace.last() + 1 {
                 now if now == events => String::new(),
                 now => format!(" It has {now} now."),
@@ -92,12 +92,12 @@ fn divergence(panel: &Panel) -> Option<Html> {
         return None;
     }
     let link = &panel.session.link;
-    if link.same_experiment(&Link::of(&link.pattern)) {
+    if link.same_run(&Link::of(&link.pattern)) {
         // The user has undone every change, and is back at the pattern's default run.
         return None;
     }
-    let is_from_guide = panel.session.guide_reason().is_some();
-    if panel.session.is_prepared() || panel.session.has_what_if() || is_from_guide {
+    let is_from_guide = panel.session.guide_reference().is_some();
+    if panel.session.is_unchanged_original() || panel.session.has_what_if() || is_from_guide {
         // An experiment, a chapter or the guide explains its own run.
         return None;
     }
@@ -118,17 +118,19 @@ fn end_reason(panel: &Panel) -> Option<Html> {
     if session.cursor < session.trace.last() || session.live.is_some() {
         return None;
     }
-    let why = match session.trace.end {
-        End::Quiet | End::Settled => return None,
+    let why = match session.trace.end_reason {
+        RunEndReason::NothingPending | RunEndReason::Settled => return None,
         // A solution may depend on a message that stays held back.
-        End::Waiting if session.exercise.is_some() => return None,
-        End::Waiting => {
+        RunEndReason::MessagesHeld if session.exercise.is_some() => return None,
+        RunEndReason::MessagesHeld => {
             "The run ends here: what is left is held back or waits at a paused node. Let it go, \
              or resume the node."
         }
-        End::Events => "The run ends here: it has as many events as a run may have.",
-        End::Messages => "The run ends here: it has as many messages as a run may have.",
-        End::Time => "The run ends here: a run may last a week.",
+        RunEndReason::EventLimit => "The run ends here: it has as many events as a run may have.",
+        RunEndReason::MessageLimit => {
+            "The run ends here: it has as many messages as a run may have."
+        }
+        RunEndReason::TimeLimit => "The run ends here: a run may last a week.",
     };
     Some(html! { <p class="notice info" data-test="ended"><span>{ why }</span></p> })
 }

@@ -4,25 +4,25 @@ use super::chapters;
 use crate::panel::{Highlight, Panel};
 use crate::widgets::icon::icon;
 use lesson::pluralize;
-use session::tour::{Page, Stop};
-use session::{Action, Narrator, Session};
+use session::tour::{PanelContent, Stop};
+use session::{Action, NarrationSource, Session};
 use view::Target;
 use yew::prelude::*;
 
 /// The story's progress bar. It has one segment for each stop, which is an event at which story
 /// parts are shown.
-pub fn progress(panel: &Panel, page: &Page) -> Html {
+pub fn progress(panel: &Panel, page: &PanelContent) -> Html {
     let session = &panel.session;
     let stops = session.listed_stops();
     let bar = |(number, stop): (usize, &Stop)| {
-        let class = match number.cmp(&page.number) {
+        let class = match number.cmp(&page.stop_number) {
             std::cmp::Ordering::Less => "bar done",
             std::cmp::Ordering::Equal => "bar now",
             std::cmp::Ordering::Greater => "bar",
         };
         let Highlight { enter, leave, class: highlight_class } =
-            panel.highlight(Some(Target::Event(stop.at)));
-        let title = (number <= page.number).then(|| stop.parts[0].title);
+            panel.highlight(Some(Target::Event(stop.event)));
+        let title = (number <= page.stop_number).then(|| stop.parts[0].title);
         html! {
             <i class={classes!(class, highlight_class)} data-test="beat" onpointerenter={enter}
                 onpointerleave={leave} {title} onclick={panel.on(go_to_stop(panel, stop))}></i>
@@ -54,31 +54,33 @@ pub fn progress(panel: &Panel, page: &Page) -> Html {
 fn go_to_stop(panel: &Panel, stop: &Stop) -> Action {
     match panel.session.link_to_part(stop.parts[0].name) {
         Some(link) => Action::Open(Box::new(link)),
-        None => Action::Go(stop.at),
+        None => Action::Go(stop.event),
     }
 }
 
 /// Returns the place in the story: "Part 2 of 5".
-pub fn part_number(session: &Session, page: &Page) -> String {
-    match (page.number, page.of) {
+pub fn part_number(session: &Session, page: &PanelContent) -> String {
+    match (page.stop_number, page.total_stops) {
         (0, all) => pluralize(all as u64, "part"),
         (number, all) if session.is_heading_for(page) => {
             format!("On the way to part {number} of {all}")
         }
-        (number, all) if session.follows() && session.narrator() != Narrator::Part => {
+        (number, all)
+            if session.follows_story() && session.narration_source() != NarrationSource::Part =>
+        {
             format!("After part {number} of {all}")
         }
         (number, all) => format!("Part {number} of {all}"),
     }
 }
 
-fn count(panel: &Panel, page: &Page) -> Html {
+fn count(panel: &Panel, page: &PanelContent) -> Html {
     html! {
         <>
             <span class="number">{ part_number(&panel.session, page) }</span>
             if let Some(link) = chapters::problem_link(&panel.session) {
                 { link }
-            } else if panel.session.starts_over() {
+            } else if panel.session.has_just_switched_run() {
                 <span class="new-run" data-test="new-run">{ "a new run starts here" }</span>
             }
         </>

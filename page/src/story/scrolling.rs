@@ -5,7 +5,7 @@ use crate::browser::{find, is_present};
 use crate::widgets::scroll::scroll_into_view;
 use crate::widgets::size::use_size;
 use session::Session;
-use session::tour::Page;
+use session::tour::PanelContent;
 use yew::prelude::*;
 
 /// Height of the story's progress bars on a phone, in pixels. They are above the current part's
@@ -21,7 +21,11 @@ const QUESTION: &str = ".column .predict";
 
 /// Scrolls to each new part, question and verdict. Returns whether a question waits out of view.
 #[hook]
-pub fn use_scrolling(session: &Session, page: &Page<'_>, column: &NodeRef) -> UseStateHandle<bool> {
+pub fn use_scrolling(
+    session: &Session,
+    page: &PanelContent<'_>,
+    column: &NodeRef,
+) -> UseStateHandle<bool> {
     let is_question_below = use_state_eq(|| false);
     let setter = is_question_below.setter();
     let is_chapter = session.part().is_some();
@@ -29,7 +33,7 @@ pub fn use_scrolling(session: &Session, page: &Page<'_>, column: &NodeRef) -> Us
     let size = use_size(column);
     let question = page.question.map(|it| (it.guess.is_none(), size));
     use_effect_with(
-        (page.number, page.judged.len(), question, session.narrator()),
+        (page.stop_number, page.recent_answers.len(), question, session.narration_source()),
         move |&(part, verdicts, question, _)| {
             // Of the elements that do not fit together, the last one stays in view.
             if part > 1 || question.is_some() {

@@ -18,7 +18,7 @@ pub fn ways_on(session: &Session) -> Html {
             if index + 1 == chapters && session.ends_chapter() {
                 <AllExperiments />
             }
-            if session.page().number == 1 && !session.has_what_if() {
+            if session.panel_content().stop_number == 1 && !session.has_what_if() {
                 <p class="tap-hint">{ "Tap or click a node to act on it." }</p>
             }
         }

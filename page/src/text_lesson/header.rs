@@ -19,7 +19,7 @@ pub(super) fn header(reader: &Reader, present: Callback<()>) -> Html {
             <span class="space"></span>
             { search_button() }
             <PresentButton {present} />
-            <Share url={url(&reader.lesson.link(reader.number).address())} />
+            <Share url={url(&reader.lesson.link(reader.number).to_url_safe())} />
             <Help />
         </header>
     }

@@ -4,7 +4,7 @@ use crate::replay::scene::{self, Fade, SideView, fixed_picture};
 use crate::widgets::size::use_size;
 use patternscope::guide::text_lessons::Part;
 use patternscope::guide::text_lessons::pictures::{Pictures, SCENE};
-use session::trade_offs::Side;
+use session::trade_offs::DemonstrationRun;
 use std::rc::Rc;
 use view::number;
 use yew::prelude::*;
@@ -14,10 +14,11 @@ const STRIP_MS: f64 = 400.0;
 
 /// Returns the view of the sides of `part`.
 pub(super) fn of(part: &'static Part) -> scene::View {
-    let picture = Callback::from(move |side: Side| Some(Pictures::of(&side, part)?.played()));
+    let picture =
+        Callback::from(move |side: DemonstrationRun| Some(Pictures::of(&side, part)?.played()));
     // Keyed, so that a new run does not grow out of the old one's last strip.
     let show = Callback::from(move |side: scene::Props| {
-        let key = Rc::as_ptr(&side.playback.0.shown) as usize;
+        let key = Rc::as_ptr(&side.playback.0.demonstration) as usize;
         html! { <><SidePictures {key} {part} {side} /></> }
     });
     scene::View { picture, show }
@@ -33,7 +34,8 @@ struct Props {
 fn SidePictures(Props { part, side }: &Props) -> Html {
     let container = use_node_ref();
     let size = use_size(&container);
-    let pictures = use_memo((), |()| Pictures::of(&side.playback.0.shown.sides[side.index], part));
+    let pictures =
+        use_memo((), |()| Pictures::of(&side.playback.0.demonstration.sides[side.index], part));
     let event = side.event;
     let strip = use_memo((event, size), |_| {
         let pictures = (*pictures).as_ref().filter(|_| size.0 > 0.0 && size.1 > 0.0)?;

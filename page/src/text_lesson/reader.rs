@@ -24,7 +24,7 @@ pub(super) struct Reader {
 }
 
 fn storage_key(lesson: &TextLesson) -> String {
-    format!("patternscope-reading-{}{}", lesson.name, tab().suffix())
+    format!("patternscope-reading-{}{}", lesson.name, tab().storage_key_suffix())
 }
 
 #[hook]

@@ -19,7 +19,7 @@ use crate::widgets::scroll::scroll_into_view;
 use gloo_timers::callback::Timeout;
 use session::change::{Change, Changed};
 use session::showing::Subject;
-use session::trade_offs::{Claim, OwnRun, Pair, Role};
+use session::trade_offs::{Claim, OwnRunComparison, Role, SettingsChange};
 use session::{Action, Session};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -51,11 +51,11 @@ impl PartialEq for SameChange {
 #[derive(Default)]
 struct Content {
     change: Option<Change>,
-    pair: Option<Pair>,
+    pair: Option<SettingsChange>,
     claims: Vec<Claim>,
     /// In free play, the sentence that says what was replayed.
     replayed: Option<String>,
-    own_run: Option<OwnRun>,
+    own_run: Option<OwnRunComparison>,
     risk: Option<Risk>,
     /// The changed setting that has a picture.
     pictured: Option<&'static str>,
@@ -70,15 +70,15 @@ impl Content {
     }
 
     fn of(session: &Session) -> Content {
-        let (declared, change) = (super::declared(session), session.change());
-        let pair = session.changed_pair(declared);
+        let (declared, change) = (super::declared(session), session.settings_change());
+        let pair = session.latest_settings_change(declared);
         let mut names = change.iter().flat_map(|it| &it.settings).map(|it| it.name);
         Content {
             example: names.clone().find_map(|name| Example::of(session, name)),
             pictured: names.find(|name| declared.setting(name).is_some()),
-            claims: pair.as_ref().map(Pair::claims).unwrap_or_default(),
+            claims: pair.as_ref().map(SettingsChange::claims).unwrap_or_default(),
             replayed: session.replay_notice(declared),
-            own_run: session.own_run(declared),
+            own_run: session.compare_own_run(declared),
             risk: Risk::of(session, change.as_ref().map(|it| &it.undo)),
             pair,
             change,
@@ -91,23 +91,24 @@ pub fn Card(panel: &Panel) -> Html {
     adopt_styles(include_str!("card.css"));
     let session = &panel.session;
     let same = SameChange(session.clone());
-    let state = session.starting_state(super::declared(session));
+    let state = session.free_play_state(super::declared(session));
     let is_resting = use_rest(same.clone()) || !session.has_changed_setting();
     let content = use_memo((same.clone(), state, is_resting), |(same, ..)| {
         if is_resting {
             Content::of(&same.0)
         } else {
-            Content { change: same.0.change(), ..Content::default() }
+            Content { change: same.0.settings_change(), ..Content::default() }
         }
     });
     let card = use_node_ref();
-    let kept_height = use_kept_height(&card, is_resting).filter(|_| !session.is_change_older());
+    let kept_height =
+        use_kept_height(&card, is_resting).filter(|_| !session.has_later_fault_edits());
     let has_verdict = banner_headline(session).is_some() && !is_showing(session, &Subject::OwnRun);
     let own_run = content.own_run.as_ref().filter(|_| !has_verdict);
     let own_run = own_run.and_then(|run| run.sentence(session));
     let is_folded = use_folding(same.clone(), session);
     // A link opens at its story, so its card comes into view only when the reader unfolds it.
-    let may_scroll = use_memo(same.clone(), |_| Cell::new(!session.is_change_restored()));
+    let may_scroll = use_memo(same.clone(), |_| Cell::new(!session.is_change_from_link()));
     if is_resting && *is_folded {
         may_scroll.set(true);
     }
@@ -144,7 +145,7 @@ pub fn Card(panel: &Panel) -> Html {
             <div class={classes!("effect-row", format!("is-{test}"), is_shown)} data-test={test}>
                 <h3>{ outline(sign) }{ label }</h3>
                 { sentence(&text) }
-                if claim.shown.is_some() { { show_me(panel, subject, label) } }
+                if claim.demonstrated_effect.is_some() { { show_me(panel, subject, label) } }
             </div>
         }
     };
@@ -164,8 +165,9 @@ pub fn Card(panel: &Panel) -> Html {
                         if let Some(text) = &content.replayed {
                             <p data-test="replayed"><b>{ prose(text) }</b></p>
                         }
-                        if !change.aside.is_empty() {
-                            <p class="soft" data-test="aside">{ prose(&change.aside) }</p>
+                        if !change.side_effects_text.is_empty() {
+                            <p class="soft"
+                                data-test="aside">{ prose(&change.side_effects_text) }</p>
                         }
                         if let Some(text) = &own_run {
                             <p data-test="own-run">
@@ -227,9 +229,9 @@ fn use_kept_height(card: &NodeRef, is_resting: bool) -> Option<String> {
 /// Returns whether the card is folded. A change unfolds it, and a fault or another part folds it.
 #[hook]
 fn use_folding(change: SameChange, session: &Session) -> UseStateHandle<bool> {
-    let part = session.live.is_none().then(|| session.page().number);
+    let part = session.live.is_none().then(|| session.panel_content().stop_number);
     let changed_in = *use_memo(change.clone(), |_| part);
-    let is_older = session.is_change_older();
+    let is_older = session.has_later_fault_edits();
     let is_folded = use_state_eq(|| is_older || session.is_presented());
     // On a slide, the open card takes room from the scene, so only the presenter unfolds it.
     let stays_folded = is_older || (session.is_presented() && *is_folded);
@@ -259,7 +261,7 @@ fn title(change: &Change, is_folded: &UseStateHandle<bool>) -> Html {
                 onclick={move |_: MouseEvent| fold.set(is_open)}>
                 { for change.settings.iter().map(setting) }
                 <span class={classes!((!change.settings.is_empty()).then_some("hidden"))}>
-                    { change.title.trim_end_matches(&change.aside) }</span>
+                    { change.title.trim_end_matches(&change.side_effects_text) }</span>
                 { icon(if is_open { "up" } else { "down" }) }
             </button>
         </h2>
@@ -267,7 +269,7 @@ fn title(change: &Change, is_folded: &UseStateHandle<bool>) -> Html {
 }
 
 fn is_showing(session: &Session, subject: &Subject) -> bool {
-    session.showing().is_some_and(|showing| showing.subject == *subject)
+    session.demonstration_spec().is_some_and(|showing| showing.subject == *subject)
 }
 
 /// The button that opens `subject`, or closes it if it is open.
@@ -275,7 +277,9 @@ fn show_me(panel: &Panel, subject: Subject, label: &str) -> Html {
     let (is_open, is_own) = (is_showing(&panel.session, &subject), subject == Subject::OwnRun);
     let Panel { session, send } = panel.clone();
     let onclick = move |_: MouseEvent| {
-        send.emit(Action::Show(session.showing_of(subject.clone()).filter(|_| !is_open)));
+        send.emit(Action::ShowDemonstration(
+            session.demonstration_spec_for(subject.clone()).filter(|_| !is_open),
+        ));
     };
     html! {
         <button class="quiet" data-test="show-me" {onclick}

@@ -10,7 +10,7 @@ use crate::browser::{find, is_present, is_visible};
 use gloo_timers::callback::Timeout;
 use patternscope::patterns::catalog;
 use session::Session;
-use session::rehearsal::{Rehearsal, Step};
+use session::rehearsal::{SettingsWarmUp, WarmUpStep};
 use std::cell::RefCell;
 use web_sys::HtmlElement;
 use yew::prelude::*;
@@ -39,7 +39,7 @@ pub enum Msg {
 }
 
 pub struct Scheduler {
-    rehearsal: Rehearsal,
+    rehearsal: SettingsWarmUp,
     /// The number of that rehearsal, from 1 to `ROUNDS`.
     round: u32,
     offscreen: Offscreen,
@@ -114,20 +114,20 @@ impl Scheduler {
         }
         let until = js_sys::Date::now() + SLICE_MS;
         match self.rehearsal.step(|| js_sys::Date::now() < until) {
-            Step::Working => {}
-            Step::Changed(session) => self.offscreen.start(session),
-            Step::Done if self.round < ROUNDS => {
+            WarmUpStep::Working => {}
+            WarmUpStep::Changed(session) => self.offscreen.start(session),
+            WarmUpStep::Done if self.round < ROUNDS => {
                 self.rehearsal = new_rehearsal(ctx);
                 self.round += 1;
             }
-            Step::Done => FINISHED.with_borrow_mut(|all| all.push(key)),
+            WarmUpStep::Done => FINISHED.with_borrow_mut(|all| all.push(key)),
         }
         false
     }
 }
 
-fn new_rehearsal(ctx: &Context<Scheduler>) -> Rehearsal {
-    Rehearsal::new(ctx.props().session.clone(), catalog(), UPDATE.require())
+fn new_rehearsal(ctx: &Context<Scheduler>) -> SettingsWarmUp {
+    SettingsWarmUp::new(ctx.props().session.clone(), catalog(), UPDATE.require())
 }
 
 fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {
@@ -137,7 +137,11 @@ fn step_in(ctx: &Context<Scheduler>, delay_ms: u32) -> Timeout {
 
 /// Returns the stage, if it is shown and the page is idle.
 fn idle_stage(session: &Session) -> Option<HtmlElement> {
-    if session.playing || session.showing().is_some() || !is_visible() || is_present(BUSY) {
+    if session.playing
+        || session.demonstration_spec().is_some()
+        || !is_visible()
+        || is_present(BUSY)
+    {
         return None;
     }
     find(".stage")

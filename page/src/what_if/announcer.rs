@@ -14,19 +14,21 @@ const DELAY_MS: u32 = 300;
 /// Returns one text for each thing that the card has revealed.
 pub fn revealed_sentences(session: &Session, card: &WhatIf) -> Vec<String> {
     let [without, with] = card.column_labels();
-    let spoken = |row @ Row { subject, usual, now, cause, .. }: &Row| {
+    let spoken = |row @ Row { subject, usual_result, now, cause, .. }: &Row| {
         let trend = row.trend.word();
         let usual_mark = if row.usually_fails { format!(" ({FAILS})") } else { String::new() };
         let now_mark = if row.fails { format!("{trend}, {FAILS}") } else { trend.to_string() };
-        format!("{subject}. {without}: {usual}{usual_mark}. {with}: {now} ({now_mark}). {cause}")
+        format!(
+            "{subject}. {without}: {usual_result}{usual_mark}. {with}: {now} ({now_mark}). {cause}"
+        )
     };
-    let rows = card.shown_rows(session).into_iter().filter(|row| session.reveals(row.event));
-    let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
-    let mut all = Vec::from_iter(card.is_late.then(|| WhatIf::LATE.to_string()));
+    let rows = card.shown_rows(session).into_iter().filter(|row| session.card_reveals(row.event));
+    let broken = card.broken_guarantee.as_ref().filter(|broken| session.card_reveals(broken.event));
+    let mut all = Vec::from_iter(card.is_fault_late.then(|| WhatIf::LATE_FAULT_REMARK.to_string()));
     all.extend(rows.map(spoken));
     all.extend(broken.map(|broken| format!("Now broken: {}.", broken.title)));
     all.extend(broken.and_then(|broken| broken.remark.clone()));
-    all.extend(card.revealed_luck(session).map(|luck| luck.text.to_string()));
+    all.extend(card.revealed_harmless_rule(session).map(|luck| luck.text.to_string()));
     let remarks = card.revealed_remarks(session).into_iter();
     all.extend(remarks.map(|remark| format!("{} {}", remark.lead, remark.text)));
     all

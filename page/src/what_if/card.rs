@@ -14,7 +14,7 @@ use crate::text::prose;
 use crate::widgets::icon::icon;
 use course::catalog::Catalog;
 use lesson::link::Link;
-use lesson::live::Style;
+use lesson::live::ActionStyle;
 use patternscope::patterns::catalog;
 use session::what_if::{Remark, WhatIf};
 use session::{Action, Session};
@@ -36,12 +36,13 @@ pub fn Card(panel: &Panel) -> Html {
         let has_earlier = is_in_column && session.has_earlier_what_if();
         return html! { if has_earlier { <Earlier ..panel.clone() /> } };
     };
-    let has_news = is_open && is_in_column && card.rows.iter().any(|row| row.is_news(session));
+    let has_news =
+        is_open && is_in_column && card.rows.iter().any(|row| row.is_newly_revealed(session));
     let class =
         classes!("fault-card", is_folded.then_some("folded"), has_news.then_some("has-news"));
     let explained = Vec::from_iter(card.explained_rows(session).iter().map(|row| row.key.clone()));
     let fold = is_folded.setter();
-    let broken = card.broken.as_ref().filter(|broken| session.reveals(broken.event));
+    let broken = card.broken_guarantee.as_ref().filter(|broken| session.card_reveals(broken.event));
     html! {
         <section {class} aria-label="What if" data-test="what-if-card">
             <div class="fault-head">
@@ -59,7 +60,7 @@ pub fn Card(panel: &Panel) -> Html {
                 }
             </div>
             if is_open {
-                if card.is_late { { late_remark(panel, card) } }
+                if card.is_fault_late { { late_remark(panel, card) } }
                 { luck_remark(session, card) }
                 { for card.revealed_remarks(session).into_iter().map(remark) }
                 if !card.rows.is_empty() {
@@ -78,7 +79,8 @@ pub fn Card(panel: &Panel) -> Html {
                 { buttons(panel, card) }
             } else {
                 // The current part leaves this cause to the card.
-                for row in card.rows.iter().filter(|row| row.is_told && row.is_news(session)) {
+                for row in card.rows.iter()
+                    .filter(|row| row.is_told_in_part && row.is_newly_revealed(session)) {
                     <p class="fault-remark fault-fate">{ prose(&row.cause) }</p>
                 }
             }
@@ -92,10 +94,11 @@ pub fn Card(panel: &Panel) -> Html {
 #[hook]
 fn use_folding(session: &Session, card: Option<&WhatIf>) -> UseStateHandle<bool> {
     let run = ByAddress(session.trace.clone());
-    let part = session.page().number;
+    let part = session.panel_content().stop_number;
     let changed_in = *use_memo(run.clone(), |_| part);
-    let is_newer = session.has_changed_setting() && !session.is_change_older();
-    let is_covered = card.is_none_or(|it| it.rows.iter().any(|row| !session.reveals(row.event)));
+    let is_newer = session.has_changed_setting() && !session.has_later_fault_edits();
+    let is_covered =
+        card.is_none_or(|it| it.rows.iter().any(|row| !session.card_reveals(row.event)));
     let gives_way = is_newer && part == changed_in && is_covered;
     let is_folded = use_state_eq(|| gives_way);
     let fold = is_folded.setter();
@@ -137,10 +140,10 @@ fn remark(Remark { lead, text, .. }: &Remark) -> Html {
 fn late_remark(panel: &Panel, card: &Rc<WhatIf>) -> Html {
     html! {
         <div class="fault-remark" data-test="late">
-            <p>{ WhatIf::LATE }</p>
-            if card.can_move_earlier(&panel.session) {
+            <p>{ WhatIf::LATE_FAULT_REMARK }</p>
+            if card.can_move_fault_earlier(&panel.session) {
                 <button class="quiet" data-test="move-earlier"
-                    onclick={on_open(panel, card, WhatIf::moved_earlier)}>
+                    onclick={on_open(panel, card, WhatIf::link_with_earlier_fault)}>
                     { outline(LEFT_ARROW) }{ "Try it before the last request" }</button>
             }
         </div>
@@ -148,13 +151,13 @@ fn late_remark(panel: &Panel, card: &Rc<WhatIf>) -> Html {
 }
 
 fn luck_remark(session: &Session, card: &WhatIf) -> Html {
-    let Some(luck) = card.revealed_luck(session) else { return html! {} };
+    let Some(luck) = card.revealed_harmless_rule(session) else { return html! {} };
     let link = Link { embed: session.link.embed.clone(), ..luck.counterexample.clone() };
     html! {
         <div class="fault-remark" data-test="luck">
             <p>{ luck.text }</p>
             <a class="quiet" href={href(&link)}>
-                { "See a run that needs the rule" }{ glyph(Style::Request) }</a>
+                { "See a run that needs the rule" }{ glyph(ActionStyle::Request) }</a>
         </div>
     }
 }
@@ -170,13 +173,13 @@ fn buttons(panel: &Panel, card: &Rc<WhatIf>) -> Html {
                 if can_repair {
                     <button class="quiet" data-test="repair-fault"
                         title="End your faults at this moment. What has happened so far stays."
-                        onclick={on_open(panel, card, WhatIf::repaired)}>
-                        { glyph(Style::Repair) }{ "Repair from here" }</button>
+                        onclick={on_open(panel, card, WhatIf::link_with_repairs)}>
+                        { glyph(ActionStyle::Repair) }{ "Repair from here" }</button>
                 }
                 if session.can_branch() {
                     <a class="quiet" data-test="continue-free" title={CONTINUE}
-                        aria-label={CONTINUE} href={href(&card.continued(session))}>
-                        { label }{ glyph(Style::Request) }</a>
+                        aria-label={CONTINUE} href={href(&card.free_play_link(session))}>
+                        { label }{ glyph(ActionStyle::Request) }</a>
                 }
             </div>
         }

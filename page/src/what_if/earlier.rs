@@ -13,7 +13,7 @@ use yew::prelude::*;
 #[component]
 pub fn Earlier(panel: &Panel) -> Html {
     let earlier = use_memo(ByAddress(panel.session.trace.clone()), |_| {
-        let session = panel.session.changed_run_at_end(&catalog())?;
+        let session = panel.session.earlier_what_if_at_end(&catalog())?;
         Some((Rc::new(session.what_if()?), Rc::new(session)))
     });
     let Some((card, session)) = &*earlier else { return html! {} };

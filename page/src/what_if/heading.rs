@@ -3,13 +3,13 @@
 use crate::free_play::icons::{CLOCK, COPY, DISK, FORBIDDEN, glyph, outline};
 use crate::text::capitalize;
 use crate::widgets::icon::icon;
-use lesson::live::Style;
+use lesson::live::ActionStyle;
 use lesson::run::fault_kinds::FaultKind;
 use session::Session;
-use session::what_if::{Heading, Mark};
+use session::what_if::{ChangeHeading, ChangeIcon};
 use yew::prelude::*;
 
-pub fn heading(session: &Session, Heading { mark, text, repaired }: &Heading) -> Html {
+pub fn heading(session: &Session, ChangeHeading { mark, text, repaired }: &ChangeHeading) -> Html {
     let repaired = repaired.filter(|repaired| repaired.event <= session.cursor);
     let (class, sign) = sign(*mark);
     html! {
@@ -26,20 +26,20 @@ pub fn heading(session: &Session, Heading { mark, text, repaired }: &Heading) ->
 }
 
 /// Returns the CSS class and the icon of `mark`.
-fn sign(mark: Mark) -> (&'static str, Html) {
+fn sign(mark: ChangeIcon) -> (&'static str, Html) {
     let fault = match mark {
-        Mark::Request => return ("is-request", glyph(Style::Request)),
-        Mark::Fault(
+        ChangeIcon::Request => return ("is-request", glyph(ActionStyle::Request)),
+        ChangeIcon::Fault(
             FaultKind::Restart | FaultKind::Resume | FaultKind::Repair | FaultKind::Delivery,
-        ) => return ("is-repair", glyph(Style::Repair)),
-        Mark::Rule => outline(FORBIDDEN),
-        Mark::FaultCommand | Mark::Fault(FaultKind::Crash) => glyph(Style::Crash),
-        Mark::Fault(FaultKind::Pause | FaultKind::Delay) => glyph(Style::Pause),
-        Mark::Fault(FaultKind::Split | FaultKind::Cut) => glyph(Style::Split),
-        Mark::Fault(FaultKind::Clock) => outline(CLOCK),
-        Mark::Fault(FaultKind::Disk) => outline(DISK),
-        Mark::Fault(FaultKind::Loss) => icon("cross"),
-        Mark::Fault(FaultKind::Duplicate) => outline(COPY),
+        ) => return ("is-repair", glyph(ActionStyle::Repair)),
+        ChangeIcon::Rule => outline(FORBIDDEN),
+        ChangeIcon::FaultCommand | ChangeIcon::Fault(FaultKind::Crash) => glyph(ActionStyle::Crash),
+        ChangeIcon::Fault(FaultKind::Pause | FaultKind::Delay) => glyph(ActionStyle::Pause),
+        ChangeIcon::Fault(FaultKind::Split | FaultKind::Cut) => glyph(ActionStyle::Split),
+        ChangeIcon::Fault(FaultKind::Clock) => outline(CLOCK),
+        ChangeIcon::Fault(FaultKind::Disk) => outline(DISK),
+        ChangeIcon::Fault(FaultKind::Loss) => icon("cross"),
+        ChangeIcon::Fault(FaultKind::Duplicate) => outline(COPY),
     };
     ("is-fault", fault)
 }

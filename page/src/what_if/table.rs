@@ -65,9 +65,9 @@ pub fn Table(Props { panel, card, explained }: &Props) -> Html {
     };
     let is_complete = completed.as_ref() == Some(card);
     let rows = if is_complete { card.0.rows.iter().collect() } else { card.0.shown_rows(session) };
-    let is_open = |row: &Row| session.reveals(row.event) && explained.contains(&row.key);
+    let is_open = |row: &Row| session.card_reveals(row.event) && explained.contains(&row.key);
     let row = |(index, row): (usize, &&Row)| {
-        if !session.reveals(row.event) {
+        if !session.card_reveals(row.event) {
             return covered(panel, row);
         }
         // Rows with one cause share it, below the last of them.
@@ -135,8 +135,8 @@ fn revealed(
 ) -> Html {
     let has_cause = !row.cause.is_empty();
     let is_explained = explained.contains(&row.key);
-    let news = row.is_news(session).then_some("fault-news");
-    let told = row.is_told.then_some("fault-told");
+    let news = row.is_newly_revealed(session).then_some("fault-news");
+    let told = row.is_told_in_part.then_some("fault-told");
     let changed = row.is_changed.then_some("fault-changed");
     let class = classes!(is_explained.then_some("explained"), news, told, changed);
     html! {
@@ -154,7 +154,7 @@ fn revealed(
                     }
                 </th>
                 <td>
-                    <span data-test="usual">{ prose(&row.usual) }</span>
+                    <span data-test="usual">{ prose(&row.usual_result) }</span>
                     if row.usually_fails { { failure_mark() } }
                 </td>
                 <td>

@@ -60,7 +60,7 @@ impl Editor {
     /// Whether an exercise will refuse every change.
     fn is_locked(&self) -> bool {
         self.panel.session.exercise.as_ref().is_some_and(|exercise| {
-            exercise.may.iter().flat_map(|it| it.settings()).all(|it| it.0 != self.param.name)
+            exercise.budget.iter().flat_map(|it| it.settings()).all(|it| it.0 != self.param.name)
         })
     }
 
@@ -104,9 +104,9 @@ fn render(editor: &Editor, id_prefix: &str, example: Html) -> Html {
         Kind::Number { .. } | Kind::Span => amount(editor, value, &id),
         // This is the set of rules that are switched off. It is read-only here, because the
         // algorithm listing has a switch for each rule.
-        Kind::Several(_) => html! { <output aria-live="off">{ param.text(value) }</output> },
+        Kind::Subset(_) => html! { <output aria-live="off">{ param.text(value) }</output> },
     };
-    let reset = panel.session.reset_of(param);
+    let reset = panel.session.reset_action(param);
     let class = classes!("field", reset.is_some().then_some("changed"));
     html! {
         <div {class} key={param.name} data-test={id.clone()}>
@@ -279,7 +279,7 @@ pub fn off_switch(editor: Editor, value: Value, id: &str) -> Html {
         // If the default is off, switching on picks a round value near the range's geometric mean.
         let middle = ((least.max(1) as f64) * (most.max(1) as f64)).sqrt() as i64;
         let on = match param.default_for(editor.values()) {
-            Value::Off => param.of(round_down(middle).clamp(least, most)),
+            Value::Off => param.value_from_amount(round_down(middle).clamp(least, most)),
             default => default,
         };
         if off { param.nearest_working(on, editor.values()) } else { Value::Off }
@@ -296,7 +296,7 @@ pub fn slider(editor: Editor, value: Value) -> Html {
     let Value::Number(amount) = value else {
         return html! {};
     };
-    let (least, most) = editor.param.scale_for(editor.values());
+    let (least, most) = editor.param.slider_scale_for(editor.values());
     let (whole, part) = ((most - least).max(1), amount - least);
     let style = format!("--done:{}%", part * 100 / whole);
     let (label, text) = (editor.param.label, editor.param.text(value));
@@ -349,7 +349,8 @@ fn step_button(editor: &Editor, value: Value, step: Step) -> Html {
     };
     let label = format!("{}: {word}", param.label);
     let editor = editor.clone();
-    let onclick = Callback::from(move |_: MouseEvent| editor.set(editor.param.of(next)));
+    let onclick =
+        Callback::from(move |_: MouseEvent| editor.set(editor.param.value_from_amount(next)));
     html! {
         <button class="button square small" aria-label={label}
             aria-disabled={(next == current).then_some("true")}

@@ -270,10 +270,10 @@ pub fn read_target(event: &web_sys::Event) -> Option<Target> {
 fn read_grip(event: &web_sys::Event) -> Option<Grip> {
     let text = closest_attribute(event, "data-grip")?;
     match text.split_at_checked(1)? {
-        ("c", "") => Some(Grip::Line),
+        ("c", "") => Some(Grip::WholeCut),
         ("p", "") => Some(Grip::Playhead),
-        ("c", node) => node.parse().ok().map(|id| Grip::Cut(NodeId(id))),
-        ("h", message) => message.parse().ok().map(Grip::Head),
+        ("c", node) => node.parse().ok().map(|id| Grip::CutPoint(NodeId(id))),
+        ("h", message) => message.parse().ok().map(Grip::Arrowhead),
         _ => None,
     }
 }

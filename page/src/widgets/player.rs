@@ -13,7 +13,7 @@ use crate::widgets::elapsed::Elapsed;
 use lesson::draw::Room;
 use lesson::run::Trace;
 use session::clip::Clip;
-use session::{Action, Session, Viewing};
+use session::{Action, Session, ViewOptions};
 use sim::Time;
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -107,7 +107,7 @@ struct Inner {
     /// Whether the latest frame has waited for a dialog.
     is_waiting: Cell<bool>,
     tick: Callback<Action>,
-    viewing: Cell<Viewing>,
+    viewing: Cell<ViewOptions>,
 }
 
 /// Animates the registered elements, and reports when a clip has ended.
@@ -148,18 +148,18 @@ impl Player {
     }
 
     /// Returns the way in which the page shows the run, which decides its steps and its pace.
-    pub fn viewing(&self) -> Viewing {
-        Viewing { reduces_motion: reduced_motion(), ..self.0.viewing.get() }
+    pub fn viewing(&self) -> ViewOptions {
+        ViewOptions { reduces_motion: reduced_motion(), ..self.0.viewing.get() }
     }
 
     /// Records the room of the stage's scene, if it has one.
     pub fn set_room(&self, room: Option<Room>) {
-        self.0.viewing.update(|viewing| Viewing { room, ..viewing });
+        self.0.viewing.update(|viewing| ViewOptions { room, ..viewing });
     }
 
     /// Records whether a view is open that shows every event.
     pub fn set_shows_events(&self, shows_events: bool) {
-        self.0.viewing.update(|viewing| Viewing { shows_events, ..viewing });
+        self.0.viewing.update(|viewing| ViewOptions { shows_events, ..viewing });
     }
 
     /// Stops all animation.

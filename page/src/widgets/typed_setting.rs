@@ -37,14 +37,17 @@ pub fn TypedSetting(Props { editor, id, class }: &Props) -> Html {
     };
     let input = use_node_ref();
     // A `value` property would undo the typing at each render, such as when the note expires.
-    use_effect_with((editor.param.text(editor.value()), editor.panel.session.refused.clone()), {
-        let input = input.clone();
-        move |(text, _)| {
-            if let Some(input) = input.cast::<web_sys::HtmlInputElement>() {
-                input.set_value(text);
+    use_effect_with(
+        (editor.param.text(editor.value()), editor.panel.session.refusal_reason.clone()),
+        {
+            let input = input.clone();
+            move |(text, _)| {
+                if let Some(input) = input.cast::<web_sys::HtmlInputElement>() {
+                    input.set_value(text);
+                }
             }
-        }
-    });
+        },
+    );
     let session = &editor.panel.session;
     let is_noted = *entries > 0 && session.noted_setting() == editor.param.name;
     html! {

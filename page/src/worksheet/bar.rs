@@ -95,7 +95,7 @@ impl Component for Bar {
 
     fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
         match (msg, &self.sheet) {
-            _ if tab().is_gone() => false,
+            _ if tab().is_work_removed() => false,
             (Msg::Go(item), Some(sheet)) => {
                 tab().go_to_item(sheet, item);
                 self.opened = item;
@@ -116,7 +116,7 @@ impl Component for Bar {
             (Msg::Go(_) | Msg::Passed(..), None) => false,
             (Msg::Edited, _) => self.record(ctx),
             (Msg::Save, _) => {
-                tab().own_run();
+                tab().claim_run();
                 self.record(ctx)
             }
             (Msg::Close, _) => {
@@ -175,7 +175,7 @@ impl Bar {
     /// Returns the version of the current item's test, or else that of practice.
     fn test_version(&self) -> Version {
         match self.sheet.as_ref().zip(self.shown) {
-            Some((sheet, at)) if sheet.items[at].has_first_test() => Version::One,
+            Some((sheet, at)) if sheet.items[at].uses_legacy_test() => Version::One,
             _ => Version::default(),
         }
     }
@@ -191,7 +191,7 @@ impl Bar {
         self.opened = position.and_then(|(_, item)| item).filter(|at| *at < sheet.items.len());
         let work = self.work.as_ref().filter(|_| is_student);
         let subject = &ctx.props().subject;
-        self.shown = work.and_then(|it| subject.item(sheet, &it.student, self.opened));
+        self.shown = work.and_then(|it| subject.item(sheet, &it.student_id, self.opened));
         self.is_withheld = false;
         if self.shown.is_some() {
             self.opened = self.shown;
@@ -209,11 +209,11 @@ impl Bar {
     fn record(&mut self, ctx: &Context<Self>) -> bool {
         let Some((sheet, work, at)) = self.item() else { return false };
         let Props { context, subject } = ctx.props();
-        let answer = subject.answer(&context.catalog, &sheet.items[at], &work.student);
+        let answer = subject.answer(&context.catalog, &sheet.items[at], &work.student_id);
         let Some(answer) = answer else { return false };
         let recorded = tab().record(sheet, at, answer);
         self.work = tab().submission(sheet);
-        self.is_withheld = recorded == Recorded::Withheld;
+        self.is_withheld = recorded == Recorded::AwaitingClaim;
         true
     }
 
@@ -224,7 +224,7 @@ impl Bar {
         }
         tab().turn_to_practice();
         let graded = self.item().filter(|(sheet, _, at)| sheet.items[*at].kind.is_graded());
-        let task = graded.and_then(|(sheet, work, at)| sheet.items[at].link_for(&work.student));
+        let task = graded.and_then(|(sheet, work, at)| sheet.items[at].link_for(&work.student_id));
         let link = task.unwrap_or_else(|| tab().public_link(ctx.props().subject.address()));
         reopen(&href(&link));
     }

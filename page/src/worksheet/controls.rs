@@ -76,7 +76,7 @@ pub fn user_text(text: &str) -> Html {
 /// A warning that ends with `advice`, shown only if saving to the browser's storage has failed.
 pub fn storage_warning(advice: &'static str) -> Html {
     html! {
-        if tab().is_failing() {
+        if tab().has_failed_write() {
             <p class="notice warn" role="alert" data-test="not-saved">
                 { "This browser is not saving your work, so a reload would lose it. " }
                 { advice }</p>

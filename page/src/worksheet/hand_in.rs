@@ -11,7 +11,7 @@ use crate::browser::{find, focus};
 use crate::save::save_text;
 use crate::storage_warning::STORAGE_WARNING;
 use course::worksheet::{Submission, Worksheet};
-use saved_work::ownership::PracticeCode;
+use saved_work::ownership::PracticeCodePolicy;
 use std::rc::Rc;
 use web_sys::{ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::prelude::*;
@@ -23,7 +23,7 @@ pub struct Props {
     /// The indices of the challenges for which the browser has practice code.
     pub practiced: Vec<usize>,
     /// Deletes the student's work.
-    pub clear: Callback<PracticeCode>,
+    pub clear: Callback<PracticeCodePolicy>,
 }
 
 /// The hand-in section.
@@ -47,11 +47,11 @@ pub fn HandIn(Props { sheet, submission, practiced, clear }: &Props) -> Html {
             reveal_delete();
         }
     });
-    let practice = use_state(|| PracticeCode::Delete);
+    let practice = use_state(|| PracticeCodePolicy::Delete);
     let chosen = *practice;
     let save = {
         let (saved, link, follow_up) = (saved.setter(), link.clone(), follow_up.clone());
-        let name = file_name(&format!("hand-in {} {}", submission.student, sheet.title));
+        let name = file_name(&format!("hand-in {} {}", submission.student_id, sheet.title));
         move |_: MouseEvent| {
             if let Some(link) = &link {
                 saved.set(save_text(&name, "text/plain", &format!("{link}\n")));
@@ -101,12 +101,12 @@ fn reveal_delete() {
 fn practice_choice(
     sheet: &Worksheet,
     items: &[usize],
-    choice: &UseStateHandle<PracticeCode>,
+    choice: &UseStateHandle<PracticeCodePolicy>,
 ) -> Html {
     let titles: Vec<String> =
         items.iter().map(|at| format!("“{}”", sheet.items[*at].title)).collect();
-    let is_checked = **choice == PracticeCode::Delete;
-    let toggled = if is_checked { PracticeCode::Keep } else { PracticeCode::Delete };
+    let is_checked = **choice == PracticeCodePolicy::Delete;
+    let toggled = if is_checked { PracticeCodePolicy::Keep } else { PracticeCodePolicy::Delete };
     let choice = choice.setter();
     html! {
         <label class="tick">

@@ -57,7 +57,7 @@ impl Component for Identity {
                 return true;
             }
             Msg::Correct => {
-                self.typed = work.as_ref().map_or_else(String::new, |it| it.student.clone());
+                self.typed = work.as_ref().map_or_else(String::new, |it| it.student_id.clone());
                 (self.is_correcting, self.focus) = (true, Some(ID_FIELD));
                 return true;
             }
@@ -152,7 +152,7 @@ fn student(ctx: &Context<Identity>, label: &str, work: &Submission) -> Html {
         <>
             <div class="identity">
                 <p class="labeled">{ label }
-                    <bdi data-test="own-id" translate="no">{ &work.student }</bdi></p>
+                    <bdi data-test="own-id" translate="no">{ &work.student_id }</bdi></p>
                 { text_field("Name", "student-name", &work.name, &ctx.props().set_name) }
             </div>
             <p class="actions">

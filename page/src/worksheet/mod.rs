@@ -33,10 +33,10 @@ use crate::context::AppContext;
 use crate::lazy::{Lazy, LazyView};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
-use course::worksheet::NAME;
+use course::worksheet::PAGE_NAME;
 use lesson::link::Link;
 use route::Route;
-use saved_work::ownership::Slot;
+use saved_work::ownership::StorageKey;
 use session::Session;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -68,8 +68,8 @@ pub fn render_view(context: &AppContext, view: &View) -> Html {
 /// passed through the browser's storage instead of a direct call, so that the caller's chunk does
 /// not include the worksheet code.
 pub fn add_to_draft(address: &str) {
-    tab().set(Slot::PendingLink, address);
-    let _ = crate::browser::window().location().set_hash(&format!("/{NAME}"));
+    tab().set(StorageKey::PendingLink, address);
+    let _ = crate::browser::window().location().set_hash(&format!("/{PAGE_NAME}"));
 }
 
 /// Within a worksheet, returns the button that takes the place of a Next button. It follows the

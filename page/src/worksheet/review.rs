@@ -7,7 +7,7 @@ use super::controls::user_text;
 use super::student::describe;
 use crate::browser::{href, set_title};
 use crate::owner::tab;
-use course::worksheet::{Answer, Item, Kind, NAME, Submission};
+use course::worksheet::{Answer, Item, Kind, PAGE_NAME, Submission};
 use patternscope::guide::Page;
 use patternscope::guide::text_lessons::worksheet::shown_title;
 use patternscope::patterns::catalog_with_exercises;
@@ -37,7 +37,7 @@ pub fn Review(Props { submission }: &Props) -> Html {
                         <p class="eyebrow">{ describe(item) }</p>
                         <h2 class="written" dir="auto">{ shown_title(&catalog, item) }</h2>
                     }
-                    { show(answer, item, &submission.student) }
+                    { show(answer, item, &submission.student_id) }
                 </div>
             </li>
         }
@@ -49,12 +49,12 @@ pub fn Review(Props { submission }: &Props) -> Html {
             </h1>
             <p class="lead"><bdi translate="no">{ &submission.name }</bdi>
                 { if submission.name.is_empty() { "Student ID " } else { ", student ID " } }
-                <bdi translate="no">{ &submission.student }</bdi></p>
+                <bdi translate="no">{ &submission.student_id }</bdi></p>
             <p class="notice" hidden={is_for_student}><span>
                 if sheet.is_none() {
                     { "A hand-in holds only the answers. To see the questions too, open the \
                        worksheet’s link in this browser, or its file in the " }
-                    <a href={format!("#/{NAME}")}>{ "builder" }</a>{ ". " }
+                    <a href={format!("#/{PAGE_NAME}")}>{ "builder" }</a>{ ". " }
                 }
                 { "Teachers get the points from " }
                 <a href={format!("#/{}", Page::Mark.name())}>{ Page::Mark.title() }</a>{ "." }

@@ -11,11 +11,11 @@ use crate::app::forget_work;
 use crate::browser::{Watcher, focus, href, set_title, window};
 use crate::owner::tab;
 use crate::widgets::icon::icon;
-use course::worksheet::limits::TEXT_MAX;
-use course::worksheet::{Answer, Item, Kind, NAME, Submission, Worksheet};
+use course::worksheet::limits::TEXT_CHARS_MAX;
+use course::worksheet::{Answer, Item, Kind, PAGE_NAME, Submission, Worksheet};
 use patternscope::guide::text_lessons::worksheet::{shown_title, unknown_target};
 use patternscope::patterns::catalog_with_exercises;
-use saved_work::ownership::{PracticeCode, lab_link};
+use saved_work::ownership::{PracticeCodePolicy, lab_link};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -30,7 +30,7 @@ pub enum Msg {
     /// The student clicked the link that opens the item at this index in the lab.
     Open(usize),
     /// Delete the ID, the name and all work.
-    Clear(PracticeCode),
+    Clear(PracticeCodePolicy),
     /// The saved work may have changed.
     Reload,
 }
@@ -83,7 +83,7 @@ impl Component for Student {
             Msg::Answer(at, answer) => edit(&|work| work.answers[at] = answer.clone()),
             Msg::Open(at) => tab().go_to_item(sheet, Some(at)),
             Msg::Clear(practice) => {
-                tab().delete(sheet, practice);
+                tab().delete_student_work(sheet, practice);
                 forget_work();
                 self.reload(sheet);
             }
@@ -117,7 +117,8 @@ impl Component for Student {
             <article class="guide worksheet" data-test="worksheet">
                 if self.is_preview {
                     <p class="notice"><span>{ "This is your draft as students see it." }</span>
-                        <a href={format!("#/{NAME}")} data-test="to-builder">{ "Back to editing" }
+                        <a href={format!("#/{PAGE_NAME}")}
+                            data-test="to-builder">{ "Back to editing" }
                         </a></p>
                 }
                 <h1 dir="auto">{ &sheet.title }</h1>
@@ -289,14 +290,14 @@ fn choice(heading: &str, options: &[String], given: &Answer, set: &Callback<Answ
 fn free_text(heading: &str, given: &Answer, set: &Callback<Answer>) -> Html {
     let text = if let Answer::Text(text) = given { text.as_str() } else { "" };
     let count = text.trim().chars().count();
-    let is_over = count > TEXT_MAX;
+    let is_over = count > TEXT_CHARS_MAX;
     html! {
         <>
             <textarea class="text" rows="4" dir="auto" aria-labelledby={heading.to_string()}
                 aria-invalid={is_over.then_some("true")} value={text.to_string()}
                 oninput={on_text_area(&set.reform(Answer::Text))} />
             <p class={if is_over { "error" } else { "hint" }}>
-                { format!("{count} of {TEXT_MAX} characters") }</p>
+                { format!("{count} of {TEXT_CHARS_MAX} characters") }</p>
         </>
     }
 }

@@ -23,8 +23,13 @@ impl Subject {
             return self != before;
         };
         !Rc::ptr_eq(&now.trace, &before.trace)
-            || (&now.link.exercise, &now.link.goal, &now.link.may, &now.link.notes)
-                != (&before.link.exercise, &before.link.goal, &before.link.may, &before.link.notes)
+            || (&now.link.exercise, &now.link.goal, &now.link.budget, &now.link.notes)
+                != (
+                    &before.link.exercise,
+                    &before.link.goal,
+                    &before.link.budget,
+                    &before.link.notes,
+                )
             || now.link.origin != before.link.origin
     }
 

@@ -5,22 +5,22 @@ use crate::plan::{
 };
 use lesson::draw::Room;
 use lesson::link::Link;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::storyboard::Chapter;
 use session::clip::{Kind, reading_ms};
-use session::footage::{Extent, Segment};
+use session::footage::{FilmExtent, Segment};
 use session::{Action, Session};
 use test_catalog::catalog;
-use view::share_of;
+use view::axis_fraction_of;
 
 const ROOM: Option<Room> = Some(Room::Presenting);
 
 fn open(link: &str) -> Session {
-    Session::open(&catalog(), Link::parse(link)).expect("a known pattern").paced()
+    Session::open(&catalog(), Link::parse(link)).expect("a known pattern").with_pacing()
 }
 
-fn film(session: &Session, extent: Extent) -> Plan {
-    Plan::new(session.footage(&catalog(), extent, ROOM), session.film_speed(), GIF_FRAME_MS)
+fn film(session: &Session, extent: FilmExtent) -> Plan {
+    Plan::new(session.film_segments(&catalog(), extent, ROOM), session.film_speed(), GIF_FRAME_MS)
 }
 
 /// Returns each chapter with its pattern.
@@ -84,10 +84,10 @@ fn the_default_film_of_every_part_is_fit_for_a_slide() {
     for (pattern, chapter) in chapters() {
         for (index, part) in chapter.parts.iter().enumerate() {
             let session = open(&chapter.part_link(pattern, index).to_string());
-            let film = film(&session, Extent::Loop);
+            let film = film(&session, FilmExtent::Loop);
             let mut found = loop_faults(&film);
             // A part before any event can only be the picture from which a film sets out.
-            let is_opening = part.event == chapter.parts[0].event && part.runs.is_empty();
+            let is_opening = part.event == chapter.parts[0].event && part.run_buttons.is_empty();
             let last = &film.footage[film.footage.len() - 1];
             if last.title != part.title && !is_opening {
                 found.push(format!("it ends with “{}”", last.title));
@@ -111,8 +111,8 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
         let name = lesson.about().name;
         let adaptive = open(&format!("{name}?seed=1"));
         let middle = adaptive.update(&catalog(), Action::Go(adaptive.trace.last() / 2));
-        sessions.extend([middle.update(&catalog(), Action::Explore), middle, adaptive]);
-        let experiment = lesson.experiments().last().map(|it| it.opening(name));
+        sessions.extend([middle.update(&catalog(), Action::LeaveStory), middle, adaptive]);
+        let experiment = lesson.experiments().last().map(|it| it.opening_link(name));
         sessions.extend(experiment.map(|link| open(&link.to_string())));
     }
     let links = [
@@ -125,7 +125,7 @@ fn the_default_film_of_any_other_run_is_fit_for_a_slide() {
     ];
     sessions.extend(links.map(open));
     let faults = sessions.iter().flat_map(|session| {
-        let found = loop_faults(&film(session, Extent::Loop));
+        let found = loop_faults(&film(session, FilmExtent::Loop));
         found.into_iter().map(|fault| format!("{}: {fault}", session.link))
     });
     let faults: Vec<String> = faults.collect();
@@ -138,13 +138,13 @@ fn a_chapters_film_shows_each_text_at_its_own_event_of_its_own_run() {
     for (pattern, chapter) in chapters() {
         for start in [0, chapter.parts.len() - 1] {
             let session = open(&chapter.part_link(pattern, start).to_string());
-            let film = film(&session, Extent::Whole);
+            let film = film(&session, FilmExtent::Whole);
             assert!(film.ms() <= DURATION_MAX_MS, "{}: {} ms", session.link, film.ms());
             assert_eq!(rests(&film).count(), chapter.parts.len(), "{}", session.link);
             for (rest, part) in rests(&film).zip(chapter.parts) {
                 let own = (chapter.link(pattern), part.event);
                 let (link, event) = part.further_run(pattern).unwrap_or(own);
-                let text: String = part.pieces().map(|(piece, _)| piece).collect();
+                let text: String = part.text_segments().map(|(piece, _)| piece).collect();
                 assert!(rest.session.link.same_run_in_any_order(&link), "{pattern}: {}", part.id);
                 assert_eq!((rest.title, words(rest), rest.clip.to), (part.title, &*text, event));
             }
@@ -155,7 +155,7 @@ fn a_chapters_film_shows_each_text_at_its_own_event_of_its_own_run() {
 #[test]
 fn a_changed_chapters_film_keeps_the_change_and_plays_the_further_runs() {
     let session = open("quorum?chapter=2&r=4");
-    let film = film(&session, Extent::Whole);
+    let film = film(&session, FilmExtent::Whole);
     let parts = &session.chapter().expect("a chapter").1.parts;
     assert!(rests(&film).map(|rest| rest.title).eq(parts.iter().map(|part| part.title)));
     for (rest, part) in rests(&film).zip(parts) {
@@ -172,11 +172,11 @@ fn no_range_and_no_still_shows_a_text_about_another_run() {
             let part = &chapter.parts[index];
             let session = open(&chapter.part_link(pattern, index).to_string());
             let (link, event) = part.further_run(pattern).expect("a further run");
-            let still = session.still(&catalog(), ROOM);
+            let still = session.still_segment(&catalog(), ROOM);
             assert!(still.session.link.same_run_in_any_order(&link), "{pattern}: {}", part.id);
             assert_eq!((still.title, still.clip.to), (part.title, event));
-            if part.has_place() {
-                let range = film(&session, Extent::Events(part.event, part.event));
+            if part.is_in_chapter_run() {
+                let range = film(&session, FilmExtent::Events(part.event, part.event));
                 assert!(rests(&range).all(|rest| rest.title != part.title), "{}", part.id);
             }
         }
@@ -188,10 +188,11 @@ fn a_film_goes_from_an_event_to_another() {
     for lesson in catalog().iter() {
         let session = open(lesson.about().name);
         let last = session.trace.last();
-        let part = film(&session, Extent::Loop).events_of(&session);
-        for (from, to) in [(session.trace.opening, last), part, (3, 3), (5, 9), (9, 5), (2, 9_999)]
+        let part = film(&session, FilmExtent::Loop).events_of(&session);
+        for (from, to) in
+            [(session.trace.opening_event, last), part, (3, 3), (5, 9), (9, 5), (2, 9_999)]
         {
-            let film = film(&session, Extent::Events(from, to));
+            let film = film(&session, FilmExtent::Events(from, to));
             let (frames, context) = (&film.frames, format!("{}: {from} to {to}", session.link));
             let (first, end) = (frames[0], frames[frames.len() - 1]);
             assert_eq!((first.event, end.event), (from.min(to), to.min(last)), "{context}");
@@ -213,7 +214,7 @@ fn a_film_goes_from_an_event_to_another() {
 #[test]
 fn the_story_is_told_at_a_readable_pace() {
     let session = open("quorum");
-    let footage = session.footage(&catalog(), Extent::Whole, ROOM);
+    let footage = session.film_segments(&catalog(), FilmExtent::Whole, ROOM);
     let film = Plan::new(footage, 100, VIDEO_FRAME_MS);
     for (index, rest) in
         film.footage.iter().enumerate().filter(|it| it.1.clip.kind == Kind::Reading)
@@ -227,7 +228,7 @@ fn the_story_is_told_at_a_readable_pace() {
 #[test]
 fn the_readers_speed_sets_the_length() {
     let session = open("two-phase-commit?chapter=2");
-    for extent in [Extent::Loop, Extent::Whole] {
+    for extent in [FilmExtent::Loop, FilmExtent::Whole] {
         let ms = |speed| film(&session.update(&catalog(), Action::Speed(speed)), extent).ms();
         let ratios = [50, 200].map(|speed| f64::from(ms(speed)) / f64::from(ms(100)));
         assert!((1.9..=2.0).contains(&ratios[0]) && (0.5..0.56).contains(&ratios[1]), "{ratios:?}");
@@ -236,7 +237,7 @@ fn the_readers_speed_sets_the_length() {
 
 #[test]
 fn the_film_of_a_long_run_is_over_the_limit() {
-    let film = film(&open("state-machine-replication?seed=1&note=0.Look"), Extent::Whole);
+    let film = film(&open("state-machine-replication?seed=1&note=0.Look"), FilmExtent::Whole);
     assert!(film.ms() > DURATION_MAX_MS, "{}", film.ms());
 }
 
@@ -246,9 +247,9 @@ fn a_message_is_slow_enough_to_follow() {
     let session = open("quorum?seed=1");
     // The events from a doctor's request to its response.
     let (from, to) = (12, 20);
-    let film = film(&session, Extent::Events(from, to));
-    let within = session.trace.messages.iter().filter_map(|message| match message.ending {
-        Ending::Arrived(end) if message.sent_by >= from && end <= to => {
+    let film = film(&session, FilmExtent::Events(from, to));
+    let within = session.trace.messages.iter().filter_map(|message| match message.outcome {
+        MessageOutcome::Arrived(end) if message.sent_by >= from && end <= to => {
             Some((message.sent_by, end))
         }
         _ => None,
@@ -277,10 +278,10 @@ fn a_film_has_the_key_moment_and_a_still_has_its_result() {
     let is_dimmed = |film: &Plan, frame: &Frame| {
         film.scene(frame).unwrap().item("server-1").unwrap().opacity < 0.5
     };
-    let film = film(&session, Extent::Events(3, 4));
+    let film = film(&session, FilmExtent::Events(3, 4));
     let dimmed_ms = ms_of(&film, |frame| is_dimmed(&film, frame));
     assert!((2_000..2_900).contains(&dimmed_ms), "{dimmed_ms}");
-    let still = Plan::still(session.still(&catalog(), ROOM));
+    let still = Plan::still(session.still_segment(&catalog(), ROOM));
     assert!(!is_dimmed(&still, &still.frames[0]));
 }
 
@@ -288,7 +289,7 @@ fn a_film_has_the_key_moment_and_a_still_has_its_result() {
 #[test]
 fn a_film_asks_nothing() {
     let session = open("quorum");
-    let film = film(&session, Extent::Whole);
+    let film = film(&session, FilmExtent::Whole);
     let asking = session.trace.parts.iter().filter(|part| part.question.is_some());
     let asking: Vec<_> = asking.filter(|part| part.at.is_some()).collect();
     assert!(!asking.is_empty());
@@ -316,13 +317,13 @@ fn a_part_leads_to_its_stop() {
         ("quorum?at=20", (19, 20)),
     ] {
         let session = open(link);
-        let (from, to) = film(&session, Extent::Loop).events_of(&session);
+        let (from, to) = film(&session, FilmExtent::Loop).events_of(&session);
         assert!(from <= latest_start && to == end, "{link}: {from} to {to}");
     }
     let raft = open("state-machine-replication?seed=1");
     let elected = raft.trace.parts.iter().find(|part| part.name == "leads");
     let elected = elected.and_then(|part| part.at).expect("an election");
-    let film = film(&raft.update(&catalog(), Action::Go(elected)), Extent::Loop);
+    let film = film(&raft.update(&catalog(), Action::Go(elected)), FilmExtent::Loop);
     let (from, to) = film.events_of(&raft);
     assert!(from < elected && to == elected, "{from} to {to}");
     assert_eq!(film.footage[film.footage.len() - 1].title, "A leader is elected");
@@ -332,15 +333,15 @@ fn a_part_leads_to_its_stop() {
 /// In free play, texts describe events and have no story titles.
 #[test]
 fn without_a_story_captions_describe_events() {
-    let free = open("quorum").update(&catalog(), Action::Explore);
-    let film = film(&free, Extent::Whole);
+    let free = open("quorum").update(&catalog(), Action::LeaveStory);
+    let film = film(&free, FilmExtent::Whole);
     assert!(rests(&film).count() > 5 && rests(&film).all(|rest| rest.title.is_empty()));
-    assert_eq!(film.events_of(&free), (free.trace.opening, free.trace.last()));
+    assert_eq!(film.events_of(&free), (free.trace.opening_event, free.trace.last()));
 }
 
 #[test]
 fn a_film_shows_a_teachers_note() {
-    let film = film(&open("quorum?note=5.Look"), Extent::Whole);
+    let film = film(&open("quorum?note=5.Look"), FilmExtent::Whole);
     assert!(rests(&film).any(|rest| rest.clip.to == 5 && words(rest).ends_with("Look")));
 }
 
@@ -349,14 +350,14 @@ fn a_slides_diagram_has_the_way_to_its_part_and_the_latest_request() {
     for (pattern, chapter) in chapters() {
         for index in 0..chapter.parts.len() {
             let session = open(&chapter.part_link(pattern, index).to_string());
-            let session = session.still(&catalog(), None).session;
+            let session = session.still_segment(&catalog(), None).session;
             let (trace, cursor) = (&session.trace, session.cursor);
             let (axis, (from, to)) = diagram_window(trace, explained_events(&session), 730.0);
             let interventions =
                 trace.interventions.iter().filter_map(|intervention| intervention.event);
             let recent = interventions.filter(|event| *event <= cursor && cursor < event + 40);
-            for event in recent.filter(|event| *event > trace.opening).chain([cursor]) {
-                let share = share_of(trace, axis, event);
+            for event in recent.filter(|event| *event > trace.opening_event).chain([cursor]) {
+                let share = axis_fraction_of(trace, axis, event);
                 assert!(from <= share && share <= to + 1e-9, "{}: event {event}", session.link);
             }
         }

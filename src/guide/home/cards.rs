@@ -52,7 +52,7 @@ impl Entry {
         let link = sorted(link.clone());
         let known = [self.start(), Link::of(self.pattern)].map(sorted);
         let mut known = known.iter().take(self.chapters);
-        known.position(|chapter| chapter.same_experiment(&link)).unwrap_or(self.chapters - 1)
+        known.position(|chapter| chapter.same_run(&link)).unwrap_or(self.chapters - 1)
     }
 }
 

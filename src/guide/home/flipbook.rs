@@ -123,7 +123,7 @@ fn flatten(items: &[Item], inherited: f64, out: &mut Vec<(String, u32)>) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::Direction;
+    use lesson::SceneOptions;
     use lesson::draw::Room;
     use lesson::link::Link;
     use view::stage::scene;
@@ -131,7 +131,8 @@ mod tests {
     #[test]
     fn every_frame_has_exactly_the_shapes_of_its_moment_in_their_order() {
         let trace = crate::patterns::catalog().run(&Link::of("two-phase-commit")).expect("a run");
-        let at = |event| scene(&trace, event, Room::Wide, &Direction::default()).expect("a scene");
+        let at =
+            |event| scene(&trace, event, Room::Wide, &SceneOptions::default()).expect("a scene");
         let mut book = Flipbook::new(at(0));
         for event in 1..=8 {
             book.move_to(at(event), 4 * FRAME_MS);

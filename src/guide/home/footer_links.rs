@@ -6,7 +6,7 @@ use crate::guide::header::FOR_TEACHERS;
 use crate::guide::read::sections;
 use crate::guide::{Page, WHICH, interview, summary};
 use course::catalog::Catalog;
-use course::exercise::declared;
+use course::exercise::parse_all;
 use lesson::link::Link;
 use maud::{Markup, html};
 use session::page_names::{COMPARISON_IDS, TEACHERS};
@@ -25,7 +25,7 @@ fn features(catalog: &Catalog) -> [Feature; 4] {
     let problems: usize = sections(WHICH).iter().map(|section| section.items.len()).sum();
     let questions = interview::questions("").len();
     let patterns = catalog.listed().iter();
-    let exercises: usize = patterns.map(|it| declared(it.about.name, it.exercises).len()).sum();
+    let exercises: usize = patterns.map(|it| parse_all(it.about.name, it.exercises).len()).sum();
     [
         Feature {
             link: Link::of(Page::Which.name()),

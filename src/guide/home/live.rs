@@ -8,7 +8,7 @@
 
 use super::flipbook::Flipbook;
 use course::catalog::Catalog;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Rect, Room, Scene};
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
@@ -40,7 +40,7 @@ impl Transfer {
         let lesson = catalog.get(LIVE_PATTERN)?;
         let trace = lesson.run(&lesson.storyboard()?.chapters.first()?.link(LIVE_PATTERN));
         let (victim, crash) = (0..=trace.last()).find_map(|event| {
-            let statuses = trace.stage().statuses(event);
+            let statuses = trace.state_queries().statuses(event);
             let down = (0..).map(NodeId).zip(statuses).find(|(_, it)| *it == Status::Down);
             Some((down?.0, event))
         })?;
@@ -51,7 +51,7 @@ impl Transfer {
     /// bank's total from the crash on.
     fn scene(&self, event: u32, room: Room) -> Option<Scene> {
         let focus: &[&str] = if event < self.crash { &["coordinator"] } else { &["total"] };
-        stage::scene(&self.trace, event, room, &Direction { focus, ..Direction::default() })
+        stage::scene(&self.trace, event, room, &SceneOptions { focus, ..SceneOptions::default() })
     }
 
     /// Returns two flipbooks: the run up to the crash, and the crash itself.
@@ -124,12 +124,12 @@ mod tests {
     #[test]
     fn the_scene_waits_with_a_message_in_flight_and_the_crash_breaks_a_guarantee() {
         let transfer = Transfer::new(&catalog()).expect("a run with a crash");
-        assert_eq!(transfer.trace.node("C"), Some(transfer.victim));
+        assert_eq!(transfer.trace.node_by_code("C"), Some(transfer.victim));
         assert!(!transfer.trace.record(transfer.crash).breaks.is_empty());
         assert_ne!(transfer.trace.record(transfer.crash - 1).kind, RecordKind::Fault);
         for room in [Room::Wide, Room::Narrow] {
             let waiting = transfer.scene(transfer.crash - 1, room).expect("a scene");
-            assert!(waiting.visible_capsules().any(|capsule| capsule.flight.is_in_transit()));
+            assert!(waiting.visible_capsules().any(|capsule| capsule.message.is_in_transit()));
             assert!(waiting.item("focus-coordinator").is_some());
             let crashed = transfer.scene(transfer.crash, room).expect("a scene");
             assert!(crashed.item("focus-total").is_some());

@@ -5,7 +5,7 @@ use course::catalog::Catalog;
 use lesson::draw::{Item, Room};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::{AnyLesson, Direction, Shows};
+use lesson::{AnyLesson, ExperimentPurpose, SceneOptions};
 use session::Session;
 use view::stage::scene;
 
@@ -50,15 +50,20 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
             if let Some((link, _)) = part.further_run(pattern) {
                 add(opened(&link), &link, part.title);
             } else {
-                let names =
-                    names(&trace, part.event, &storyboard.direction(chapter, part.event, part.id));
+                let names = names(
+                    &trace,
+                    part.event,
+                    &storyboard.scene_options(chapter, part.event, part.id),
+                );
                 add(names, &chapter.part_link(pattern, index), part.title);
             }
         }
     }
     let mut known_settings = Vec::new();
-    for experiment in lesson.experiments().iter().filter(|it| matches!(it.shows, Shows::Claim(_))) {
-        let link = experiment.opening(pattern);
+    for experiment in
+        lesson.experiments().iter().filter(|it| matches!(it.purpose, ExperimentPurpose::Claim(_)))
+    {
+        let link = experiment.opening_link(pattern);
         // Only a setting that no earlier experiment has is likely to draw something new.
         let mut settings = kinds_of_settings(&link);
         settings.retain(|setting| !known_settings.contains(setting));
@@ -69,8 +74,8 @@ pub(super) fn of(catalog: &Catalog, lesson: &dyn AnyLesson) -> Vec<Label> {
         let trace = lesson.run_within(&link, EVENTS);
         // The last scene of a run that was cut short is not that of the whole run.
         for event in (1..=SAMPLES).map(|sample| trace.last() * sample / (SAMPLES + 1)) {
-            let link = Link { at: Some(event.to_string()), ..link.clone() };
-            add(names(&trace, event, &Direction::default()), &link, experiment.title);
+            let link = Link { cursor_event: Some(event.to_string()), ..link.clone() };
+            add(names(&trace, event, &SceneOptions::default()), &link, experiment.title);
         }
     }
     all
@@ -86,7 +91,7 @@ fn kinds_of_settings(link: &Link) -> Vec<String> {
 }
 
 /// Returns the names in the scene after `event`.
-pub(super) fn names(trace: &Trace, event: u32, direction: &Direction) -> Vec<String> {
+pub(super) fn names(trace: &Trace, event: u32, direction: &SceneOptions) -> Vec<String> {
     let mut all = Vec::new();
     if let Some(scene) = scene(trace, event, Room::Wide, direction) {
         collect(&scene.layers(), &mut all);

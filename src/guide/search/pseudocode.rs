@@ -25,7 +25,8 @@ pub(super) struct Name {
 /// Returns the names in the listings of `lesson`.
 pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
     let (pattern, params) = (lesson.about().name, lesson.params());
-    let experiments = lesson.experiments().iter().map(|experiment| experiment.opening(pattern));
+    let experiments =
+        lesson.experiments().iter().map(|experiment| experiment.opening_link(pattern));
     let mut all: Vec<Name> = Vec::new();
     for link in [Link::of(pattern)].into_iter().chain(experiments) {
         let (values, _) = params.resolve(&link.params);
@@ -37,8 +38,9 @@ pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
             let has_name = |line: &&Line| compound_names(line).contains(&text);
             let own: Vec<&Line> = algorithm.all_lines().filter(has_name).collect();
             let lines = own.iter().take(LINES_MAX).map(|line| line.text(&params, &values));
-            let at = first_event(&lesson.run_within(&link, EVENTS), &own).map(|it| it.to_string());
-            let link = Link { at, ..link.clone() };
+            let cursor_event =
+                first_event(&lesson.run_within(&link, EVENTS), &own).map(|it| it.to_string());
+            let link = Link { cursor_event, ..link.clone() };
             all.push(Name { text: text.to_string(), lines: lines.collect(), link });
         }
     }
@@ -48,7 +50,8 @@ pub(super) fn names(lesson: &dyn AnyLesson) -> Vec<Name> {
 /// Returns the first event that runs one of `lines`, or else a line near them. The listing
 /// scrolls to the running line, and many lines are never marked as running.
 fn first_event(trace: &Trace, lines: &[&Line]) -> Option<u32> {
-    let runs = |line: &Line| (0..=trace.last()).find(|at| trace.record(*at).lines.meets(line.line));
+    let runs =
+        |line: &Line| (0..=trace.last()).find(|at| trace.record(*at).lines.intersects(line.bit));
     let all: Vec<&Line> = trace.algorithm.all_lines().collect();
     let place = all.iter().position(|line| lines.contains(line))?;
     let near =

@@ -105,7 +105,7 @@ fn is_shown(session: &Session, param: &Param) -> bool {
     let is_replaced = param.group == Group::Mistake && has_switches;
     let is_offered = param.applies(&session.declared.values) && !is_replaced;
     let is_set = session.link.param(param.name).is_some();
-    !matches!(param.kind, Kind::Several(_)) && (is_offered || is_set)
+    !matches!(param.kind, Kind::Subset(_)) && (is_offered || is_set)
 }
 
 /// Returns the example of the setting `name`: the one with its current value, or else the first.
@@ -122,7 +122,7 @@ pub fn example(
     let entry = entries(pattern).into_iter().find(|it| it.setting == name)?;
     let all = || entry.examples.iter().filter_map(|id| lesson.experiment(id));
     let has_value = |experiment: &&Experiment| {
-        let theirs = session.declared.params.resolve(&experiment.opening(pattern).params).0;
+        let theirs = session.declared.params.resolve(&experiment.opening_link(pattern).params).0;
         theirs.get(name) == session.declared.values.get(name)
     };
     all().find(has_value).or_else(|| all().next())

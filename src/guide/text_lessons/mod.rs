@@ -194,9 +194,9 @@ impl Part {
         let start = Time(parse_us(field(section, "from")).unwrap_or(0));
         let side = |item: &Item<'static>| {
             let run = *item.shown.first()?;
-            let (label, outcome) = (item.part(1), item.part(2));
+            let (label, outcome_text) = (item.part(1), item.part(2));
             let is_bad = item.part(3) == "bad";
-            Some((Excerpt { link: Link::parse(run.link), start, label, outcome, is_bad }, run))
+            Some((Excerpt { link: Link::parse(run.link), start, label, outcome_text, is_bad }, run))
         };
         let options = || lines(section, "option");
         let prediction = lines(section, "predict").next().map(|item| Prediction {

@@ -49,7 +49,10 @@ fn every_line_of_a_lesson_is_understood() {
 fn every_part_and_the_closing_page_have_a_link() {
     for lesson in all() {
         for number in 1..=lesson.parts.len() + 1 {
-            assert_eq!(lesson.number_in(&Link::parse(&lesson.link(number).address())), Ok(number));
+            assert_eq!(
+                lesson.number_in(&Link::parse(&lesson.link(number).to_url_safe())),
+                Ok(number)
+            );
         }
     }
     for part in ["0", "15", "-1", "x", "2.5"] {

@@ -15,13 +15,13 @@ pub fn item_from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
     }
 }
 
-/// Like [`Item::unknown_target`], but also knows the text lessons.
+/// Like [`Item::unknown_target_error`], but also knows the text lessons.
 pub fn unknown_target(catalog: &Catalog, item: &Item) -> Option<String> {
     let link = item.link()?;
     match named(&link.pattern) {
         Some(lesson) if item.kind.is_graded() => Some(format!("{} has no exercises", lesson.title)),
         Some(lesson) => lesson.chapter_in(link).err(),
-        None => item.unknown_target(catalog),
+        None => item.unknown_target_error(catalog),
     }
 }
 

@@ -41,7 +41,7 @@ fn on_plate(text: Shape) -> [Shape; 2] {
 fn zone(zone: &Zone, grid: &Grid) -> [Shape; 3] {
     let cells = grid.frame(zone.first).union(grid.frame(zone.last));
     let margin = if grid.is_upright { 8.0 } else { 16.0 };
-    let frame = cells.part(-margin, -13.0, cells.width + 2.0 * margin, cells.height + 22.0);
+    let frame = cells.sub_rect(-margin, -13.0, cells.width + 2.0 * margin, cells.height + 22.0);
     let name = Shape::text(frame.at(12.0, 4.0), zone.name, SMALL_TEXT).bold().fill(Color::Id(0));
     let [plate, name] = on_plate(name);
     [outline(frame, Color::Id(0), 1.2), plate, name]
@@ -84,7 +84,7 @@ fn node(node: &Node, grid: &Grid) -> Vec<Shape> {
     if node.problem.is_some() {
         let corner = frame.at(frame.width - 2.0, 0.0);
         all.push(Shape::circle(corner, 9.5).solid(Color::Bad));
-        all.push(Sign::Cross.shape(corner, Color::On, 0.7));
+        all.push(Sign::Cross.shape(corner, Color::TextOnFill, 0.7));
     }
     all
 }

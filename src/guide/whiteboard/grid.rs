@@ -55,6 +55,6 @@ impl Grid {
         let (across, down) = if self.is_upright { (row, column) } else { (column, row) };
         let dx = f64::from(across) * self.pitch.x;
         let dy = f64::from(down) * self.pitch.y;
-        self.first.part(dx, dy, self.first.width, self.first.height)
+        self.first.sub_rect(dx, dy, self.first.width, self.first.height)
     }
 }

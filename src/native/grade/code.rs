@@ -7,7 +7,7 @@ use challenges::check::{Test, Verdict};
 use course::challenge::Tested;
 use course::exercise::gradebook::Grader;
 use lesson::link::Link;
-use session::code_grading::{test_of, tested};
+use session::code_grading::{graded_result, test_for_link};
 use std::io;
 use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};
@@ -67,9 +67,9 @@ fn test_all(
     let (threads, finish): (usize, fn(Test) -> Verdict) =
         if links.len() >= cores() { (cores(), Test::finish) } else { (1, finish_on_all_cores) };
     let run = |link: &Link, seeds: Option<&RangeInclusive<u32>>| {
-        or_ungraded(|| match (test_of(link), seeds) {
-            (Ok(test), Some(seeds)) => tested(link, &finish(test.with_seeds(seeds.clone()))),
-            (Ok(test), None) => tested(link, &finish(test)),
+        or_ungraded(|| match (test_for_link(link), seeds) {
+            (Ok(test), Some(seeds)) => graded_result(link, &finish(test.with_seeds(seeds.clone()))),
+            (Ok(test), None) => graded_result(link, &finish(test)),
             (Err(unreadable), _) => *unreadable,
         })
     };

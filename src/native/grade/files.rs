@@ -1,9 +1,9 @@
 //! Reads the files and folders that `--grade` is given. Among several, a file that cannot be read
 //! is passed on with the reason, so that the grader reports it.
 
-use course::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_text};
-use lesson::encoding::text_of;
-use session::code_grading::packed;
+use course::exercise::gradebook::{BYTES_MAX, Grader, Upload, check_is_plain_text};
+use lesson::encoding::decode_text;
+use session::code_grading::pack_for_link;
 use sim::sorted::sort_by_key;
 use std::fs;
 use std::io::{self, Read};
@@ -24,7 +24,7 @@ pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
             grader.load(upload.text?);
             return Ok(());
         }
-        return grader.load_files(&[upload], packed).map(drop);
+        return grader.load_files(&[upload], pack_for_link).map(drop);
     }
     let mut files = Files::default();
     for path in paths {
@@ -38,7 +38,7 @@ pub(super) fn load(paths: &[&str], grader: &mut Grader) -> Result<(), String> {
             }
         }
     }
-    grader.load_files(&files.all, packed).map(drop)
+    grader.load_files(&files.all, pack_for_link).map(drop)
 }
 
 #[derive(Default)]
@@ -50,8 +50,9 @@ struct Files {
 
 impl Files {
     fn add(&mut self, path: &Path, bytes: io::Result<Vec<u8>>) {
-        let mut upload = upload(path, bytes.map(|it| text_of(&it)).map_err(|why| why.to_string()));
-        upload.shrink();
+        let mut upload =
+            upload(path, bytes.map(|it| decode_text(&it)).map_err(|why| why.to_string()));
+        upload.discard_if_binary();
         match upload.text.as_ref().map_or(0, String::len) {
             0..=SMALL => {}
             size if self.bytes + size <= BYTES_MAX => self.bytes += size,
@@ -91,8 +92,8 @@ fn upload(path: &Path, text: Result<String, String>) -> Upload {
 /// Reads and decodes a text file. The path `-` is standard input.
 pub(super) fn read_text(path: impl AsRef<Path>) -> Result<String, String> {
     let name = path.as_ref().display().to_string();
-    let text = text_of(&read(path.as_ref()).map_err(|why| format!("{name}: {why}"))?);
-    check_text(&name, &text)?;
+    let text = decode_text(&read(path.as_ref()).map_err(|why| format!("{name}: {why}"))?);
+    check_is_plain_text(&name, &text)?;
     Ok(text)
 }
 

@@ -9,9 +9,9 @@ use crate::guide::urls::{LAB, UrlContext};
 use crate::guide::write::sources;
 use crate::guide::{self, Page, header, pictures, recap, search, summary};
 use course::catalog::Catalog;
-use lesson::{About, Direction};
+use lesson::{About, SceneOptions};
 use maud::{DOCTYPE, Markup, html};
-use session::trade_offs::{Excerpt, Side};
+use session::trade_offs::{DemonstrationRun, Excerpt};
 use view::icons::icon;
 
 /// The Content Security Policy of the static pages. Their only scripts are the search, the Print
@@ -95,7 +95,7 @@ fn pattern(catalog: &Catalog, about: &About) -> Markup {
 /// Renders a text lesson's static page. The last part of each chapter has pictures.
 fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
     let context = UrlContext::Document;
-    let sides = |part: &Part| -> Vec<Side> {
+    let sides = |part: &Part| -> Vec<DemonstrationRun> {
         let side =
             |it: &Excerpt| Some(it.side(catalog.get(&it.link.pattern)?, catalog.run(&it.link)?));
         part.sides.iter().filter_map(|(it, _)| side(it)).collect()
@@ -114,10 +114,10 @@ fn text_lesson(catalog: &Catalog, lesson: &TextLesson) -> Markup {
                 }
                 p.lead { (part.setup) " " (part.text) }
                 div.seen-parts {
-                    @for Side { label, link, trace, outcome, .. } in sides(part) {
+                    @for DemonstrationRun { label, link, trace, outcome, .. } in sides(part) {
                         a.card href=(context.run(&link.to_string())) {
                             @if is_last {
-                                (pictures::still(&trace, outcome.event, &Direction::default()))
+                                (pictures::still(&trace, outcome.event, &SceneOptions::default()))
                             }
                             span.lesson { strong { (label) } span { (outcome.text) } }
                         }

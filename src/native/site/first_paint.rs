@@ -54,7 +54,7 @@ pub(super) fn write(folder: &Path, catalog: &Catalog) -> Result<String, String> 
             files.extend(links.into_iter().map(|link| (link, json!(file))));
         }
         let (name, title) = (listed.about.name, listed.about.title);
-        let aliases: Vec<&str> = listed.also.iter().map(|(alias, _)| *alias).collect();
+        let aliases: Vec<&str> = listed.aliases.iter().map(|(alias, _)| *alias).collect();
         index.push(json!({ "name": name, "title": title, "aliases": aliases, "files": files }));
     }
     Ok(html! { meta name="first-paint" content=(Value::from(index)); }.into_string())
@@ -73,9 +73,9 @@ fn openings(catalog: &Catalog, listed: &CatalogEntry) -> Vec<Opening> {
     let chapters = storyboard.map_or(&[][..], |storyboard| storyboard.chapters);
     let opening = |(number, link): (u32, Link)| {
         let json = render(&Session::open(catalog, link.clone())?)?.to_string();
-        let aliases = listed.also.iter().map(|(alias, _)| Link::of(alias));
+        let aliases = listed.aliases.iter().map(|(alias, _)| Link::of(alias));
         let aliases = aliases.filter(|alias| catalog.resolve_alias(alias.clone()) == link);
-        let spellings = |link: Link| [format!("#{link}"), format!("#{}", link.address())];
+        let spellings = |link: Link| [format!("#{link}"), format!("#{}", link.to_url_safe())];
         let links = aliases.chain([link.clone()]).flat_map(spellings).collect();
         // Put a hash of the content in the name, so that a browser never uses a cached file from
         // another version of the lab.

@@ -1,6 +1,6 @@
 //! Withholds chunks from a native test, as the page does until it has loaded them.
 
-use lesson::split::set_probe;
+use lesson::split::set_is_loaded_hook;
 use std::cell::RefCell;
 
 thread_local! {
@@ -29,7 +29,7 @@ impl Drop for Restore {
 
 /// Runs `work`, which panics if it calls any chunk other than `chunks`.
 pub fn with_only<T>(chunks: Vec<String>, work: impl FnOnce() -> T) -> T {
-    set_probe(is_loaded);
+    set_is_loaded_hook(is_loaded);
     let _restore = Restore(LOADED.replace(Some(chunks)));
     work()
 }

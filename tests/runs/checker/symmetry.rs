@@ -21,7 +21,7 @@ fn clinics(query: &str, readers: &[u16]) -> Checker<Quorum> {
     use quorum::message::Command::{Read, Write};
     let reads = readers.iter().map(|at| (NodeId(*at), Read));
     let commands = [(NodeId(0), Write("latex".to_string()))].into_iter().chain(reads).collect();
-    Checker { timers: false, ..checker(query, commands) }
+    Checker { timers_enabled: false, ..checker(query, commands) }
 }
 
 /// Returns a checker in which account A pays `amount` to two other accounts.
@@ -40,7 +40,9 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
     loop {
         let (full, reduced) = (checker.explore(&remaining), checker.explore_reduced(&remaining));
         assert!(full.complete && reduced.complete, "{} states", full.states);
-        let found = |it: &sim::Explored<L>| format!("{:?}", (&it.violation, &it.reached, it.depth));
+        let found = |it: &sim::SearchOutcome<L>| {
+            format!("{:?}", (&it.violation, &it.reached_guarantees, it.depth))
+        };
         assert_eq!(found(&reduced), found(&full));
         let Some(violation) = full.violation else {
             assert!(reduced.states < full.states / 4 * 3, "{} of {}", reduced.states, full.states);
@@ -52,9 +54,9 @@ fn compare<L: Lesson>(checker: &Checker<L>) -> usize {
 
 #[test]
 fn quorums_have_the_same_verdicts_and_counterexamples() {
-    let crash = |checker| Checker { crashes: 1, restarts: 1, crashes_each: 1, ..checker };
+    let crash = |checker| Checker { crashes: 1, restarts: 1, max_crashes_per_node: 1, ..checker };
     let twice = |checker| Checker { duplicates: 1, ..checker };
-    let timed = |checker| Checker { timers: true, timeouts: 2, ..checker };
+    let timed = |checker| Checker { timers_enabled: true, max_timer_firings: 2, ..checker };
     let violated = [
         clinics("n=3&r=2&w=2", &[0]),
         clinics("n=4&r=1&w=1&contact=quorum", &[1]),
@@ -70,10 +72,13 @@ fn quorums_have_the_same_verdicts_and_counterexamples() {
 
 #[test]
 fn commits_have_the_same_verdicts_and_counterexamples() {
-    let timed = |checker| Checker { timeouts: 1, ..checker };
-    let crash = |checker| Checker { crashes: 1, restarts: 1, timers: false, ..checker };
+    let timed = |checker| Checker { max_timer_firings: 1, ..checker };
+    let crash = |checker| Checker { crashes: 1, restarts: 1, timers_enabled: false, ..checker };
     let violated = [
-        Checker { mail: DeliveryMode::Kept, ..banks("protocol=presumed-abort", 1_000) },
+        Checker {
+            delivery_mode: DeliveryMode::Redeliverable,
+            ..banks("protocol=presumed-abort", 1_000)
+        },
         crash(banks("protocol=basic", 1_000)),
         crash(banks("mistake=forget-prepared", 1_000)),
         timed(banks("protocol=cooperative", 3_000)),
@@ -92,7 +97,7 @@ fn nodes_that_differ_are_not_reduced() {
     }
     // Only one clinic receives no command.
     assert_unreduced(clinics("n=3", &[1]));
-    assert_unreduced(Checker { timers: true, ..clinics("n=3&handoff=sloppy", &[]) });
+    assert_unreduced(Checker { timers_enabled: true, ..clinics("n=3&handoff=sloppy", &[]) });
     // The two payees get different amounts.
     assert_unreduced(banks("protocol=basic", 1_001));
     assert_unreduced(banks("protocol=three-phase", 1_000));
@@ -106,7 +111,7 @@ fn a_reduced_counterexample_replays_on_any_number_of_threads() {
         title: "A stale read among five clinics",
         params: "n=5&r=2&w=2&read_repair=off",
         commands: &["write.A.latex", "read.B"],
-        bounds: Bounds { timers: Timers::Never, ..Bounds::CALM },
+        bounds: Bounds { timers: Timers::Never, ..Bounds::NO_FAULTS_OR_TIMERS },
         guarantee: FRESH,
         expected: Expected::Breaks(10),
     };

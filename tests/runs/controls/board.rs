@@ -14,13 +14,13 @@ impl Board<'_> {
     /// Returns a figure, unless the scoreboard lacks it with these settings.
     pub(super) fn figure(&self, id: &str) -> Option<Figure> {
         let mut all = self.trace.live().expect("a live run").scores_at(self.event);
-        all.find(|(name, _)| name.id == id).map(|(_, score)| score.figure)
+        all.find(|(name, _)| name.id == id).map(|(_, score)| score.value)
     }
 
     /// Returns the number of notes so far that have this fact.
     pub(super) fn facts(&self, fact: &str) -> usize {
         let records = self.trace.records[..=self.event as usize].iter();
-        records.flat_map(|record| &record.notes).filter(|note| note.fact == fact).count()
+        records.flat_map(|record| &record.notes).filter(|note| note.fact_id == fact).count()
     }
 
     /// Asserts that the figure `id` is the count `expected`. A figure that is not known yet must

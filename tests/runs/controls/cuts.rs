@@ -1,6 +1,6 @@
 //! Checks that no message is drawn beyond the cut on its connection.
 
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Geometry, Room};
 use lesson::link::Link;
 use test_catalog::catalog;
@@ -20,7 +20,7 @@ fn a_message_stops_in_front_of_a_cut() {
         game.act(&format!("split.{code}"));
         for _ in 0..40 {
             let scene = game.wait(0.4).scene(Room::Wide).expect("a scene");
-            let cuts = game.trace.stage().cuts(game.event());
+            let cuts = game.trace.state_queries().cuts(game.event());
             let items = scene.items.iter().filter(|item| item.key.starts_with("cut-"));
             let rings = items.flat_map(|item| &item.shapes).filter_map(|it| match it.geometry {
                 Geometry::Rect(ring, _) if ring.width <= 20.0 => Some(ring.center()),
@@ -28,7 +28,7 @@ fn a_message_stops_in_front_of_a_cut() {
             });
             let rings: Vec<_> = rings.collect();
             for capsule in &scene.capsules {
-                let name = game.trace.messages[capsule.flight.id as usize].name;
+                let name = game.trace.messages[capsule.message.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
                     let shares = (0..100).map(|step| f64::from(step) / 100.0);
                     let is_ahead = shares.filter(|it| *it > capsule.fraction).any(|share| {
@@ -49,11 +49,11 @@ fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
     let trace = catalog().get(&link.pattern).unwrap().run(&link);
     let mut seen = 0;
     for event in 0..=trace.last() {
-        let cuts = trace.stage().cuts(event);
+        let cuts = trace.state_queries().cuts(event);
         for room in [Room::Wide, Room::Narrow] {
-            let scene = stage::scene(&trace, event, room, &Direction::default()).unwrap();
-            for capsule in scene.visible_capsules().filter(|it| it.flight.is_in_transit()) {
-                let name = trace.messages[capsule.flight.id as usize].name;
+            let scene = stage::scene(&trace, event, room, &SceneOptions::default()).unwrap();
+            for capsule in scene.visible_capsules().filter(|it| it.message.is_in_transit()) {
+                let name = trace.messages[capsule.message.id as usize].name;
                 if cuts.contains(&(name.from, name.to)) {
                     assert!(capsule.fraction < 0.5, "{name:?} at {event} in {room:?}");
                     seen += 1;
@@ -68,7 +68,8 @@ fn a_recorded_message_is_in_front_of_its_cut_or_drawn_as_lost() {
 fn a_story_shows_only_the_latest_retry_in_each_direction() {
     let link = Link::parse("two-phase-commit?do=19.544ms.split.C");
     let trace = catalog().get(&link.pattern).unwrap().run(&link);
-    let direction = Direction { losses_after: Some(trace.last() / 2), ..Direction::default() };
+    let direction =
+        SceneOptions { losses_after: Some(trace.last() / 2), ..SceneOptions::default() };
     let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).unwrap();
     // Each of the two banks asks for the decision, and the coordinator sends it to each.
     assert_eq!(scene.capsules.len(), 4);

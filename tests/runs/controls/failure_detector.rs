@@ -7,7 +7,7 @@ use lesson::run::trace::FaultIntervalKind;
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;
     let notes = || trace.records[..=event as usize].iter().flat_map(|it| &it.notes);
-    let count = |fact: &str| notes().filter(|it| it.fact == fact).count();
+    let count = |fact: &str| notes().filter(|it| it.fact_id == fact).count();
     let metric = |name| trace.metrics.iter().find(|it| it.name == name).and_then(|it| it.value);
     let is_swim = board.figure("load").is_some();
     for (id, fact) in [("alerts", "alerts"), ("suspicions", "suspects")] {
@@ -29,7 +29,7 @@ pub(super) fn check(board: &Board<'_>) {
     if let Some(Figure::Span(wait)) = board.figure("detection") {
         let is_down = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
         let has_crash =
-            trace.fault_intervals.iter().any(|it| it.from <= event && is_down(&it.kind));
+            trace.fault_intervals.iter().any(|it| it.start_event <= event && is_down(&it.kind));
         assert!(count(verdict) > 0 && (has_crash || count("crashes") > 0), "{link}");
         assert!(wait.0 <= trace.record(event).time.0, "{link}");
     }

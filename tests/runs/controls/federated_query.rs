@@ -8,7 +8,7 @@ use lesson::run::trace::VerdictStatus::Broken;
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = *board;
     let notes = || trace.records[..=event as usize].iter().flat_map(|it| &it.notes);
-    let count = |fact: &str| notes().filter(|it| it.fact == fact).count();
+    let count = |fact: &str| notes().filter(|it| it.fact_id == fact).count();
     let (results, now) = (count("receives-result"), trace.record(event).time);
     let assert = |id: &str, is_true: &dyn Fn(&Figure) -> bool| {
         let figure = board.figure(id);

@@ -1,9 +1,9 @@
 //! Checks that a single request can be followed in free play. It draws the frames as the page does.
 
 use lesson::AnyLesson;
-use lesson::draw::{Capsule, Form, Item, Rect, Room, Scene};
+use lesson::draw::{Capsule, CapsuleDetail, Item, Rect, Room, Scene};
 use lesson::link::Link;
-use lesson::run::trace::{Ending, Message};
+use lesson::run::trace::{Message, MessageOutcome};
 use session::{Action, LivePicture, Session};
 use sim::Time;
 use test_catalog::catalog;
@@ -38,7 +38,7 @@ impl Screen {
 
     fn send(&mut self, action: Action) {
         self.session = send(&catalog(), &self.session, action);
-        self.picture.follow(&self.session, LAPTOP);
+        self.picture.transition_to(&self.session, LAPTOP);
         self.draw();
     }
 
@@ -51,7 +51,7 @@ impl Screen {
 
     fn play(&mut self, seconds: f64) {
         for _ in 0..(seconds * 1_000.0 / FRAME_MS) as usize {
-            self.picture.age(FRAME_MS);
+            self.picture.advance_transition(FRAME_MS);
             self.now_us = self.picture.advance(&self.session, self.now_us, FRAME_MS);
             let now = Time(self.now_us as u64);
             if self.session.trace.event_at(now) > self.session.cursor {
@@ -77,7 +77,7 @@ impl Screen {
     fn messages(&self) -> impl Iterator<Item = (u32, &Message, u32)> {
         let (first, last) = (self.frames[0].event, self.session.cursor);
         (0..).zip(&self.session.trace.messages).filter_map(move |(id, message)| {
-            let Ending::Arrived(arrival) = message.ending else { return None };
+            let MessageOutcome::Arrived(arrival) = message.outcome else { return None };
             let frame = self.frames.iter().find(|frame| frame.event >= message.sent_by)?;
             let is_labeled =
                 capsule(&frame.target, id).is_some_and(|it| !it.content.label.is_empty());
@@ -93,7 +93,7 @@ impl Screen {
 }
 
 fn capsule(scene: &Scene, id: u32) -> Option<&Capsule> {
-    scene.visible_capsules().find(|capsule| capsule.flight.id == id)
+    scene.visible_capsules().find(|capsule| capsule.message.id == id)
 }
 
 fn texts(items: &[Item]) -> Vec<String> {
@@ -103,7 +103,7 @@ fn texts(items: &[Item]) -> Vec<String> {
 /// Asserts that each message flies forward for half a second, with one label, and that messages of
 /// one kind have labels of one form.
 fn check_flights(screen: &Screen) {
-    let mut forms: Vec<(Option<&str>, Form)> = Vec::new();
+    let mut forms: Vec<(Option<&str>, CapsuleDetail)> = Vec::new();
     for (id, message, _) in screen.messages() {
         let context = format!("{} in {}", message.label, screen.session.link);
         let flight: Vec<&Capsule> = screen.flight(id).into_iter().map(|(_, it)| it).collect();
@@ -112,10 +112,13 @@ fn check_flights(screen: &Screen) {
         assert!(flight[0].fraction < 0.1 && flight[flight.len() - 1].fraction > 0.9, "{context}");
         let label = texts(&[flight[0].item()]);
         assert!(flight.iter().all(|it| texts(&[it.item()]) == label), "{label:?}: {context}");
-        assert_ne!(flight[0].form, Form::Dot, "{context}");
+        assert_ne!(flight[0].detail, CapsuleDetail::Dot, "{context}");
         let kind = message.label.split(|letter: char| !letter.is_alphabetic()).next();
-        assert!(forms.iter().all(|it| *it == (kind, flight[0].form) || it.0 != kind), "{context}");
-        forms.push((kind, flight[0].form));
+        assert!(
+            forms.iter().all(|it| *it == (kind, flight[0].detail) || it.0 != kind),
+            "{context}"
+        );
+        forms.push((kind, flight[0].detail));
     }
 }
 
@@ -192,7 +195,10 @@ fn heartbeats_get_no_halo_and_do_not_slow_the_clock() {
         assert!(!items.any(|item| item.key.starts_with("focus-")), "{pattern}");
         let setup = lesson.play_setup();
         let elapsed_us = screen.now_us - setup.opens_at.0 as f64;
-        assert!((elapsed_us - 6.0 * setup.screen_ms(1_000).0 as f64).abs() < 1.0, "{pattern}");
+        assert!(
+            (elapsed_us - 6.0 * setup.span_of_screen_ms(1_000).0 as f64).abs() < 1.0,
+            "{pattern}"
+        );
     }
 }
 
@@ -206,6 +212,6 @@ fn under_traffic_and_at_higher_speeds_the_clock_keeps_its_pace() {
         screen.send(action);
         screen.send(Action::AddIntervention("write.A.latex".into()));
         screen.play(4.0);
-        assert_eq!(screen.now_us, quorum.play_setup().screen_ms(4_000 * times).0 as f64);
+        assert_eq!(screen.now_us, quorum.play_setup().span_of_screen_ms(4_000 * times).0 as f64);
     }
 }

@@ -6,7 +6,7 @@ use lesson::live::Figure;
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;
     let notes = trace.records[..=event as usize].iter().flat_map(|record| &record.notes);
-    let count = |fact| notes.clone().filter(|note| note.fact == fact).count();
+    let count = |fact| notes.clone().filter(|note| note.fact_id == fact).count();
     board.assert_count("charges", count("charged"));
     board.assert_count("parcels", count("ships"));
     let sent = trace.messages.iter().filter(|it| it.sent_by <= event && it.copy_of.is_none());

@@ -6,7 +6,7 @@ use lesson::live::Figure;
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = board;
     let notes = || trace.records[..=*event as usize].iter().flat_map(|it| &it.notes);
-    let count = |fact: &str| notes().filter(|note| note.fact == fact).count();
+    let count = |fact: &str| notes().filter(|note| note.fact_id == fact).count();
     match (board.figure("outdated"), count("trades")) {
         (figure, 0) => assert_eq!(figure, Some(Figure::None), "{link}"),
         (Some(Figure::Text(text)), made) => {
@@ -25,7 +25,7 @@ pub(super) fn check(board: &Board<'_>) {
     assert_eq!(vacant == Figure::None, count("holds") == 0, "{link}");
     board.assert_count("renewals", count("is-renewed"));
     let has_overlap = board.figure("overlaps") != Some(Figure::Count(0));
-    let began = |bar: usize| trace.state_intervals[bar].from <= *event;
+    let began = |bar: usize| trace.state_intervals[bar].start_event <= *event;
     let mut overlaps = trace.overlaps().into_iter().map(|it| it.intervals.1 as usize);
     assert_eq!(has_overlap, overlaps.any(began), "event {event} of {link}");
     if board.figure("rejected").is_some() {

@@ -1,7 +1,7 @@
 //! Compares the scoreboard of this pattern with its trace.
 
 use super::board::Board;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::Room;
 
 pub(super) fn check(board: &Board<'_>) {
@@ -12,7 +12,8 @@ pub(super) fn check(board: &Board<'_>) {
 
     // The scene finds the lost orders anew at each event, and describes them as "Lost: 2 orders."
     let trace = board.trace;
-    let scene = trace.stage().scene(trace, board.event, Room::Wide, &Direction::default());
+    let scene =
+        trace.state_queries().scene(trace, board.event, Room::Wide, &SceneOptions::default());
     let summary = scene.expect("a scene").summary;
     let count = summary.split_once("Lost: ").and_then(|(_, rest)| rest.split(' ').next());
     board.assert_count("lost", count.map_or(0, |it| it.parse().expect("a number")));

@@ -1,8 +1,8 @@
 //! Checks free play while it is paused: its steps, its messages' labels, and who its feed credits.
 
-use lesson::draw::{Form, Room, Scene};
+use lesson::draw::{CapsuleDetail, Room, Scene};
 use lesson::link::Link;
-use session::{Action, Session, Subtitle, Viewing};
+use session::{Action, Session, Subtitle, ViewOptions};
 use test_catalog::catalog;
 use testing::page::{LAPTOP, send, send_in};
 
@@ -25,12 +25,12 @@ fn pressed(session: &Session) -> impl Iterator<Item = Session> {
 }
 
 fn labels(scene: &Scene) -> usize {
-    scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot).count()
+    scene.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot).count()
 }
 
 #[test]
 fn beside_the_diagram_steps_visit_each_event_and_lead_back_to_the_start() {
-    let viewing = Viewing { shows_events: true, ..LAPTOP };
+    let viewing = ViewOptions { shows_events: true, ..LAPTOP };
     let after = |session: &Session, action| send_in(viewing, &catalog(), session, action);
     for lesson in catalog().iter() {
         let mut session = pressed(&open(lesson.free_play())).next().expect("a button");
@@ -63,7 +63,7 @@ fn a_step_is_a_move_with_a_halo_and_a_subtitle_and_can_be_taken_back() {
             if !next.is_stepped() {
                 break;
             }
-            assert!(next.clip().is_some() && !next.is_running(), "{}", next.link);
+            assert!(next.clip().is_some() && !next.can_pause(), "{}", next.link);
             session = next;
             while session.clip().is_some() {
                 session = after(&session, session.action_after_clip());
@@ -154,8 +154,10 @@ fn a_branch_says_that_it_left_the_story() {
         let start = open(Link::of(lesson.about().name));
         for story in [after(&start, Action::End), start] {
             let crash = format!("crash.{}", story.trace.cast[0].code);
-            let branch =
-                after(&story, Action::Open(story.branch(story.intervention_time(), &crash).into()));
+            let branch = after(
+                &story,
+                Action::Open(story.branch_link(story.intervention_time(), &crash).into()),
+            );
             let feed = after(&branch, Action::Step(1)).feed(99);
             assert!(feed.iter().any(|it| it.title.contains("took over from")), "{}", branch.link);
         }

@@ -10,7 +10,7 @@ pub(super) fn check(board: &Board<'_>) {
     let trace = board.trace;
     let mut cars: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for record in &trace.records[..=board.event as usize] {
-        if record.notes.iter().any(|note| note.fact == "painted") {
+        if record.notes.iter().any(|note| note.fact_id == "painted") {
             let reply = &trace.messages[record.message.expect("a reply") as usize];
             let (ballot, color) = reply.label.split_once(" (").expect("a color");
             let car = ballot.split_once(" for car ").map_or("1", |(_, car)| car);

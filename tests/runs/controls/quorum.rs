@@ -7,13 +7,13 @@ use lesson::run::trace::RecordKind;
 pub(super) fn check(board: &Board<'_>) {
     let (trace, records) = (board.trace, &board.trace.records[..=board.event as usize]);
     let notes = || records.iter().flat_map(|record| &record.notes);
-    let count = |fact: &str| notes().filter(|note| note.fact == fact).count();
+    let count = |fact: &str| notes().filter(|note| note.fact_id == fact).count();
     let (reads, at) = (count("answered"), (board.event, board.link.to_string()));
     let stale = trace.metrics.iter().find(|it| it.name == "stale_reads").and_then(|it| it.value);
     let stale = stale.expect("a count") as usize;
     match board.figure("outdated") {
         Some(Figure::Rate(outdated, all)) => {
-            assert_eq!(all, reads.min(Journal::RECENT), "{at:?}");
+            assert_eq!(all, reads.min(Journal::RECENT_REQUESTS), "{at:?}");
             let is_complete = board.event == trace.last() && all == reads;
             // The metric also counts the read inside each add, and the scoreboard does not.
             let least = if is_complete { stale.saturating_sub(count("has-read-chart")) } else { 0 };

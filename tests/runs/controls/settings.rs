@@ -41,7 +41,7 @@ fn no_change_in_the_panel_makes_a_setting_invalid() {
                 let text = any_text(param, param.range_for(&values), &mut dice);
                 let change = [(param.name, text.as_deref())];
                 if let Ok(applied) = setting_change::apply(lesson, (&link, &wanted), &change) {
-                    (link, wanted) = (applied.link, applied.wanted);
+                    (link, wanted) = (applied.link, applied.requested_settings);
                 }
                 assert_eq!(params.resolve(&link.params).1, [], "{change:?} gives {link}");
             }
@@ -82,7 +82,7 @@ fn text_that_is_no_value_changes_nothing() {
 fn a_setting_that_had_to_move_returns() {
     let lowered = set(open("quorum"), &[("r", "5"), ("n", "2")]);
     assert_eq!(numbers(&lowered, ["n", "r"]), [2, 2]);
-    assert!(lowered.change().expect("a change").title.contains("That moved"));
+    assert!(lowered.settings_change().expect("a change").title.contains("That moved"));
     assert_eq!(numbers(&set(lowered, &[("n", "7")]), ["n", "r", "w"]), [7, 5, 4]);
 }
 
@@ -97,7 +97,7 @@ fn actions_on_a_removed_node_are_dropped_and_named() {
     let played = open("quorum?live=on&skip=all&do=1ms.crash.E~2ms.split.B,E~3ms.crash.A&at=5ms");
     let session = set(played, &[("n", "3")]);
     assert_eq!(session.link.interventions, ["2ms.split.B", "3ms.crash.A"]);
-    assert!(session.change().expect("a change").title.contains("Clinic E"));
+    assert!(session.settings_change().expect("a change").title.contains("Clinic E"));
 }
 
 #[test]
@@ -129,7 +129,7 @@ fn the_settings_of_a_chapter_or_of_free_play_stay_in_their_mode() {
             let story = open(&chapter.link(lesson.about().name).to_string());
             let live = switch(&story);
             assert_eq!(live.link, lesson.free_play());
-            assert!(switch(&live).link.same_experiment(&story.link), "{}", story.link);
+            assert!(switch(&live).link.same_run(&story.link), "{}", story.link);
         }
     }
 }
@@ -139,7 +139,7 @@ fn a_setting_that_was_put_back_does_not_follow() {
     let (story, live) = (open("failure-detector"), switch(&open("failure-detector")));
     let undo = Action::Open(live.link.clone().into());
     let undone = set(live, &[("delay", "100ms")]).update(&catalog(), undo);
-    assert!(switch(&undone).link.same_experiment(&story.link));
+    assert!(switch(&undone).link.same_run(&story.link));
 }
 
 #[test]
@@ -149,7 +149,7 @@ fn a_switch_names_the_actions_that_it_removes() {
     );
     let live = switch(&set(story, &[("n", "3")]));
     assert!(live.link.interventions.is_empty());
-    assert!(live.change().expect("a change").title.contains("Clinic E"));
+    assert!(live.settings_change().expect("a change").title.contains("Clinic E"));
 }
 
 #[test]

@@ -6,7 +6,8 @@ use lesson::live::Figure;
 pub(super) fn check(board: &Board<'_>) {
     let Board { trace, event, link } = board;
     let records = &trace.records[..=*event as usize];
-    let facts = || records.iter().flat_map(|it| it.notes.iter().map(|note| (it.time, note.fact)));
+    let facts =
+        || records.iter().flat_map(|it| it.notes.iter().map(|note| (it.time, note.fact_id)));
     let answered = facts().filter(|(_, fact)| fact.ends_with("-answered")).count();
     board.assert_count("answered", answered);
     board.assert_count("messages", trace.messages.partition_point(|it| it.sent_by <= *event));
@@ -18,7 +19,7 @@ pub(super) fn check(board: &Board<'_>) {
     let elected = facts().find(|(_, fact)| *fact == "leads").map(|(time, _)| time.0);
     let is_true = match board.figure("leaderless") {
         Some(Figure::Span(total)) => elected.is_some_and(|first| total.0 >= first),
-        Some(Figure::Running(past, since)) => elected.is_some() || (past.0, since.0) == (0, 0),
+        Some(Figure::GrowingSpan(past, since)) => elected.is_some() || (past.0, since.0) == (0, 0),
         other => other.is_none() && board.figure("agreeing").is_some(),
     };
     assert!(is_true, "the time without a leader at event {event} of {link}");

@@ -12,7 +12,7 @@ pub(super) fn check(board: &Board<'_>) {
         Some(Figure::Count(count)) => count as usize,
         other => panic!("{id} is {other:?} at event {event} of {link}"),
     };
-    let begun = notes().filter(|note| note.fact == "begins").count();
+    let begun = notes().filter(|note| note.fact_id == "begins").count();
     assert!(count("committed") + count("aborted") <= begun, "event {event} of {link}");
     if begun == 0 {
         assert_eq!(board.figure("wait"), Some(Figure::None), "event {event} of {link}");
@@ -22,9 +22,9 @@ pub(super) fn check(board: &Board<'_>) {
     assert!(cost.starts_with(&format!("{} / ", sent.count())), "{cost} at event {event} of {link}");
     let is_calm =
         records.iter().all(|it| !matches!(it.kind, RecordKind::Fault | RecordKind::MessageFault));
-    let has_audit = notes().any(|note| note.fact == "begins-audit");
+    let has_audit = notes().any(|note| note.fact_id == "begins-audit");
     if is_calm && !has_audit && board.figure("lost").is_none() {
-        let decisions = notes().filter(|it| it.fact == "decides-commit" && it.node.index() == 0);
+        let decisions = notes().filter(|it| it.fact_id == "decides-commit" && it.node.index() == 0);
         board.assert_count("committed", decisions.count());
     }
     if event == trace.last() {

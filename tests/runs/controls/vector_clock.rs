@@ -8,13 +8,15 @@ use sim::{NodeId, Status};
 pub(super) fn check(board: &Board<'_>) {
     let Board { link, trace, event } = *board;
     let notes = || (0..=event).flat_map(|at| &trace.record(at).notes);
-    let [likes, unlikes] = ["likes", "unlikes"].map(|it| notes().filter(|n| n.fact == it).count());
+    let [likes, unlikes] =
+        ["likes", "unlikes"].map(|it| notes().filter(|n| n.fact_id == it).count());
     let figure = |id| board.figure(id).expect(id);
     assert_eq!(figure("given"), Figure::Text(format!("{likes} − {unlikes}")), "{link}");
     assert!(matches!(figure("likers"), Figure::Count(users) if users as usize <= likes), "{link}");
 
-    let (ids, statuses) = ((0..).map(NodeId), trace.stage().statuses(event));
-    let cards: Vec<_> = ids.take(statuses.len()).map(|id| trace.stage().card(event, id)).collect();
+    let (ids, statuses) = ((0..).map(NodeId), trace.state_queries().statuses(event));
+    let cards: Vec<_> =
+        ids.take(statuses.len()).map(|id| trace.state_queries().card(event, id)).collect();
     let shown = cards.iter().zip(&statuses).filter_map(|(card, status)| match card.picture {
         Some(Picture::Likes { count }) if *status != Status::Down => Some(count),
         _ => None,

@@ -23,7 +23,7 @@ pub(super) fn check(board: &Board<'_>) {
     let Some(Figure::Count(bytes)) = board.figure("metadata") else { panic!("{link}") };
     assert!(Some(bytes as f64) >= metric("vector_bytes"), "{link}");
     // The metrics leave out stopped warehouses.
-    if trace.stage().statuses(event).iter().all(|status| *status == Status::Up) {
+    if trace.state_queries().statuses(event).iter().all(|status| *status == Status::Up) {
         let [least, most] = ["stock_least", "stock_most"].map(text);
         let range = if least == most { least } else { format!("{least} to {most}") };
         assert_eq!(figure("shown"), range, "{link}");

@@ -76,8 +76,10 @@ impl Walk {
     /// Makes an intervention as the page does: in a story, it branches off into free play.
     fn act(&mut self, intervention: &AnyIntervention) {
         let session = &self.session;
-        let branch =
-            || session.branch(session.intervention_time(), &intervention.text(&session.trace.cast));
+        let branch = || {
+            session
+                .branch_link(session.intervention_time(), &intervention.text(&session.trace.cast))
+        };
         self.edit(if session.can_branch() {
             Action::Open(branch().into())
         } else {
@@ -100,7 +102,7 @@ impl Walk {
 
     fn flip_switch(&mut self) {
         let Some(run) = self.session.trace.live() else { return };
-        let [traffic, chaos] = run.journal.switches_at(self.session.intervention_time());
+        let [traffic, chaos] = run.journal.traffic_and_chaos_at(self.session.intervention_time());
         let intervention = if run.setup.traffic.is_some() && !self.dice.one_in(3) {
             AnyIntervention::Traffic((!traffic).then_some(run.traffic_version))
         } else if chaos {
@@ -151,7 +153,7 @@ impl Walk {
         let time = self
             .session
             .intervention_time()
-            .after(run.setup.screen_ms(self.dice.between(0, 4_000)));
+            .after(run.setup.span_of_screen_ms(self.dice.between(0, 4_000)));
         if !self.session.playing {
             self.apply(Action::TogglePlay);
         }
@@ -164,7 +166,13 @@ impl Walk {
             let live = session.trace.live().map(|run| {
                 (run.scores_at(event).collect::<Vec<_>>(), run.journal.feed_at(event, now, 99))
             });
-            (event, now, session.trace.record(event).chain, live, session.complaints().count())
+            (
+                event,
+                now,
+                session.trace.record(event).running_digest,
+                live,
+                session.complaints().count(),
+            )
         };
         let text = self.session.share().to_string();
         let reopened = Session::open(&self.catalog, Link::parse(&text)).unwrap();
@@ -181,13 +189,14 @@ pub(super) fn any_text(
     let value = match (param.kind, dice.between(0, 9)) {
         (_, 0) => return dice.one_in(2).then(|| "nonsense".to_string()),
         (Kind::Choice(words), _) => Value::Choice(dice.pick(words)?.0),
-        (Kind::Several(words), _) => Value::Several(1 << dice.between(0, words.len() as u64) >> 1),
+        (Kind::Subset(words), _) => Value::Subset(1 << dice.between(0, words.len() as u64) >> 1),
         (_, 1) if param.can_be_off => Value::Off,
-        (_, 2) => param.of(most.saturating_mul(2)),
-        (_, 3) => param.of(most),
-        (_, 4) => param.of(least),
-        _ => param
-            .of(least + dice.between(0, (most - least) as u64) as i64 / dice.between(1, 9) as i64),
+        (_, 2) => param.value_from_amount(most.saturating_mul(2)),
+        (_, 3) => param.value_from_amount(most),
+        (_, 4) => param.value_from_amount(least),
+        _ => param.value_from_amount(
+            least + dice.between(0, (most - least) as u64) as i64 / dice.between(1, 9) as i64,
+        ),
     };
     Some(param.text(value))
 }

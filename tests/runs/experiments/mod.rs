@@ -95,8 +95,8 @@ fn a_stored_link_to_a_setup_keeps_its_event() {
     let mut moved = Vec::new();
     for line in effort::thin(60, lines) {
         let (event, link) = line.split_once(' ').unwrap();
-        let session = open(Link { at: Some("setup".to_string()), ..Link::parse(link) });
-        if session.cursor != event.parse().unwrap_or(session.trace.opening) {
+        let session = open(Link { cursor_event: Some("setup".to_string()), ..Link::parse(link) });
+        if session.cursor != event.parse().unwrap_or(session.trace.opening_event) {
             moved.push(format!("{line} opens at {}", session.cursor));
         }
     }
@@ -135,12 +135,12 @@ fn a_moment_is_named_by_a_fact_and_its_occurrence() {
 fn the_last_stop_ends_an_experiment_and_a_change_brings_back_the_adaptive_story() {
     let start = opened("paxos", "majority-holds");
     let mut session = start.clone();
-    for stop in start.stops().iter().filter(|stop| stop.at > start.cursor) {
-        assert!(!session.has_told_run());
+    for stop in start.stops().iter().filter(|stop| stop.event > start.cursor) {
+        assert!(!session.is_at_story_end());
         session = next(&session);
-        assert_eq!(session.cursor, stop.at);
+        assert_eq!(session.cursor, stop.event);
     }
-    assert!(session.has_told_run() && next(&session).is_closed());
+    assert!(session.is_at_story_end() && next(&session).shows_closing_page());
     let changed = start.update(&catalog(), Action::AddIntervention("crash.A".to_string()));
     assert!(changed.trace.parts.iter().all(|part| !part.name.starts_with("stop-")));
 }
@@ -153,7 +153,7 @@ fn a_run_that_a_part_opens_leads_back_to_that_part_from_both_ends() {
         for chapter in lesson.storyboard().unwrap().chapters {
             for (index, part) in chapter.parts.iter().enumerate() {
                 let link = chapter.part_link(lesson.about().name, index);
-                buttons.extend(part.runs.iter().map(|(_, query)| (link.clone(), *query)));
+                buttons.extend(part.run_buttons.iter().map(|(_, query)| (link.clone(), *query)));
             }
         }
     }
@@ -161,13 +161,13 @@ fn a_run_that_a_part_opens_leads_back_to_that_part_from_both_ends() {
     for (link, query) in effort::thin(40, buttons) {
         let from = open(link);
         let mut away = from.update(&catalog, Action::Open(Box::new(from.offered_link(query))));
-        if away.chapter().is_some() || !away.follows() {
+        if away.chapter().is_some() || !away.follows_story() {
             continue;
         }
         detours += 1;
-        let back = away.update(&catalog, Action::Home).before_chapter().expect(query);
+        let back = away.update(&catalog, Action::Home).previous_chapter_link().expect(query);
         assert_eq!(open(back).part(), from.part(), "{query}");
-        while !away.has_told_run() {
+        while !away.is_at_story_end() {
             away = next(&away);
         }
         assert_eq!(next(&away).part(), from.part(), "{query}");

@@ -36,7 +36,7 @@ fn the_sections_are_those_of_the_rules() {
     for (pattern, name) in sections() {
         let story = catalog.get(pattern).and_then(|lesson| lesson.story()).expect(pattern);
         let is_shared = ["always", "otherwise"].contains(&name);
-        assert!(is_shared || story.rule_off(name).is_some(), "{pattern} has no rule {name}");
+        assert!(is_shared || story.rule_off_text(name).is_some(), "{pattern} has no rule {name}");
     }
 }
 
@@ -46,7 +46,7 @@ fn a_forgotten_promise_is_told_at_the_restart_and_at_the_accept_that_breaks_it()
         "paxos?off=save-promise&skip=all&note=breaks.agreement&do=40ms.propose.M.purple~\
          40ms.propose.T.gold~50ms.crash.A~52ms.restart.A~55.802ms.crash.C~58ms.restart.C",
     );
-    let fact = |part: &&StoryPart| session.trace.record(part.at.unwrap()).notes[0].fact;
+    let fact = |part: &&StoryPart| session.trace.record(part.at.unwrap()).notes[0].fact_id;
     let causes = named(&session, "found-cause");
     assert_eq!(causes.iter().map(fact).collect::<Vec<_>>(), ["forgot", "forgot", "accepted"]);
     assert!(causes[0].text.starts_with("Acceptor A restarts, and has forgotten"), "{causes:?}");
@@ -139,7 +139,7 @@ fn the_example_of_every_rule_is_told_with_a_cause_of_its_own() {
     let mut problems = Vec::new();
     for lesson in catalog().iter() {
         for (rule, link) in without_each_rule(lesson) {
-            let Some(general) = lesson.story().and_then(|it| it.rule_off(rule.line)) else {
+            let Some(general) = lesson.story().and_then(|it| it.rule_off_text(rule.line)) else {
                 continue;
             };
             let query = format!("{}&off={}&note=breaks.{}", rule.run, rule.line, rule.breaks);

@@ -1,7 +1,7 @@
 //! Tests that **Break it** either tests a guarantee or names it with a true reason, in every
 //! pattern, experiment and option.
 
-use fault_search::{EVENTS, Nemesis, RUNS, Search, Searched};
+use fault_search::{DEFAULT_RUNS, EVENTS_PER_RUN_MAX, Nemesis, Search, SearchProgress};
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::trace::{Verdict, VerdictStatus};
@@ -28,8 +28,8 @@ fn guarantees(lesson: &dyn AnyLesson, link: &Link) -> Vec<Verdict> {
     lesson.guarantees(&lesson.params().resolve(&link.params).0)
 }
 
-fn after_one_run(lesson: &dyn AnyLesson, link: &Link, wanted: &[String]) -> Searched {
-    Search::new(lesson, link, wanted, RUNS).advance(&|| false)
+fn after_one_run(lesson: &dyn AnyLesson, link: &Link, wanted: &[String]) -> SearchProgress {
+    Search::new(lesson, link, wanted, DEFAULT_RUNS).advance(&|| false)
 }
 
 fn lacks_its_command(lesson: &dyn AnyLesson, link: &Link, guarantee: &str) -> bool {
@@ -48,7 +48,7 @@ fn check_reasons(lesson: &dyn AnyLesson, link: &Link) {
             Some(_) if is_checked => false,
             Some(it) if it.starts_with("Not guaranteed") => verdict.promised.is_err(),
             Some(it) if it.starts_with("Not judged") => {
-                let verdicts = lesson.run_within(link, EVENTS).verdicts;
+                let verdicts = lesson.run_within(link, EVENTS_PER_RUN_MAX).verdicts;
                 let verdict = verdicts.iter().find(|it| it.name == name).expect(name);
                 matches!(verdict.status, VerdictStatus::Unjudged(_))
             }
@@ -82,12 +82,12 @@ fn each_guarantee_is_tested_or_named_with_a_true_reason() {
 /// they never judge.
 fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
     let base = Link { params: link.params.clone(), ..Link::of(&link.pattern) };
-    let base = Link { skips: vec!["all".to_string()], ..base };
+    let base = Link { skipped_script_lines: vec!["all".to_string()], ..base };
     let mut unjudged = after_one_run(lesson, &base, &[]).checked;
     let mut unused = lesson.commands(&lesson.params().resolve(&base.params).0);
     let optional = lesson.optional_command().map(|it| it.verb);
     unused.retain(|it| Some(it.verb) != optional && !lesson.bulk_commands().contains(&it.verb));
-    lesson.with_trial(&base, EVENTS, &mut |trial| {
+    lesson.with_trial(&base, EVENTS_PER_RUN_MAX, &mut |trial| {
         let nemesis = Nemesis::new(lesson, &base, trial);
         unused.retain(|spec| trial.cast().iter().any(|info| info.kind == spec.to));
         for number in 0..FIRST_RUNS {
@@ -101,7 +101,7 @@ fn never_exercised(lesson: &dyn AnyLesson, link: &Link) -> BTreeSet<String> {
                 }
             }
             if !unjudged.is_empty() {
-                let mut verdicts = lesson.run_within(&run.link(), EVENTS).verdicts;
+                let mut verdicts = lesson.run_within(&run.link(), EVENTS_PER_RUN_MAX).verdicts;
                 verdicts.retain(|it| !matches!(it.status, VerdictStatus::Unjudged(_)));
                 unjudged.retain(|name| verdicts.iter().all(|it| it.name != name));
             }

@@ -1,7 +1,7 @@
 //! Tests that **Break it** shows the harm of a missing rule, or offers a prepared run that does.
 
 use super::{is_broken, search};
-use fault_search::{RUNS, Search};
+use fault_search::{DEFAULT_RUNS, Search};
 use lesson::link::Link;
 use session::Session;
 use test_catalog::catalog;
@@ -13,7 +13,11 @@ fn the_guarantee_that_a_rule_protects_is_preferred() {
         ("lease?off=wait-after-crash", "one"),
         ("vector-clock?servers=3&gossip=off&off=show-in-order", "causal"),
     ] {
-        assert_eq!(search(&Link::parse(text), RUNS).expect(text).guarantee, guarantee, "{text}");
+        assert_eq!(
+            search(&Link::parse(text), DEFAULT_RUNS).expect(text).guarantee,
+            guarantee,
+            "{text}"
+        );
     }
 }
 
@@ -34,7 +38,7 @@ fn only_a_guarantee_that_is_not_promised_offers_an_experiment() {
         Search::new(quorum, &Link::parse(text), &[guarantee.to_string()], 5).finish().known
     };
     let link = known("quorum", "linearizable").expect("an experiment").link;
-    assert!(link.same_experiment(&quorum.experiment("new-then-old").unwrap().opening("quorum")));
+    assert!(link.same_run(&quorum.experiment("new-then-old").unwrap().opening_link("quorum")));
     assert!(is_broken(&quorum.run(&link).verdicts, "linearizable"));
     assert_eq!(known("quorum", "fresh"), None);
     assert_eq!(known("quorum?write_back=on", "linearizable"), None);

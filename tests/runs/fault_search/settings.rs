@@ -1,7 +1,9 @@
 //! Tests what **Break it** finds and reports for changed settings, and its limit of work.
 
 use super::{is_broken, search};
-use fault_search::{Finding, RUNS, Search, Searched, given_up, link_to_search};
+use fault_search::{
+    DEFAULT_RUNS, Finding, Search, SearchProgress, guarantees_given_up, link_to_search,
+};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use session::Session;
@@ -12,7 +14,7 @@ fn parse(text: &str) -> (&'static dyn AnyLesson, Link) {
     (catalog().get(&link.pattern).unwrap(), link)
 }
 
-fn searched(text: &str, runs: u32) -> Searched {
+fn searched(text: &str, runs: u32) -> SearchProgress {
     let (lesson, link) = parse(text);
     Search::new(lesson, &link, &[], runs).finish()
 }
@@ -20,7 +22,7 @@ fn searched(text: &str, runs: u32) -> Searched {
 /// Returns the finding for `text`, after checking that its link shows the violation.
 fn found(text: &str) -> Finding {
     let (lesson, link) = parse(text);
-    let found = search(&link, RUNS).unwrap_or_else(|| panic!("nothing found for {text}"));
+    let found = search(&link, DEFAULT_RUNS).unwrap_or_else(|| panic!("nothing found for {text}"));
     assert!(is_broken(&lesson.run(&found.link).verdicts, &found.guarantee), "{}", found.link);
     found
 }
@@ -37,7 +39,8 @@ fn a_fault_that_the_defaults_tolerate_counts_against_the_setting() {
         let lesson = parse(text).0;
         let session = Session::open(&catalog(), found(text).link).unwrap();
         assert!(session.found_time().is_some(), "{}", session.link);
-        let (_, remedy) = session.remedy(lesson).unwrap_or_else(|| panic!("{}", session.link));
+        let (_, remedy) =
+            session.fix_by_resetting(lesson).unwrap_or_else(|| panic!("{}", session.link));
         assert_eq!(Session::open(&catalog(), remedy).unwrap().found_time(), None, "{text}");
     }
 }
@@ -51,7 +54,7 @@ fn one_attempt_fails_without_a_rush() {
 #[test]
 fn a_saga_gives_up_isolation_and_an_audit_shows_it() {
     let (lesson, saga) = parse("two-phase-commit?protocol=saga");
-    let lost = given_up(lesson, &Link::of("two-phase-commit"), &saga);
+    let lost = guarantees_given_up(lesson, &Link::of("two-phase-commit"), &saga);
     assert_eq!(lost.iter().map(|it| it.name).collect::<Vec<_>>(), ["isolated"]);
     for query in ["", "&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms"] {
         let found = found(&format!("two-phase-commit?protocol=saga{query}"));
@@ -76,7 +79,11 @@ fn a_setting_that_only_shifts_the_timing_is_not_blamed() {
         "sharding?carts=13",
         "leader-follower?lag=400ms",
     ] {
-        assert_eq!(searched(text, effort::by_level(500, 1_000, RUNS)).found, None, "{text}");
+        assert_eq!(
+            searched(text, effort::by_level(500, 1_000, DEFAULT_RUNS)).found,
+            None,
+            "{text}"
+        );
     }
 }
 
@@ -84,7 +91,11 @@ fn a_setting_that_only_shifts_the_timing_is_not_blamed() {
 fn the_story_is_tried_if_no_random_run_fails() {
     let (lesson, link) = parse("idempotency?keys=off");
     let found = search(&link, 0).unwrap();
-    assert!(found.link.skips.is_empty() && found.link.interventions.is_empty(), "{}", found.link);
+    assert!(
+        found.link.skipped_script_lines.is_empty() && found.link.interventions.is_empty(),
+        "{}",
+        found.link
+    );
     let session = Session::open(&catalog(), found.link).unwrap();
     assert_eq!(session.found_run(lesson).unwrap().title, "The story breaks it");
 }
@@ -151,7 +162,7 @@ fn a_failure_is_called_allowed_only_with_every_rule_on() {
         let (lesson, link) = parse(text);
         let verdicts = lesson.run(&link).verdicts;
         let name = verdicts.iter().find(|it| it.title.contains(guarantee)).expect(text).name;
-        let searched = Search::new(lesson, &link, &[name.to_string()], RUNS).finish();
+        let searched = Search::new(lesson, &link, &[name.to_string()], DEFAULT_RUNS).finish();
         assert!(searched.has_failed, "{text}");
         let session = Session::open(&catalog(), searched.found.expect(text).link).unwrap();
         let found = session.found_run(lesson).unwrap();

@@ -2,7 +2,7 @@
 
 use super::{Text, node_named};
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 
 /// Passages that need a message in flight.
 const IN_FLIGHT: &[&str] = &["still on its way", "still in flight"];
@@ -21,8 +21,7 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
 }
 
 fn is_in_flight(message: &Message, at: u32) -> bool {
-    let has_ended =
-        matches!(message.ending, Ending::Arrived(end) | Ending::Lost(end, _) if end <= at);
+    let has_ended = message.outcome.has_ended_by(at);
     message.sent_by <= at && !has_ended
 }
 
@@ -46,20 +45,20 @@ fn has_arrived(trace: &Trace, text: &Text<'_>) -> Option<bool> {
     let mut current = of_kind.iter().filter(|it| {
         it.copy_of.map_or(it.sent_by, |id| trace.messages[id as usize].sent_by) > since
     });
-    Some(current.any(|it| match it.ending {
-        Ending::Arrived(end) => end <= text.at && !has_restarted(trace, text, end),
+    Some(current.any(|it| match it.outcome {
+        MessageOutcome::Arrived(end) => end <= text.at && !has_restarted(trace, text, end),
         _ => false,
     }))
 }
 
 fn announces_new_map(trace: &Trace, at: u32) -> bool {
-    trace.record(at).notes.iter().any(|note| note.fact == "new-map")
+    trace.record(at).notes.iter().any(|note| note.fact_id == "new-map")
 }
 
 /// Whether the text's node has crashed since event `since`, which loses a message in its memory.
 fn has_restarted(trace: &Trace, text: &Text<'_>, since: u32) -> bool {
     trace.fault_intervals.iter().any(|it| {
         text.node.map(FaultIntervalKind::Down) == Some(it.kind.clone())
-            && (since..=text.at).contains(&it.from)
+            && (since..=text.at).contains(&it.start_event)
     })
 }

@@ -34,7 +34,12 @@ fn texts(trace: &Trace) -> Vec<Text<'_>> {
     for (at, record) in (0..).zip(&trace.records) {
         all.push(Text { at, node: record.node, id: "", words: &record.text });
         let notes = record.notes.iter();
-        all.extend(notes.map(|it| Text { at, node: Some(it.node), id: it.fact, words: &it.text }));
+        all.extend(notes.map(|it| Text {
+            at,
+            node: Some(it.node),
+            id: it.fact_id,
+            words: &it.text,
+        }));
     }
     all.extend(trace.parts.iter().filter_map(|part| {
         let at = part.at?;

@@ -41,9 +41,11 @@ pub(super) fn check(trace: &Trace, text: &Text<'_>) -> Result<(), String> {
     };
     let notes = || trace.records[..text.at as usize].iter().flat_map(|record| &record.notes);
     // A client speaks of its own requests, and a server of those of all clients.
-    let client = notes().find(|note| Some(note.node) == text.node && note.fact == *begins);
+    let client = notes().find(|note| Some(note.node) == text.node && note.fact_id == *begins);
     let count = |fact: &str| {
-        notes().filter(|it| it.fact == fact && client.is_none_or(|own| own.node == it.node)).count()
+        notes()
+            .filter(|it| it.fact_id == fact && client.is_none_or(|own| own.node == it.node))
+            .count()
     };
     let mut after_noun = text.words.split(noun).skip(1).map(str::trim_start);
     let is_named = after_noun.any(|rest| rest.starts_with(|first: char| first.is_ascii_digit()));

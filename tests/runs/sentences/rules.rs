@@ -2,7 +2,7 @@
 //! are true only while a rule is on.
 
 use super::{Falsehood, Text};
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::Room;
 use lesson::run::Trace;
 
@@ -23,7 +23,8 @@ pub(super) fn reliances(pattern: &str) -> Vec<Reliance> {
 
 /// Returns the status line above the scene at the end of the run.
 pub(super) fn status_line(trace: &Trace) -> String {
-    let scene = trace.stage().scene(trace, trace.last(), Room::Wide, &Direction::default());
+    let scene =
+        trace.state_queries().scene(trace, trace.last(), Room::Wide, &SceneOptions::default());
     scene.and_then(|scene| scene.verdict).map(|(line, _)| line).unwrap_or_default()
 }
 

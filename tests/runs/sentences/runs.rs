@@ -7,7 +7,7 @@ use super::{falsehoods, texts};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
-use sim::random::below;
+use sim::random::uniform_below;
 use std::collections::{BTreeMap, BTreeSet};
 use test_catalog::is_example;
 use testing::support::nemesis::schedule;
@@ -113,11 +113,15 @@ fn random_run(lesson: &dyn AnyLesson, number: u64) -> Link {
         if let Some(command) = commands.first() {
             (0..2).for_each(|gap| add(time + gap, random_command(command, &trace, &mut rng)));
         }
-        add(time, format!("crash.{a}.{}", below(&mut rng, 3)));
+        add(time, format!("crash.{a}.{}", uniform_below(&mut rng, 3)));
         add(later, format!("restart.{a}"));
         add(
             time,
-            if below(&mut rng, 3) == 0 { format!("cut.{b}-{a}") } else { format!("split.{b}") },
+            if uniform_below(&mut rng, 3) == 0 {
+                format!("cut.{b}-{a}")
+            } else {
+                format!("split.{b}")
+            },
         );
         add(time + 1, format!("split.{c}"));
         add(later, "heal".to_string());

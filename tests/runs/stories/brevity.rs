@@ -3,7 +3,7 @@
 
 use super::changes::{at, ids, text};
 use super::open;
-use lesson::draw::{Capsule, Form, Progress, Room};
+use lesson::draw::{Capsule, CapsuleDetail, DeliveryProgress, Room};
 use lesson::telling::ToldPart;
 use session::{Action, Session};
 use test_catalog::{catalog, has_quotas};
@@ -32,7 +32,7 @@ fn median(mut values: Vec<usize>) -> usize {
 /// Crashes a running node at the chapter's middle part, preferably the one that acts there.
 fn crashed_halfway(start: &Session) -> Session {
     let stops = start.stops();
-    let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
+    let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].event));
     let cast = &start.trace.cast;
     let acting = start.trace.record(before.cursor).node.map(|node| &cast[node.index()]);
     let crash =
@@ -104,7 +104,11 @@ fn a_chapter_that_stops_early_keeps_the_request_with_its_lesson() {
     let end = at("isolation?chapter=1&do=220ms.crash.A").update(&catalog(), Action::End);
     let card = end.what_if().unwrap();
     let lesson = card.explained_rows(&end).into_iter().find(|it| it.cause.contains("dirty read"));
-    assert!(lesson.is_some_and(|row| row.is_told && !row.is_changed), "{}", end.printed_story());
+    assert!(
+        lesson.is_some_and(|row| row.is_told_in_part && !row.is_changed),
+        "{}",
+        end.printed_story()
+    );
 }
 
 #[test]
@@ -165,12 +169,12 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(lesson.about().name));
             let stops = start.stops();
-            let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].at));
+            let before = start.update(&catalog(), Action::Go(stops[(stops.len() - 1) / 2].event));
             for info in &start.trace.cast {
                 let crash = Action::AddIntervention(format!("crash.{}", info.code));
                 let crashed = send(&catalog(), &before, crash);
-                for stop in crashed.stops().iter().filter(|it| it.at > before.cursor) {
-                    let session = crashed.update(&catalog(), Action::Go(stop.at));
+                for stop in crashed.stops().iter().filter(|it| it.event > before.cursor) {
+                    let session = crashed.update(&catalog(), Action::Go(stop.event));
                     let mut lost = lost_labels(&session);
                     losses += lost.len();
                     lost.sort();
@@ -188,10 +192,10 @@ fn after_any_crash_no_part_shows_a_lost_message_twice() {
 /// Returns the sender, the receiver and the label of each message that the scene shows as lost.
 fn lost_labels(session: &Session) -> Vec<String> {
     let Some(scene) = session.scene(Room::Wide) else { return Vec::new() };
-    let lost = scene.visible_capsules().filter(|it| it.flight.progress == Progress::Lost);
+    let lost = scene.visible_capsules().filter(|it| it.message.progress == DeliveryProgress::Lost);
     let describe = |capsule: &Capsule| {
-        let name = session.trace.messages[capsule.flight.id as usize].name;
+        let name = session.trace.messages[capsule.message.id as usize].name;
         format!("{} to {}: {}", name.from.0, name.to.0, capsule.content.label)
     };
-    lost.filter(|it| it.form != Form::Dot).map(describe).collect()
+    lost.filter(|it| it.detail != CapsuleDetail::Dot).map(describe).collect()
 }

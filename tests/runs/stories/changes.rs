@@ -40,14 +40,14 @@ fn a_harmless_fault_gets_one_part_and_changes_no_other() {
     let crashed = at("caching?do=9s.crash.B&note=chapter.2");
     assert!(ids(&own).iter().all(|id| text(&own, id) == text(&crashed, id)));
     assert_eq!(fault_title(&crashed), "Server B crashes");
-    assert!(crashed.what_if().unwrap().is_late);
+    assert!(crashed.what_if().unwrap().is_fault_late);
 }
 
 #[test]
 fn a_fault_that_only_breaks_a_guarantee_is_not_called_harmless() {
     for message in ["D-E.2", "D-E.1", "E-D.1"] {
         let card = at(&format!("quorum?do=0.drop.{message}&note=chapter.2")).what_if().unwrap();
-        assert!(card.broken.unwrap().title.starts_with("All live copies"));
+        assert!(card.broken_guarantee.unwrap().title.starts_with("All live copies"));
         assert!(card.rows.iter().any(|row| row.is_changed && row.now == "4 of 5"), "{message}");
     }
 }
@@ -85,7 +85,9 @@ fn another_wording_of_the_same_result_is_no_change() {
     let settings = "merge=last-writer-wins&gossip=off&skip=all";
     let crashed = at(&format!("vector-clock?{settings}&do={script}&note=chapter.1"));
     let rows = crashed.what_if().unwrap().rows;
-    assert!(!rows.is_empty() && rows.iter().all(|row| row.is_changed == (row.now != row.usual)));
+    assert!(
+        !rows.is_empty() && rows.iter().all(|row| row.is_changed == (row.now != row.usual_result))
+    );
 }
 
 #[test]
@@ -104,11 +106,14 @@ fn an_added_request_or_a_removed_action_ends_the_chapter_there() {
     let added = at("quorum?do=18ms.write.B.latex&note=chapter.2");
     assert_eq!(ids(&added)[..2], ["three-of-five", "to-every-clinic"]);
     assert!(!ids(&added).contains(&"quorums-overlap"));
-    assert_eq!(added.what_if().unwrap().rows.iter().filter(|it| it.usual == "Not made").count(), 1);
+    assert_eq!(
+        added.what_if().unwrap().rows.iter().filter(|it| it.usual_result == "Not made").count(),
+        1
+    );
     let removed = at("quorum?skip=2&note=chapter.2");
     assert!(!ids(&removed).contains(&"to-every-clinic"));
     let last = removed.chapter().unwrap().1.parts.last().unwrap();
-    assert_eq!(last.runs, [("Play the original run", "")]);
+    assert_eq!(last.run_buttons, [("Play the original run", "")]);
 }
 
 #[test]
@@ -181,20 +186,21 @@ fn every_setting_adapts_the_script_as_it_does_without_a_fault() {
             let faulty = with_faults(pattern, number, &[&fault]);
             let values = &plain.declared.values;
             let mut actions = Vec::new();
-            for param in plain.declared.params.applying(values) {
+            for param in plain.declared.params.applicable(values) {
                 let texts = values_to_try(param, values).into_iter();
                 actions.extend(texts.map(|text| Action::SetParam(param.name, Some(text))));
             }
             for action in effort::sample(200, actions) {
-                let expected = plain.leads_to(&action).unwrap();
-                let mut link = faulty.leads_to(&action).unwrap();
+                let expected = plain.rerun_link(&action).unwrap();
+                let mut link = faulty.rerun_link(&action).unwrap();
                 link.interventions.retain(|intervention| !intervention.starts_with("777ms."));
                 // The fault may stall requests, which the link then makes last.
-                let added = link.skips.split_off(expected.skips.len());
+                let added =
+                    link.skipped_script_lines.split_off(expected.skipped_script_lines.len());
                 // A kept fault is only a skip with a time.
                 let kept = added.iter().filter(|skip| !skip.ends_with('s')).count();
                 link.interventions.truncate(link.interventions.len() - kept);
-                assert!(link.same_experiment(&expected), "{link} is not {expected}");
+                assert!(link.same_run(&expected), "{link} is not {expected}");
             }
         }
     }
@@ -213,8 +219,8 @@ fn a_rule_that_the_chapter_had_off_counts_as_a_setting_when_it_is_switched_on() 
     let own = open(at("sharding").storyboard().unwrap().chapters[0].link("sharding"));
     let changed = set(&own, "off", "wait-for-cart");
     let card = changed.what_if().unwrap();
-    assert_eq!((card.headings.len(), card.usual_column), (1, "With the rule"));
-    assert_eq!(card.undo(&changed), Some(Action::Switch("wait-for-cart", true)));
+    assert_eq!((card.headings.len(), card.usual_column_label), (1, "With the rule"));
+    assert_eq!(card.undo(&changed), Some(Action::SwitchLine("wait-for-cart", true)));
 }
 
 #[test]
@@ -237,7 +243,8 @@ fn a_changed_setting_hides_no_fault_of_the_chapter() {
             let start = open(chapter.link(lesson.about().name));
             let values = &start.declared.values;
             let mut changes = Vec::new();
-            for param in start.declared.params.applying(values).filter(|it| it.name != "workload") {
+            for param in start.declared.params.applicable(values).filter(|it| it.name != "workload")
+            {
                 changes.extend(values_to_try(param, values).into_iter().map(|it| (param.name, it)));
             }
             changes.retain(|_| !start.trace.fault_intervals.is_empty());

@@ -23,7 +23,7 @@ fn no_choice_leaves_a_sentence_with_an_empty_clause() {
         for chapter in lesson.storyboard().unwrap().chapters {
             let start = open(chapter.link(pattern));
             let values = &start.declared.values;
-            for param in start.declared.params.applying(values) {
+            for param in start.declared.params.applicable(values) {
                 let is_menu = matches!(param.kind, Kind::Choice(_)) && param.name != "workload";
                 if !is_menu && !is_listed(param.name) {
                     continue;
@@ -60,7 +60,7 @@ fn a_sloppy_quorum_offers_a_stale_read_with_overlapping_sizes() {
     let (_, chapter) = session.chapter().unwrap();
     let part = chapter.parts.iter().find(|part| part.id == "quorums-overlap").unwrap();
     assert!(part.text.contains("does not guarantee an overlap"), "{}", part.text);
-    let stale = open(Link::parse(&format!("quorum?{}", part.runs[0].1)));
+    let stale = open(Link::parse(&format!("quorum?{}", part.run_buttons[0].1)));
     assert_eq!(["n", "r", "w"].map(|name| stale.declared.values.count(name)), [5, 3, 3]);
     let fresh = stale.trace.verdicts.iter().find(|verdict| verdict.name == "fresh").unwrap();
     assert!(matches!(fresh.status, VerdictStatus::Broken(..)));

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -34,7 +34,7 @@ fn names(trace: &Trace, text: &str, node: NodeId) -> bool {
 /// `node`. A note that names no node is about the one that reports it, or a heartbeat's sender.
 fn next(trace: &Trace, after: u32, fact: &str, node: NodeId) -> u32 {
     let has_note = |at: &u32| {
-        trace.record(*at).notes.iter().filter(|it| it.fact.starts_with(fact)).any(|it| {
+        trace.record(*at).notes.iter().filter(|it| it.fact_id.starts_with(fact)).any(|it| {
             let names_a_node = it.text.contains("Service ") || it.text.contains("Member ");
             if !names_a_node && fact == "heard" {
                 return names(trace, &trace.record(*at).text, node);
@@ -50,12 +50,17 @@ fn time(trace: &Trace, event: u32) -> u64 {
 }
 
 fn arrival(message: &Message) -> u32 {
-    if let Ending::Arrived(event) = message.ending { event } else { NEVER }
+    if let MessageOutcome::Arrived(event) = message.outcome { event } else { NEVER }
 }
 
 /// Returns the event that ends the first fault interval of this kind.
 fn end_of(trace: &Trace, kind: FaultIntervalKind) -> u32 {
-    trace.fault_intervals.iter().find(|it| it.kind == kind).and_then(|it| it.to).unwrap_or(NEVER)
+    trace
+        .fault_intervals
+        .iter()
+        .find(|it| it.kind == kind)
+        .and_then(|it| it.end_event)
+        .unwrap_or(NEVER)
 }
 
 fn is_true(asked: &Asked, option: &str) -> bool {
@@ -116,7 +121,7 @@ fn crash_of(trace: &Trace, node: NodeId) -> u32 {
         .fault_intervals
         .iter()
         .find(|it| it.kind == FaultIntervalKind::Down(node))
-        .map_or(NEVER, |it| it.from)
+        .map_or(NEVER, |it| it.start_event)
 }
 
 /// Returns whether the monitor detects the crash of `node` sooner than a timeout of two periods
@@ -164,8 +169,8 @@ fn has_indirect_ack(trace: &Trace, event: u32) -> bool {
 fn turns(trace: &Trace) -> Vec<u32> {
     let mut all = Vec::new();
     for (at, record) in (0..).zip(&trace.records) {
-        let stops = record.notes.iter().find(|it| it.fact == "crashes").map(|it| it.node);
-        let interval = trace.fault_intervals.iter().find(|it| it.from == at);
+        let stops = record.notes.iter().find(|it| it.fact_id == "crashes").map(|it| it.node);
+        let interval = trace.fault_intervals.iter().find(|it| it.start_event == at);
         match (stops, interval.map(|it| it.kind.clone())) {
             (Some(node), _) | (_, Some(FaultIntervalKind::Down(node))) => {
                 let restarts = end_of(trace, FaultIntervalKind::Down(node));

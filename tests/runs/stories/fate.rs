@@ -114,7 +114,7 @@ fn a_fault_is_not_late_before_or_during_a_sync() {
         ("1s.disk.B.5ms", true),
     ] {
         let card = with_faults("version-vector", 1, &[fault]).what_if().unwrap();
-        assert_eq!(card.is_late, is_late, "{fault}");
+        assert_eq!(card.is_fault_late, is_late, "{fault}");
     }
 }
 

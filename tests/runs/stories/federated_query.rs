@@ -4,7 +4,7 @@ use super::oracle::{Asked, Oracle};
 use super::walk::faults;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message};
+use lesson::run::trace::{Message, MessageOutcome};
 use test_catalog::catalog;
 
 pub const ORACLE: Oracle = Oracle { is_true, failures, harms: &[], turns };
@@ -12,12 +12,14 @@ pub const ORACLE: Oracle = Oracle { is_true, failures, harms: &[], turns };
 /// Returns the event and text of each note with this fact.
 fn notes<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t str)> {
     let all = (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
-    all.filter(|(_, note)| note.fact == fact).map(|(at, note)| (at, note.text.as_str())).collect()
+    all.filter(|(_, note)| note.fact_id == fact)
+        .map(|(at, note)| (at, note.text.as_str()))
+        .collect()
 }
 
 fn arrival(message: &Message) -> Option<u32> {
-    match message.ending {
-        Ending::Arrived(event) => Some(event),
+    match message.outcome {
+        MessageOutcome::Arrived(event) => Some(event),
         _ => None,
     }
 }
@@ -27,7 +29,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let next = |fact| notes(trace, fact).into_iter().find(|(at, _)| *at > event).unwrap();
     match (asked.part, option) {
         ("split", "Yes" | "No") => {
-            let sends = |at| trace.record(at).notes.iter().filter(|it| it.fact == "sends").count();
+            let sends =
+                |at| trace.record(at).notes.iter().filter(|it| it.fact_id == "sends").count();
             (event..next("has-result").0).any(|at| sends(at) > 1) == (option == "Yes")
         }
         ("sells", "The expected price") => next("sold").1.contains("as expected"),
@@ -176,7 +179,7 @@ fn the_verb_agrees_with_the_number_of_finished_sub_queries() {
     let trace = &session.trace;
     let summary = |event| {
         let room = lesson::draw::Room::Wide;
-        trace.stage().scene(trace, event, room, &Default::default()).unwrap().summary
+        trace.state_queries().scene(trace, event, room, &Default::default()).unwrap().summary
     };
     let all: String = (0..=23).map(summary).collect();
     assert!(all.contains("1 of 4 sub-queries is done") && all.contains("2 of 4 sub-queries are"));

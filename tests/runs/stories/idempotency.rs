@@ -20,7 +20,7 @@ pub const ORACLE: Oracle = Oracle {
 
 fn is_true(&Asked { trace, event, .. }: &Asked, option: &str) -> bool {
     let later = trace.records[event as usize..].iter().flat_map(|record| &record.notes);
-    let first = later.map(|note| note.fact).find(|fact| ["charged", "replays"].contains(fact));
+    let first = later.map(|note| note.fact_id).find(|fact| ["charged", "replays"].contains(fact));
     match option {
         "Charge the card again" => first == Some("charged"),
         "Repeat its first reply" => first == Some("replays"),
@@ -45,8 +45,9 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the events at which Ana's phone first waits, retries, gives up and hears “Paid”.
 fn turns(trace: &Trace) -> Vec<u32> {
     let first = |fact: &str| {
-        let mut records = (0..).zip(&trace.records).filter(|(_, it)| it.node == trace.node("Ana"));
-        records.find(|(_, it)| it.notes.iter().any(|note| note.fact == fact)).map(|(at, _)| at)
+        let mut records =
+            (0..).zip(&trace.records).filter(|(_, it)| it.node == trace.node_by_code("Ana"));
+        records.find(|(_, it)| it.notes.iter().any(|note| note.fact_id == fact)).map(|(at, _)| at)
     };
     ["backs-off", "retries", "gives-up", "confirmed"].into_iter().filter_map(first).collect()
 }

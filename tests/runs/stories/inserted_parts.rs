@@ -82,7 +82,7 @@ fn place(session: &Session) -> (u32, &'static str) {
 }
 
 fn at(link: &Link, moment: impl ToString) -> Link {
-    Link { at: Some(moment.to_string()), ..link.clone() }
+    Link { cursor_event: Some(moment.to_string()), ..link.clone() }
 }
 
 #[test]
@@ -112,7 +112,7 @@ fn a_further_run_keeps_its_number_and_its_part_with_or_without_an_event() {
                 let named = own.clone().with_origin(Some(format!("chapter.{number}.{position}")));
                 let changed = named.clone().with_param("seed", Some("2"));
                 for link in [own.with_origin(None), named, changed] {
-                    assert_eq!(place(&open(Link { at: None, ..link.clone() })), (0, *id));
+                    assert_eq!(place(&open(Link { cursor_event: None, ..link.clone() })), (0, *id));
                     for event in [9, 12, last] {
                         assert_eq!(place(&open(at(&link, event))), (event, *id));
                     }

@@ -34,7 +34,7 @@ fn crashes(session: &Session) -> Vec<&str> {
 /// Returns what the card about a changed setting says about the whole run.
 fn credit(session: &Session) -> Option<String> {
     let end = after(session, Action::End);
-    end.own_run(trade_offs(&end.link.pattern))?.sentence(&end)
+    end.compare_own_run(trade_offs(&end.link.pattern))?.sentence(&end)
 }
 
 /// Reads on to the end of the chapter, and returns the parts that follow the run of `changed`.
@@ -44,8 +44,8 @@ fn read_on(changed: &Session) -> Vec<&'static str> {
     while !session.ends_chapter() && parts.len() < 20 {
         session = after(&session, Action::Part(1));
         parts.push(session.part().unwrap().id);
-        let earlier = session.changed_run_at_end(&catalog()).expect("the reader's run");
-        assert!(earlier.link.same_experiment(&changed.link) && earlier.has_what_if());
+        let earlier = session.earlier_what_if_at_end(&catalog()).expect("the reader's run");
+        assert!(earlier.link.same_run(&changed.link) && earlier.has_what_if());
         assert!(session.own_settings_note().unwrap().contains("without your changes"));
     }
     parts
@@ -62,7 +62,8 @@ fn every_closing_part_follows_a_crash_and_keeps_its_result() {
                 let crashed = with(&start, &format!("crash.{}", info.code));
                 if crashed.has_what_if() {
                     assert_eq!(read_on(&crashed), usual, "{}", crashed.link);
-                    unoffered += usize::from(crashed.chapter().unwrap().1.offered.is_empty());
+                    unoffered +=
+                        usize::from(crashed.chapter().unwrap().1.offered_run_ids.is_empty());
                 }
             }
         }
@@ -90,7 +91,7 @@ fn the_result_outlasts_a_setting_and_a_visit_to_the_next_chapter() {
     assert!(set(&closing, "r", "2").has_earlier_what_if());
     let next = after(&closing, Action::NextPart);
     assert!(!next.has_earlier_what_if());
-    let back = after(&next, Action::Open(next.before_chapter().unwrap().into()));
+    let back = after(&next, Action::Open(next.previous_chapter_link().unwrap().into()));
     assert!(back.has_earlier_what_if());
 }
 
@@ -108,13 +109,13 @@ fn the_leader_still_crashes_while_a_majority_remains() {
     assert!(one.chapter().unwrap().1.parts.iter().any(|part| part.id == "new-leader"));
     let card = one.what_if().unwrap();
     assert_eq!(card.headings.len(), 1);
-    assert!(after(&one, card.undo(&one).unwrap()).link.same_experiment(&start.link));
-    assert_eq!(crashes(&super::open(one.live_until(one.trace.last()))), ["B", "E", "C"]);
+    assert!(after(&one, card.undo(&one).unwrap()).link.same_run(&start.link));
+    assert_eq!(crashes(&super::open(one.live_link_until(one.trace.last()))), ["B", "E", "C"]);
 
     let two = with(&one, "crash.A");
     assert_eq!(crashes(&two), ["B", "A", "E"], "{}", two.link);
     let undone = after(&two, two.what_if().unwrap().undo(&two).unwrap());
-    assert!(undone.link.same_experiment(&one.link));
+    assert!(undone.link.same_run(&one.link));
     assert_eq!(crashes(&set(&one, "nodes", "3")).len(), 2);
     assert_eq!(crashes(&set(&one, "nodes", "7")).len(), 3);
 }

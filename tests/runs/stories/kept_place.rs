@@ -7,7 +7,7 @@ use lesson::link::Link;
 use lesson::storyboard::Part;
 use lesson::telling::ToldPart;
 use lesson::{AnyLesson, Kind, Param, Value, Values};
-use session::{Action, Session, Undo};
+use session::{Action, Session, UndoHistory};
 use test_catalog::{catalog, has_quotas};
 
 /// The percentage of each pattern's steps that must keep the part.
@@ -46,7 +46,7 @@ fn steps(param: &Param, values: &Values) -> Vec<String> {
         _ => 1,
     };
     let near = [value - step, value + step].into_iter().filter(|it| (least..=most).contains(it));
-    near.map(|it| param.text(param.of(it))).collect()
+    near.map(|it| param.text(param.value_from_amount(it))).collect()
 }
 
 /// Returns the words of a part's title and text, without its numbers, its nodes' letters, and the
@@ -92,7 +92,8 @@ fn step_at_each_part(lesson: &dyn AnyLesson) -> Vec<Step> {
                 for text in steps(param, values) {
                     let next = set(start, param.name, &text);
                     assert_eq!(next.chapter().map(|it| it.0), Some(index), "{}", next.link);
-                    let keeps_part = next.origin_of(next.page().number - 1) == Some(position)
+                    let keeps_part = next.written_part_index(next.panel_content().stop_number - 1)
+                        == Some(position)
                         && layout(&next) == layout(start);
                     let keeps_words = words(next.part().unwrap()) == words(start.part().unwrap());
                     let keeps_outcome = outcome(&next.trace) == outcome(&start.trace);
@@ -149,9 +150,9 @@ fn id(session: &Session) -> &'static str {
 #[test]
 fn a_shared_link_opens_the_same_chapter_and_part() {
     let changed = set(&open(Link::parse("quorum?at=20.1")), "r", "4");
-    let opened = open(Link::parse(&changed.share().address()));
+    let opened = open(Link::parse(&changed.share().to_url_safe()));
     assert_eq!((id(&changed), id(&opened)), ("newest-wins", "newest-wins"));
-    assert_eq!((opened.page().number, opened.page().of), (6, 9));
+    assert_eq!((opened.panel_content().stop_number, opened.panel_content().total_stops), (6, 9));
     assert_eq!(opened.complaints().count(), 0);
     assert!(
         !set(&changed, "r", "3").link.has_notes_or_origin(),
@@ -184,8 +185,12 @@ fn a_changed_chapter_leads_on_to_the_next_which_has_its_own_settings() {
                 session = session.update(&catalog, Action::NextPart);
             }
         }
-        assert!(session.link.same_experiment(&next.link(&start.link.pattern)));
-        assert!(session.is_prepared() && session.own_settings_note().is_some(), "{}", session.link);
+        assert!(session.link.same_run(&next.link(&start.link.pattern)));
+        assert!(
+            session.is_unchanged_original() && session.own_settings_note().is_some(),
+            "{}",
+            session.link
+        );
     }
 }
 
@@ -202,8 +207,8 @@ fn back_from_a_further_run_returns_to_the_readers_run() {
 #[test]
 fn a_change_stays_in_its_mode_although_it_matches_another_run() {
     let mode = |session: &Session| {
-        let mut undo = Undo::default();
-        undo.visit(None, &open(session.share()), None);
+        let mut undo = UndoHistory::default();
+        undo.record_visit(None, &open(session.share()), None);
         undo.mode().clone()
     };
     let story = open(Link::of("vector-clock"));

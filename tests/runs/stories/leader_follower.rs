@@ -20,7 +20,7 @@ pub const ORACLE: Oracle = Oracle {
 };
 
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).filter(has_fact).collect()
 }
 
@@ -90,7 +90,10 @@ fn no_lost_message_of_a_failover_stops_saves_for_good() {
         let saves = "60s.save.Ana.elm~70s.save.Ana.elm~80s.save.Ana.pine";
         let trace = run(&failover(&format!("0.drop.{fault}~{saves}")));
         let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-        assert!(notes.any(|it| it.fact == "confirmed" && it.text.contains("Pine St")), "{fault}");
+        assert!(
+            notes.any(|it| it.fact_id == "confirmed" && it.text.contains("Pine St")),
+            "{fault}"
+        );
     }
 }
 

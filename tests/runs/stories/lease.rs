@@ -37,13 +37,12 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
     let right = match part {
         "holds" => {
             let mut replies = later().filter(|(_, it)| is_named(it) && Some(it.node) != own);
-            replies.find_map(|(at, note)| match note.fact {
+            replies.find_map(|(at, note)| match note.fact_id {
                 "denied" if note.text.contains("holds it") => Some("Its request is rejected"),
                 "holds"
-                    if trace
-                        .overlaps()
-                        .iter()
-                        .any(|it| trace.state_intervals[it.intervals.1 as usize].from == at) =>
+                    if trace.overlaps().iter().any(|it| {
+                        trace.state_intervals[it.intervals.1 as usize].start_event == at
+                    }) =>
                 {
                     Some("It gets the lease too")
                 }
@@ -52,17 +51,17 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         }
         "update" => {
             let new = trace.record(event).notes.iter().find_map(|note| note.flag.as_ref());
-            let mut reads = later().filter(|(_, it)| it.fact == "asks-for-price");
+            let mut reads = later().filter(|(_, it)| it.fact_id == "asks-for-price");
             let (asked, read) = reads.find(|(_, it)| it.text.contains("Node B")).expect("a read");
             let is_own = |it: &EventNote| it.node == read.node && !it.text.contains("Node A");
-            notes(trace, asked).filter(|(_, it)| is_own(it)).find_map(|(_, it)| match it.fact {
+            notes(trace, asked).filter(|(_, it)| is_own(it)).find_map(|(_, it)| match it.fact_id {
                 "trades" if it.flag.as_ref() == new => Some("The new price"),
                 "trades" => Some("An older price"),
                 "unanswered" => Some("Nothing"),
                 _ => None,
             })
         }
-        "crash" => later().find_map(|(_, note)| match note.fact {
+        "crash" => later().find_map(|(_, note)| match note.fact_id {
             "expired" => Some("When the lease has expired"),
             "restarts" if note.text.contains("grants nothing") => {
                 Some("When the lease has expired")
@@ -74,13 +73,13 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         "old-token" => later().find_map(|(at, note)| {
             let label = &trace.messages[trace.record(at).message? as usize].label;
             let token = label.strip_prefix("WRITE ")?.split_once('#')?.1;
-            let verdict = if note.fact == "accepts" { "Accept it" } else { "Reject it" };
+            let verdict = if note.fact_id == "accepts" { "Accept it" } else { "Reject it" };
             question.contains(&format!("token {token} ")).then_some(verdict)
         }),
         "asks" => {
-            let is_start = |it: &EventNote| it.fact.starts_with("starts-");
+            let is_start = |it: &EventNote| it.fact_id.starts_with("starts-");
             later().find_map(|(at, note)| {
-                let answer = match note.fact {
+                let answer = match note.fact_id {
                     "has-no-lease" => "Only one of them",
                     _ if is_start(note) => "Both of them",
                     _ => return None,
@@ -95,11 +94,12 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
             })
         }
         "race" => {
-            let (_, last) = later().filter(|(_, it)| it.fact == "accepts").nth(1).expect("a write");
+            let (_, last) =
+                later().filter(|(_, it)| it.fact_id == "accepts").nth(1).expect("a write");
             let is_older = word(&last.text, '$') == word(question, '$');
             Some(if is_older { "The older price" } else { "The newer price" })
         }
-        "untold" => later().filter(|(_, it)| is_named(it)).find_map(|(_, it)| match it.fact {
+        "untold" => later().filter(|(_, it)| is_named(it)).find_map(|(_, it)| match it.fact_id {
             "has-no-lease" => Some("Reject the request"),
             "starts-update" | "starts-unchecked" => Some("Write the price"),
             _ => None,
@@ -113,12 +113,12 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
 fn failures(trace: &Trace) -> Vec<String> {
     let mut open: Vec<String> = Vec::new();
     for (at, note) in notes(trace, 0) {
-        let request = || match note.fact {
+        let request = || match note.fact_id {
             "asks-for-price" | "trades" => trace.name(note.node).to_string(),
             "starts-update" | "starts-unchecked" => word(&trace.record(at).text, '$').to_string(),
             _ => word(&note.text, '$').to_string(),
         };
-        match note.fact {
+        match note.fact_id {
             "starts-update" | "starts-unchecked" | "has-no-lease" | "asks-for-price" => {
                 open.push(request());
             }
@@ -136,7 +136,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the first late write that the store rejects.
 fn turns(trace: &Trace) -> Vec<u32> {
     let has_token = |note: &EventNote| !note.text.contains("without a token");
-    let rejected = notes(trace, 0).find(|(_, it)| it.fact == "rejects-write" && has_token(it));
+    let rejected = notes(trace, 0).find(|(_, it)| it.fact_id == "rejects-write" && has_token(it));
     rejected.map(|(at, _)| at).into_iter().collect()
 }
 

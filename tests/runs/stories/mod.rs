@@ -78,10 +78,10 @@ fn walk(lesson: &dyn AnyLesson, oracle: Option<&Oracle>) -> Vec<String> {
         }
         all.extend(faults.iter().map(|fault| format!("{link}\n    {fault}")));
         for stop in session.stops() {
-            let direction = session.direction_at(stop.at, stop.parts[0].name);
-            let scene = |room| stage::scene(&session.trace, stop.at, room, &direction);
+            let direction = session.direction_at(stop.event, stop.parts[0].name);
+            let scene = |room| stage::scene(&session.trace, stop.event, room, &direction);
             for scene in Room::ALL.into_iter().filter_map(scene) {
-                layout.check(&scene, &trace, &format!("{link} at {}", stop.at));
+                layout.check(&scene, &trace, &format!("{link} at {}", stop.event));
             }
         }
     }
@@ -126,8 +126,9 @@ fn setting_an_option_back_leads_back_to_the_chapter() {
                 for (option, _) in options.iter().filter(|_| param.applies(values)) {
                     let changed = set(&start, option.to_string());
                     let back = set(&changed, param.text(values.get(param.name)));
-                    let script =
-                        |it: &Session| (it.link.interventions.clone(), it.link.skips.clone());
+                    let script = |it: &Session| {
+                        (it.link.interventions.clone(), it.link.skipped_script_lines.clone())
+                    };
                     assert_eq!(script(&back), script(&start), "{}", changed.link);
                 }
             }
@@ -149,7 +150,7 @@ fn a_name_that_begins_with_another_is_colored_whole() {
     let session = open(Link::parse("federated-query?chapter=2"));
     let passages = session.passages("Feed B cannot send to Feed B replica.");
     let names: Vec<_> = passages.iter().filter_map(|it| Some((it.text, it.node?))).collect();
-    let node = |code| session.trace.node(code).unwrap();
+    let node = |code| session.trace.node_by_code(code).unwrap();
     assert_eq!(names, [("Feed B", node("FB1")), ("Feed B replica", node("FB2"))]);
 }
 

@@ -48,17 +48,25 @@ fn next_and_back_visit_consecutive_numbers_in_every_changed_chapter() {
                 Some(link) => after(&opened, Action::Open(Box::new(link))),
                 None => opened,
             };
-            let count = session.page().of;
+            let count = session.panel_content().total_stops;
             assert!(session.is_at_start(), "{link}");
             for number in 2..=count {
                 session = next_part(&session);
-                assert_eq!((session.page().number, session.page().of), (number, count), "{link}");
+                assert_eq!(
+                    (session.panel_content().stop_number, session.panel_content().total_stops),
+                    (number, count),
+                    "{link}"
+                );
                 assert!(!session.is_at_start(), "{link}: part {number}");
             }
             assert!(session.ends_chapter(), "{link}");
             for number in (1..count).rev() {
                 session = after(&session, Action::Part(-1));
-                assert_eq!((session.page().number, session.page().of), (number, count), "{link}");
+                assert_eq!(
+                    (session.panel_content().stop_number, session.panel_content().total_stops),
+                    (number, count),
+                    "{link}"
+                );
             }
         }
     });
@@ -70,8 +78,12 @@ fn going_back_from_the_next_chapter_returns_to_the_changed_run() {
         let end = last_part(set(&at("quorum"), name, value));
         let next = after(&end, Action::NextPart);
         assert_eq!((next.chapter().unwrap().0, next.is_changed()), (2, false));
-        let back = after(&next, Action::Open(Box::new(next.before_chapter().unwrap())));
-        assert_eq!((id(&back), back.page().of), (id(&end), end.page().of), "{name}={value}");
+        let back = after(&next, Action::Open(Box::new(next.previous_chapter_link().unwrap())));
+        assert_eq!(
+            (id(&back), back.panel_content().total_stops),
+            (id(&end), end.panel_content().total_stops),
+            "{name}={value}"
+        );
         let earlier = after(&back, Action::Part(-1));
         assert_eq!(earlier.link.param(name), Some(value));
     }
@@ -85,17 +97,25 @@ fn a_change_in_mid_animation_keeps_the_part_and_plays_on() {
         while !playing.playing {
             playing = after(&playing, Action::NextPart);
         }
-        let (number, part) = (playing.page().number, playing.origin_of(playing.page().number - 1));
+        let (number, part) = (
+            playing.panel_content().stop_number,
+            playing.written_part_index(playing.panel_content().stop_number - 1),
+        );
         let changed = set(&playing, "loss", "0.1");
         assert!(changed.is_changed() && changed.playing, "{}", changed.link);
         let end = arrived(changed.clone());
-        assert_eq!((changed.page().number, end.page().number), (number, number), "{}", end.link);
-        assert_eq!(end.origin_of(number - 1), part, "{}", end.link);
+        assert_eq!(
+            (changed.panel_content().stop_number, end.panel_content().stop_number),
+            (number, number),
+            "{}",
+            end.link
+        );
+        assert_eq!(end.written_part_index(number - 1), part, "{}", end.link);
     }
     let playing = after(&after(&at("failure-detector"), Action::Step(1)), Action::NextPart);
     for phi in ["0.5", "3", "16"] {
         let changed = set(&playing, "phi", phi);
-        assert_eq!((changed.page().number, changed.playing), (2, true), "φ = {phi}");
+        assert_eq!((changed.panel_content().stop_number, changed.playing), (2, true), "φ = {phi}");
     }
 }
 
@@ -104,7 +124,7 @@ fn a_link_that_is_shared_in_mid_animation_opens_the_part_and_the_event_that_were
     for start in ["quorum?at=2", "failure-detector", "quorum?r=4&note=chapter.2&at=2"] {
         let mut playing = after(&at(start), Action::NextPart);
         while playing.playing {
-            let opened = at(&playing.share().address());
+            let opened = at(&playing.share().to_url_safe());
             assert_eq!((id(&opened), opened.cursor), (id(&playing), playing.cursor), "{start}");
             assert_eq!((opened.complaints().count(), opened.playing), (0, false), "{start}");
             assert_eq!(id(&next_part(&opened)), id(&playing), "{start}");
@@ -134,7 +154,7 @@ fn an_answer_is_graded_by_the_run_in_which_it_was_given() {
     let leased = set(&asking, "leases", "on");
     assert_ne!(leased.question().unwrap().1.answer.unwrap().0, usual);
     let graded = answered(&leased);
-    assert_eq!(graded.page().judged[0].question.verdict(), Some(true));
+    assert_eq!(graded.panel_content().recent_answers[0].question.is_correct(), Some(true));
     let elsewhere = after(&graded, Action::Open(Box::new(Link::of("caching"))));
     assert_eq!([graded.chapter_answers(), elsewhere.chapter_answers()], [[true], [true]]);
 }
@@ -146,10 +166,10 @@ fn a_question_is_answered_after_a_harmless_fault_between_it_and_its_answer() {
     let name = asking.question().unwrap().0.name;
     let mut session = answered(&asking);
     assert_eq!(id(&session), "fault-added");
-    assert!(session.page().judged.is_empty());
+    assert!(session.panel_content().recent_answers.is_empty());
     session = next_part(&session);
-    let judged = &session.page().judged[0].question;
-    assert_eq!((judged.told.name, judged.verdict()), (name, Some(true)));
+    let judged = &session.panel_content().recent_answers[0].question;
+    assert_eq!((judged.part.name, judged.is_correct()), (name, Some(true)));
 }
 
 #[test]

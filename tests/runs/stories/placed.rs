@@ -82,7 +82,7 @@ fn tells_turn(session: &Session, event: u32) -> bool {
     part.event == event
         || TOLD_AFTERWARD.iter().any(|(pattern, fact, phrase)| {
             *pattern == session.trace.pattern
-                && notes.iter().any(|note| note.fact == *fact)
+                && notes.iter().any(|note| note.fact_id == *fact)
                 && part.text.contains(phrase)
         })
 }
@@ -125,7 +125,8 @@ pub fn faults(session: &Session) -> Vec<String> {
     }
     let is_missing = !chapter.fits && !has_hidden_change(session, &own);
     all.extend(is_missing.then(|| "no branch fits".to_string()));
-    if !chapter.parts.is_sorted_by_key(|part| part.event) || chapter.parts[0].event > trace.opening
+    if !chapter.parts.is_sorted_by_key(|part| part.event)
+        || chapter.parts[0].event > trace.opening_event
     {
         all.push("the parts are out of order".to_string());
     }
@@ -145,17 +146,18 @@ fn has_hidden_change(session: &Session, own: &Session) -> bool {
 /// run's notes, badges and messages do not have, nor the nodes' state at the part's event.
 fn unknown_figures(session: &Session, part: &ToldPart, written: &Part) -> Vec<String> {
     let (trace, storyboard) = (&session.trace, session.storyboard().unwrap());
-    let marked = part.pieces().filter(|(_, is_marked)| *is_marked);
+    let marked = part.text_segments().filter(|(_, is_marked)| *is_marked);
     let nodes = marked.filter_map(|(text, _)| storyboard.word(text)).map(|word| word.node);
-    let absent = nodes.filter(|code| !code.is_empty() && trace.node(code).is_none());
+    let absent = nodes.filter(|code| !code.is_empty() && trace.node_by_code(code).is_none());
     let notes = trace.records.iter().flat_map(|record| &record.notes);
     let chips = trace.records.iter().filter_map(|record| Some(&record.badge.as_ref()?.0));
     let labels = trace.messages.iter().map(|message| &message.label);
-    let cards = trace.stage().cards(part.event.min(trace.last()));
+    let cards = trace.state_queries().cards(part.event.min(trace.last()));
     let state = cards.iter().flat_map(|card| &card.rows).map(|row| &row.value);
     let texts = notes.map(|note| &note.text).chain(chips).chain(labels).chain(state);
     let captions: String = texts.map(|text| text.replace('\u{a0}', " ")).collect();
-    let text: String = part.pieces().map(|(piece, _)| piece.replace('\u{a0}', " ")).collect();
+    let text: String =
+        part.text_segments().map(|(piece, _)| piece.replace('\u{a0}', " ")).collect();
     let vectors = text.split('[').skip(1).filter_map(|rest| Some(rest.split_once(']')?.0));
     let unknown = vectors.filter(|vector| !captions.contains(&format!("[{vector}]")));
     absent.chain(unknown).map(|it| format!("“{}” names {it}: {text}", written.id)).collect()

@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, RecordKind, StoryPart};
+use lesson::run::trace::{Message, MessageOutcome, RecordKind, StoryPart};
 use session::{Action, Session};
 use sim::{NodeId, Status};
 use test_catalog::catalog;
@@ -22,7 +22,7 @@ pub const ORACLE: Oracle = Oracle {
 };
 
 fn events<'t>(trace: &'t Trace, fact: &'t str) -> impl Iterator<Item = u32> + 't {
-    (0..=trace.last()).filter(move |at| trace.record(*at).notes.iter().any(|it| it.fact == fact))
+    (0..=trace.last()).filter(move |at| trace.record(*at).notes.iter().any(|it| it.fact_id == fact))
 }
 
 /// Returns the command that led to event `at`.
@@ -42,7 +42,7 @@ fn end(trace: &Trace, at: u32, fact: &str) -> Option<u32> {
 fn replies<'t>(trace: &'t Trace, at: u32, kind: &str) -> Vec<&'t Message> {
     let is_reply = |it: &&Message| {
         it.label.starts_with(kind)
-            && matches!(it.ending, Ending::Arrived(end) if end <= at)
+            && matches!(it.outcome, MessageOutcome::Arrived(end) if end <= at)
             && request(trace, it.sent_by) == request(trace, at)
     };
     trace.messages.iter().filter(is_reply).collect()
@@ -67,13 +67,13 @@ fn writes(trace: &Trace, fact: &str, at: u32) -> Vec<u32> {
 
 fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> bool {
     let clinics = || (0..trace.cast.len() as u16).map(NodeId);
-    let copy = |id: NodeId, at: u32| version(&trace.stage().card(at, id).badge);
+    let copy = |id: NodeId, at: u32| version(&trace.state_queries().card(at, id).badge);
     let newest = clinics().map(|id| copy(id, event)).max().expect("a clinic");
     let acks = end(trace, event, "confirmed").map(|at| replies(trace, at, "ACK"));
     let was_down =
-        |it: &&Message| trace.stage().statuses(event)[it.name.from.index()] == Status::Down;
+        |it: &&Message| trace.state_queries().statuses(event)[it.name.from.index()] == Status::Down;
     let seen = end(trace, event, "answered").map(|at| (result(trace, at), at));
-    let is_up = |id: &NodeId| trace.stage().statuses(event)[id.index()] == Status::Up;
+    let is_up = |id: &NodeId| trace.state_queries().statuses(event)[id.index()] == Status::Up;
     let lacking = clinics().filter(is_up).filter(|id| copy(*id, event) < newest).count();
     let may_miss = seen.is_some_and(|(_, at)| lacking >= replies(trace, at, "HAS").len());
     let sure = seen.filter(|_| !may_miss);
@@ -88,7 +88,7 @@ fn is_true(&Asked { trace, part, event, question }: &Asked, option: &str) -> boo
         let confirmed = adds.iter().filter_map(|at| end(trace, *at, "confirmed")).max()?;
         let read = events(trace, "answered").find(|at| request(trace, *at) > confirmed)?;
         let entry = |at: &u32| trace.record(*at).text.split(['“', '”']).nth(1);
-        let seen = &trace.record(read).notes.iter().find(|it| it.fact == "answered")?.text;
+        let seen = &trace.record(read).notes.iter().find(|it| it.fact_id == "answered")?.text;
         Some(adds.iter().filter_map(entry).all(|entry| seen.contains(entry)))
     };
     match (part, option) {
@@ -182,7 +182,7 @@ fn a_read_of_a_failed_write_is_not_the_latest_confirmed_write() {
 fn a_read_of_a_recent_write_is_not_credited_to_the_overlap() {
     let catalog = catalog();
     let lesson = catalog.get("quorum").unwrap();
-    let run = |id| lesson.run(&lesson.experiment(id).unwrap().opening("quorum"));
+    let run = |id| lesson.run(&lesson.experiment(id).unwrap().opening_link("quorum"));
     let tells = |trace: &Trace, read: usize, words: &str| {
         let at = events(trace, "answered").nth(read);
         trace.parts.iter().any(|part| part.at == at && part.text.contains(words))

@@ -30,7 +30,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 }
 
 fn count(trace: &Trace, fact: &str) -> usize {
-    trace.records.iter().flat_map(|record| &record.notes).filter(|it| it.fact == fact).count()
+    trace.records.iter().flat_map(|record| &record.notes).filter(|it| it.fact_id == fact).count()
 }
 
 fn failures(trace: &Trace) -> Vec<String> {

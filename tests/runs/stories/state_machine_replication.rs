@@ -26,7 +26,7 @@ pub const ORACLE: Oracle = Oracle {
 fn facts<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t EventNote)> {
     let records = (0..).zip(&trace.records);
     let all = records.flat_map(|(at, record)| record.notes.iter().map(move |note| (at, note)));
-    all.filter(|(_, note)| note.fact == fact).collect()
+    all.filter(|(_, note)| note.fact_id == fact).collect()
 }
 
 /// Returns the last number in `text`, or 0.
@@ -41,7 +41,7 @@ fn servers(trace: &Trace) -> Vec<NodeId> {
 
 fn is_up(trace: &Trace, id: NodeId, at: u32) -> bool {
     !trace.fault_intervals.iter().any(|it| {
-        let lasts = it.from <= at && it.to.is_none_or(|to| at < to);
+        let lasts = it.start_event <= at && it.end_event.is_none_or(|to| at < to);
         lasts && [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)].contains(&it.kind)
     })
 }
@@ -175,7 +175,7 @@ fn failures(trace: &Trace) -> Vec<String> {
 /// Returns the start and the end of the first partition.
 fn turns(trace: &Trace) -> Vec<u32> {
     let cut = trace.fault_intervals.iter().find(|it| matches!(it.kind, FaultIntervalKind::Cut(_)));
-    cut.into_iter().flat_map(|it| [Some(it.from), it.to]).flatten().collect()
+    cut.into_iter().flat_map(|it| [Some(it.start_event), it.end_event]).flatten().collect()
 }
 
 const EQUAL_TIMEOUTS: &str = "election=150ms&election_most=150ms&skip=all&nodes=3&latency=constant";

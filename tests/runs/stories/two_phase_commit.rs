@@ -3,7 +3,7 @@
 use super::oracle::{Asked, Oracle};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, VerdictStatus};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, VerdictStatus};
 use session::{Action, Session};
 use sim::NodeId;
 use test_catalog::catalog;
@@ -27,7 +27,7 @@ const C: NodeId = NodeId(0);
 fn announced<'t>(trace: &'t Trace, facts: &'t [&str]) -> impl Iterator<Item = (u32, NodeId)> {
     let notes =
         (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
-    notes.filter(|(_, note)| facts.contains(&note.fact)).map(|(at, note)| (at, note.node))
+    notes.filter(|(_, note)| facts.contains(&note.fact_id)).map(|(at, note)| (at, note.node))
 }
 
 fn messages<'t>(trace: &'t Trace, kinds: &'t [&str]) -> impl Iterator<Item = &'t Message> {
@@ -36,7 +36,7 @@ fn messages<'t>(trace: &'t Trace, kinds: &'t [&str]) -> impl Iterator<Item = &'t
 
 /// Returns the records in the log of `node` after event `at`.
 fn log(trace: &Trace, at: u32, node: NodeId) -> Vec<String> {
-    let row = trace.stage().card(at, node).rows.into_iter().find(|row| row.name == "log");
+    let row = trace.state_queries().card(at, node).rows.into_iter().find(|row| row.name == "log");
     row.unwrap().cells.into_iter().map(|cell| cell.value).collect()
 }
 
@@ -54,8 +54,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         let (_, own) = events.iter().find(|(name, _)| *name == option).expect("a known option");
         own.is_some() && *own == events.iter().filter_map(|(_, at)| *at).min()
     };
-    let arrival = |it: &Message| match it.ending {
-        Ending::Arrived(at) => Some(at),
+    let arrival = |it: &Message| match it.outcome {
+        MessageOutcome::Arrived(at) => Some(at),
         _ => None,
     };
     let last_yes = || {
@@ -193,7 +193,7 @@ fn the_nodes_decide_while_the_coordinator_is_down() {
         let down =
             trace.fault_intervals.iter().find(|it| it.kind == FaultIntervalKind::Down(C)).unwrap();
         let decisions = announced(trace, &["commits", "aborts"]);
-        assert_eq!(decisions.filter(|(at, _)| Some(*at) < down.to).count(), 2, "{protocol}");
+        assert_eq!(decisions.filter(|(at, _)| Some(*at) < down.end_event).count(), 2, "{protocol}");
         assert!(told(trace, "peer-knows").text.contains("still down"), "{protocol}");
     }
 }
@@ -230,7 +230,8 @@ fn an_abort_that_a_crash_interrupts_still_has_its_reason() {
 fn an_audit_runs_no_line_about_a_debit_or_a_credit() {
     for protocol in ["none", "saga"] {
         let trace = &open(&format!("protocol={protocol}&skip=all&do=5ms.audit.C")).trace;
-        let lines = trace.records.iter().filter_map(|it| trace.algorithm.current(it.lines));
+        let lines =
+            trace.records.iter().filter_map(|it| trace.algorithm.current_occurrence(it.lines));
         let code: Vec<String> = lines.map(|line| format!("{:?}", line.parts)).collect();
         assert_eq!(code.len(), 5, "{protocol}");
         assert!(code.iter().all(|line| line.to_lowercase().contains("read")), "{code:?}");

@@ -17,7 +17,7 @@ fn open(text: &str) -> Session {
 }
 
 fn retold(text: &str) -> Option<Session> {
-    open(text).retold(&catalog(), &Link::parse(text))
+    open(text).retold_as_chapter_2(&catalog(), &Link::parse(text))
 }
 
 fn complaints(session: &Session) -> Vec<String> {
@@ -63,7 +63,7 @@ fn a_short_link_opens_what_its_clicks_would_in_any_order() {
                 let once = set(&start, name, &text);
                 let typed = format!("{short}&{name}={text}");
                 assert_same_lesson(&typed, &once);
-                let title = |it: &Session| it.change().map(|change| change.title);
+                let title = |it: &Session| it.settings_change().map(|change| change.title);
                 assert_eq!(title(&open(&typed)), title(&once), "{typed}");
 
                 let others = main_values(&once).into_iter().filter(|it| it.0 != name);
@@ -87,7 +87,7 @@ fn seven_clinics_miss_the_allergy_and_undo_leads_to_the_chapter() {
     assert_same_lesson("quorum?w=2&r=2&n=7&chapter=2", &clicked);
     let typed = open("quorum?chapter=2&n=7&r=2&w=2");
     assert!(typed.trace.records.iter().any(|record| !record.breaks.is_empty()));
-    assert_eq!(typed.change().unwrap().undo, Link::of("quorum"));
+    assert_eq!(typed.settings_change().unwrap().undo, Link::of("quorum"));
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn a_numbered_part_opens_the_part_that_the_page_counts_so() {
                 let text = format!("{pattern}?chapter={chapter}&part={number}");
                 let session = open(&text);
                 assert_eq!(complaints(&session), [""; 0], "{text}");
-                assert_eq!(session.page().number, number, "{text}");
+                assert_eq!(session.panel_content().stop_number, number, "{text}");
                 assert_eq!(session.part().map(|it| it.id), Some(part.id), "{text}");
                 assert_eq!(session.share().param("part"), None, "{text}");
                 let full = super::open(Session::full_link(&catalog(), Link::parse(&text)));
@@ -123,12 +123,12 @@ fn a_numbered_part_opens_the_part_that_the_page_counts_so() {
 
 #[test]
 fn a_part_is_counted_in_the_run_as_it_is_told() {
-    assert_eq!(open("2pc?part=6").share().at, open("2pc?at=8").share().at);
+    assert_eq!(open("2pc?part=6").share().cursor_event, open("2pc?at=8").share().cursor_event);
     for text in ["quorum?chapter=2&r=2&part=4", "quorum?chapter=2&do=6ms.crash.B&Part=4"] {
-        assert_eq!(open(text).page().number, 4, "{text}");
+        assert_eq!(open(text).panel_content().stop_number, 4, "{text}");
     }
     let typed = retold("quorum?r=2&part=4").expect("chapter 2");
-    assert_eq!((typed.chapter().map(|it| it.0), typed.page().number), (Some(1), 4));
+    assert_eq!((typed.chapter().map(|it| it.0), typed.panel_content().stop_number), (Some(1), 4));
     assert_eq!(open("quorum?part=4&at=2").cursor, 2);
 }
 
@@ -190,7 +190,11 @@ fn every_label_above_a_scene_names_its_setting() {
     for lesson in catalog().iter() {
         let params = lesson.params();
         for (name, label) in lesson.storyboard().unwrap().settings {
-            assert_eq!(params.meant_by(label).map(|it| it.name), Some(*name), "{label}");
+            assert_eq!(
+                params.find_by_any_spelling(label).map(|it| it.name),
+                Some(*name),
+                "{label}"
+            );
         }
     }
 }
@@ -264,7 +268,7 @@ fn every_setting_without_effect_has_a_remedy_and_prepared_runs_have_no_notice() 
             let values = params.resolve(&link.params).0;
             for param in params.iter().filter(|param| !param.applies(&values)) {
                 let typed = [(param.name.to_string(), param.text(values.get(param.name)))];
-                let all = params.without_effect(&typed, &values);
+                let all = params.no_effect_complaints(&typed, &values);
                 assert!(all.len() == 1 && all[0].why.contains("without"), "{link}: {all:?}");
             }
         }
@@ -275,10 +279,10 @@ fn every_setting_without_effect_has_a_remedy_and_prepared_runs_have_no_notice() 
 fn the_end_of_a_named_chapter_is_its_last_part() {
     for number in 1..=3 {
         let session = open(&format!("quorum?chapter={number}&at=end"));
-        assert!(!session.is_closed() && session.cursor == session.trace.last());
+        assert!(!session.shows_closing_page() && session.cursor == session.trace.last());
         assert_eq!(session.chapter().unwrap().0, number - 1);
     }
-    assert!(open("quorum?at=end").is_closed());
+    assert!(open("quorum?at=end").shows_closing_page());
 }
 
 #[test]
@@ -300,7 +304,7 @@ fn a_link_with_the_default_script_is_told_as_chapter_2() {
     let lucky = retold("quorum?n=7&r=2&w=2").unwrap();
     assert_eq!(parts(&lucky), parts(&open("quorum?n=7&r=2&w=2&note=chapter.2")));
     assert!(lucky.printed_story().contains("See them miss each other"));
-    assert_eq!(lucky.change().unwrap().settings.len(), 3);
+    assert_eq!(lucky.settings_change().unwrap().settings.len(), 3);
     assert!(open("quorum?n=7&r=2&w=2").chapter().is_none());
 
     let crashed = retold("quorum?do=12ms.crash.B").unwrap();
@@ -325,7 +329,7 @@ fn other_links_keep_their_stories() {
     }
     for lesson in catalog().iter() {
         for experiment in effort::thin(2, lesson.experiments().iter().collect::<Vec<_>>()) {
-            let text = experiment.opening(lesson.about().name).to_string();
+            let text = experiment.opening_link(lesson.about().name).to_string();
             assert!(retold(&text).is_none(), "{text}");
         }
     }
@@ -344,7 +348,9 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
             for at in ["", "&at=3", "&at=setup", "&at=3.next", "&at=99999"] {
                 let text = format!("{pattern}?{query}{at}");
                 let stored = open(&text);
-                let Some(told) = stored.retold(&catalog(), &Link::parse(&text)) else { continue };
+                let Some(told) = stored.retold_as_chapter_2(&catalog(), &Link::parse(&text)) else {
+                    continue;
+                };
                 assert_eq!(first_difference(&told.trace, &stored.trace), None, "{text}");
                 assert_eq!(told.cursor, stored.cursor, "{text}");
                 let mut progress = Progress::default();
@@ -360,13 +366,13 @@ fn a_retold_link_keeps_its_run_its_moment_and_the_saved_progress() {
 #[test]
 fn only_a_reader_who_begins_with_chapter_2_is_sent_to_the_problem() {
     let first = open("quorum?chapter=1");
-    assert_eq!(open("quorum").problem_link(), Some(first.link.clone()));
+    assert_eq!(open("quorum").first_chapter_link(), Some(first.link.clone()));
     for text in ["quorum?chapter=1", "quorum?chapter=3", "quorum?at=12", "quorum?note=4.Look"] {
-        assert_eq!(open(text).problem_link(), None, "{text}");
+        assert_eq!(open(text).first_chapter_link(), None, "{text}");
     }
     let mut reader = first;
     while reader.chapter().unwrap().0 == 0 {
         reader = reader.update(&catalog(), Action::NextPart);
     }
-    assert_eq!(reader.problem_link(), None);
+    assert_eq!(reader.first_chapter_link(), None);
 }

@@ -27,17 +27,17 @@ pub const ORACLE: Oracle = Oracle {
 const WRONG: &str = "but the right count is";
 
 fn announces(trace: &Trace, at: u32, prefix: &str) -> bool {
-    trace.record(at).notes.iter().any(|note| note.fact.starts_with(prefix))
+    trace.record(at).notes.iter().any(|note| note.fact_id.starts_with(prefix))
 }
 
 fn likes(trace: &Trace, server: NodeId, at: u32) -> i128 {
-    let card = trace.stage().cards(at).swap_remove(server.index());
+    let card = trace.state_queries().cards(at).swap_remove(server.index());
     card.line.split(' ').next().unwrap().parse().unwrap()
 }
 
 /// Returns the number of clicks that the server's version vector counts.
 fn clicks(trace: &Trace, server: NodeId, at: u32) -> i128 {
-    let card = trace.stage().cards(at).swap_remove(server.index());
+    let card = trace.state_queries().cards(at).swap_remove(server.index());
     card.badge.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse::<i128>().ok()).sum()
 }
 
@@ -70,7 +70,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "Show the reply at once" => announces(trace, at, "shows-early"),
         "Hold it back until the comment arrives" => announces(trace, at, "holds-back"),
         "Nothing special: the comment arrives first" => {
-            trace.record(at).notes.iter().any(|note| note.fact == "shows")
+            trace.record(at).notes.iter().any(|note| note.fact_id == "shows")
         }
         _ => panic!("unknown answer to “{}”: {option}", asked.question),
     }

@@ -32,13 +32,14 @@ fn broken_at(trace: &Trace, name: &str) -> Option<u32> {
 /// Returns the events after `event` that announce a fact with this prefix, each with that fact.
 fn facts(trace: &Trace, event: u32, prefix: &str) -> Vec<(u32, &'static str)> {
     let all = (event + 1..=trace.last())
-        .flat_map(|at| trace.record(at).notes.iter().map(move |note| (at, note.fact)));
+        .flat_map(|at| trace.record(at).notes.iter().map(move |note| (at, note.fact_id)));
     all.filter(|(_, fact)| fact.starts_with(prefix)).collect()
 }
 
 /// Returns the rows of the card of the node at which `event` happens, as of event `at`.
 fn rows(trace: &Trace, event: u32, at: u32) -> Vec<(String, String)> {
-    let card = trace.stage().cards(at).swap_remove(trace.record(event).node.unwrap().index());
+    let card =
+        trace.state_queries().cards(at).swap_remove(trace.record(event).node.unwrap().index());
     card.rows.into_iter().map(|row| (row.name, row.value)).collect()
 }
 
@@ -54,7 +55,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     // In the chapters' scripts, the first record that reaches Warehouse B conflicts with its own.
     let meeting = || {
         let mut all = facts(trace, asked.event, "finds-").into_iter();
-        all.find(|(at, _)| trace.record(*at).node == trace.node("B")).unwrap()
+        all.find(|(at, _)| trace.record(*at).node == trace.node_by_code("B")).unwrap()
     };
     let stock = || rows(trace, meeting().0, meeting().0).into_iter().find(|it| it.0 == "stock");
     let is_open = || stock().unwrap().1.contains("person");

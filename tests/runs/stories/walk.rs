@@ -13,10 +13,12 @@ use test_catalog::catalog;
 pub fn values_to_try(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let mut all: Vec<String> = match param.kind {
-        Kind::Choice(words) | Kind::Several(words) => {
+        Kind::Choice(words) | Kind::Subset(words) => {
             words.iter().map(|(word, _)| word.to_string()).collect()
         }
-        _ => [least, least + (most - least) / 2, most].map(|it| param.text(param.of(it))).to_vec(),
+        _ => [least, least + (most - least) / 2, most]
+            .map(|it| param.text(param.value_from_amount(it)))
+            .to_vec(),
     };
     if let (Value::Number(count), ..10) = (values.get(param.name), most) {
         all.extend([count - 1, count + 1].map(|it| it.clamp(least, most).to_string()));
@@ -35,7 +37,7 @@ pub fn changed_links(lesson: &dyn AnyLesson) -> Vec<Link> {
     let (pattern, storyboard) = (lesson.about().name, lesson.storyboard().unwrap());
     let mut all = Vec::new();
     let mut add = |session: Session| {
-        let link = Link { at: None, ..session.link };
+        let link = Link { cursor_event: None, ..session.link };
         if !all.contains(&link) {
             all.push(link);
         }
@@ -100,7 +102,7 @@ fn ending_faults(oracle: &Oracle, trace: &Trace) -> Vec<String> {
     missing.retain(|words| !says(words));
     for verdict in &trace.verdicts {
         let mut own = oracle.harms.iter().filter(|(name, _)| *name == verdict.name);
-        let is_told = says(&trace.statements().violation(verdict.name, verdict.title))
+        let is_told = says(&trace.statements().violation_text(verdict.name, verdict.title))
             || own.any(|(_, words)| says(words));
         if matches!(verdict.status, VerdictStatus::Broken(..)) && !is_told {
             missing.push(verdict.name.to_string());
@@ -131,8 +133,8 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
             .update(&catalog, Action::Go(part.at.unwrap()))
             .update(&catalog, Action::Guess(part.name, Guess::Chose(0)))
             .update(&catalog, Action::Go(event));
-        let page = answered.page();
-        let graded = page.judged.iter().find(|it| it.question.told.name == part.name);
+        let page = answered.panel_content();
+        let graded = page.recent_answers.iter().find(|it| it.question.part.name == part.name);
         let shown = graded.and_then(|it| it.reason.as_deref().or(Some(&page.parts.first()?.text)));
         if shown.is_none_or(|it| Some(it) != part.explanation())
             || shown == Some(&trace.record(event).text)
@@ -149,5 +151,7 @@ pub fn page_faults(oracle: &Oracle, link: &Link) -> Vec<String> {
 
 /// Whether the question of `part` is written in its chapter, with its reason.
 pub fn is_chapter_question(session: &Session, part: &StoryPart) -> bool {
-    session.chapter().is_some_and(|(_, it)| it.parts[part.place as usize].question.is_some())
+    session
+        .chapter()
+        .is_some_and(|(_, it)| it.parts[part.declared_index as usize].question.is_some())
 }

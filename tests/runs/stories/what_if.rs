@@ -28,13 +28,13 @@ fn undone(session: &Session) -> Session {
 
 fn repaired_at_the_end(session: &Session) -> Session {
     let end = session.update(&catalog(), Action::End);
-    open(end.what_if().unwrap().repaired(&catalog(), &end).unwrap())
+    open(end.what_if().unwrap().link_with_repairs(&catalog(), &end).unwrap())
 }
 
 fn cells(session: &Session, subject: &str) -> [String; 2] {
     let row = session.what_if().unwrap().rows.into_iter().find(|row| row.subject == subject);
     let row = row.unwrap_or_else(|| panic!("{}", session.printed_story()));
-    [row.usual, row.now]
+    [row.usual_result, row.now]
 }
 
 #[test]
@@ -42,7 +42,7 @@ fn a_fault_opens_at_its_part_and_gives_no_result_away() {
     let crashed = with(&at("quorum?at=10"), "crash.B");
     assert_eq!(crashed.part().unwrap().title, "Clinic B crashes");
     let card = crashed.what_if().unwrap();
-    assert!(card.rows.iter().all(|row| !crashed.reveals(row.event)));
+    assert!(card.rows.iter().all(|row| !crashed.card_reveals(row.event)));
     assert!(card.explained_rows(&crashed).is_empty());
     let read = crashed.update(&catalog(), Action::Go(card.rows[0].event));
     assert!(card.explained_rows(&read)[0].cause.contains("Clinics A, C, and D"));
@@ -71,7 +71,7 @@ fn a_stalled_request_is_kept_but_not_in_a_stored_link_or_by_update() {
     assert_eq!(crashed.what_if().unwrap().headings.len(), 1);
     assert_eq!(cells(&crashed, READ), ["Sees the allergy", "Misses the allergy"]);
     let updated = at("quorum").update(&catalog(), Action::AddIntervention("crash.A".to_string()));
-    assert!(updated.link.same_experiment(&Link::parse("quorum?do=0.crash.A")));
+    assert!(updated.link.same_run(&Link::parse("quorum?do=0.crash.A")));
     assert_eq!(cells(&updated, READ)[1], "Not made");
 }
 
@@ -81,7 +81,7 @@ fn kept_requests_and_both_columns_follow_a_setting() {
     for (name, value) in [("r", "2"), ("n", "3"), ("w", "1"), ("delay", "50ms")] {
         let (changed, plain) = (set(&crashed, name, value), set(&at("quorum"), name, value));
         assert!(changed.link.same_run_in_any_order(&with(&plain, "crash.A").link), "{name}");
-        assert!(undone(&changed).link.same_experiment(&plain.link), "{name}");
+        assert!(undone(&changed).link.same_run(&plain.link), "{name}");
     }
     assert_eq!(cells(&set(&crashed, "r", "2"), READ)[0], "Misses the allergy");
 }
@@ -91,13 +91,13 @@ fn several_faults_share_one_comparison_and_undo_removes_the_latest() {
     let one = with(&at("quorum?at=10"), "crash.B");
     let two = with(&one, "pause.C");
     let card = two.what_if().unwrap();
-    assert_eq!((card.headings.len(), card.usual_column), (2, "Without them"));
+    assert_eq!((card.headings.len(), card.usual_column_label), (2, "Without them"));
     assert_eq!(two.part().unwrap().title, "Clinic C pauses");
     assert_eq!(undone(&two).link, one.link);
     let repaired = repaired_at_the_end(&two);
     let marks = repaired.what_if().unwrap().headings.into_iter().map(|it| it.repaired.unwrap());
     assert!(marks.map(|mark| mark.label).eq(["Repaired"; 2]));
-    assert!(undone(&repaired).link.same_experiment(&two.link));
+    assert!(undone(&repaired).link.same_run(&two.link));
 }
 
 #[test]
@@ -117,11 +117,11 @@ fn a_repair_leaves_the_past_as_it_was() {
 fn the_blocked_bank_recovers_after_a_repair() {
     let blocked = at("2pc?do=29.544ms.crash.C&note=chapter.2");
     assert_eq!(cells(&blocked, "The transfer"), ["Goes through", "Never ends"]);
-    assert!(blocked.what_if().unwrap().broken.unwrap().title.contains("termination"));
+    assert!(blocked.what_if().unwrap().broken_guarantee.unwrap().title.contains("termination"));
     let repaired = repaired_at_the_end(&blocked);
     assert_eq!(cells(&repaired, "The transfer")[1], "Canceled");
     let card = repaired.what_if().unwrap();
-    assert!(card.broken.is_none() && !card.can_repair(&repaired));
+    assert!(card.broken_guarantee.is_none() && !card.can_repair(&repaired));
 }
 
 #[test]
@@ -131,7 +131,7 @@ fn the_rows_of_one_event_are_revealed_by_one_part() {
     assert_eq!(rows[0].event, rows[1].event);
     let shown = blocked.update(&catalog(), Action::Go(rows[1].event));
     assert_eq!(shown.part().unwrap().title, rows[0].subject);
-    assert!(rows.iter().all(|row| row.is_news(&shown)));
+    assert!(rows.iter().all(|row| row.is_newly_revealed(&shown)));
 }
 
 #[test]
@@ -146,8 +146,8 @@ fn a_fault_that_the_script_ends_is_marked_so() {
 fn a_late_fault_moves_before_the_last_request() {
     let late = with(&at("quorum?at=20"), "split.D,E");
     let card = late.what_if().unwrap();
-    assert!(card.is_late && card.rows.iter().all(|row| row.is_changed));
-    let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
+    assert!(card.is_fault_late && card.rows.iter().all(|row| row.is_changed));
+    let moved = open(card.link_with_earlier_fault(&catalog(), &late).unwrap());
     assert_eq!(moved.part().unwrap().id, "fault-added");
     assert_eq!(cells(&moved, READ), ["Sees the allergy", "No chart"]);
 }
@@ -155,7 +155,7 @@ fn a_late_fault_moves_before_the_last_request() {
 #[test]
 fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
     let card = at("lease?off=reject-lower&note=chapter.2").what_if().unwrap();
-    let example = open(card.luck.unwrap().counterexample);
+    let example = open(card.harmless_rule.unwrap().counterexample);
     assert_eq!(example.link.param("off"), Some("reject-lower"));
     assert!(example.trace.records.iter().any(|record| !record.breaks.is_empty()));
 }
@@ -164,7 +164,7 @@ fn a_rule_that_breaks_nothing_offers_a_run_that_needs_it() {
 fn a_broken_guarantee_has_its_reason_if_no_row_changes() {
     let card = at("failure-detector?off=true-tail&note=chapter.2").what_if().unwrap();
     assert!(card.rows.iter().all(|row| !row.is_changed));
-    assert!(card.broken.unwrap().remark.unwrap().contains('φ'));
+    assert!(card.broken_guarantee.unwrap().remark.unwrap().contains('φ'));
 }
 
 #[test]
@@ -191,8 +191,8 @@ fn a_late_second_fault_says_so_and_moves_by_itself() {
     let late =
         with(&with(&at("quorum?at=10"), "crash.B").update(&catalog(), Action::End), "crash.C");
     let card = late.what_if().unwrap();
-    assert!(card.is_late);
-    let moved = open(card.moved_earlier(&catalog(), &late).unwrap());
+    assert!(card.is_fault_late);
+    let moved = open(card.link_with_earlier_fault(&catalog(), &late).unwrap());
     assert_eq!(moved.link.interventions, ["20.411ms.crash.B", "25.411ms.crash.C"]);
 }
 
@@ -260,8 +260,8 @@ fn undoing_a_setting_after_a_fault_opens_the_same_time_without_a_warning() {
         for fault in ["crash.N1", "crash.N3"] {
             let moment = larger.update(&catalog(), Action::Go(event));
             let crashed = send(&catalog(), &moment, Action::AddIntervention(fault.into()));
-            let change = crashed.change().unwrap();
-            assert_eq!(change.aside, "", "{}", crashed.link);
+            let change = crashed.settings_change().unwrap();
+            assert_eq!(change.side_effects_text, "", "{}", crashed.link);
             let smaller = open(change.undo);
             assert!(smaller.complaints().next().is_none(), "{}", crashed.link);
             let time = crashed.trace.record(crashed.cursor).time;
@@ -278,9 +278,9 @@ fn a_crash_says_when_the_write_under_way_survives() {
         // Node 1 writes PREPARED from 20 ms on, and is in doubt later only if that record is saved.
         let query = format!("latency=constant&seed={seed}&do=21ms.crash.N1~100ms.restart.N1");
         let session = at(&format!("two-phase-commit?{query}&note=chapter.2"));
-        let node = session.trace.node("N1");
+        let node = session.trace.node_by_code("N1");
         let mut notes = session.trace.records.iter().flat_map(|record| &record.notes);
-        let is_saved = notes.any(|it| Some(it.node) == node && it.fact == "asks-for-decision");
+        let is_saved = notes.any(|it| Some(it.node) == node && it.fact_id == "asks-for-decision");
         assert_eq!(session.printed_story().contains("just in time"), is_saved, "{query}");
         results.push(is_saved);
     }
@@ -351,7 +351,7 @@ fn a_closing_part_keeps_the_result_of_the_changed_run() {
     let link = crashed.link_to_part("choose-quorums").unwrap();
     let closing = crashed.update(&catalog(), Action::Open(Box::new(link.clone())));
     assert!(closing.has_earlier_what_if() && !open(link).has_earlier_what_if());
-    let earlier = closing.changed_run_at_end(&catalog()).unwrap();
+    let earlier = closing.earlier_what_if_at_end(&catalog()).unwrap();
     assert_eq!(earlier.link.interventions, crashed.link.interventions);
-    assert!(earlier.what_if().unwrap().rows.iter().all(|row| earlier.reveals(row.event)));
+    assert!(earlier.what_if().unwrap().rows.iter().all(|row| earlier.card_reveals(row.event)));
 }

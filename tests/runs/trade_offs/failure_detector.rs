@@ -53,9 +53,9 @@ fn needs(query: &str, name: &str, columns: [&str; 2]) -> Vec<[f64; 2]> {
     let figures = |settings: &str| {
         let is_it = |(name, value): &(String, String)| format!("{name}={value}") == settings;
         let cell = sheet.cells.iter().position(|it| is_it(&it.settings[0])).expect(settings);
-        columns.map(|id| sheet.reading(cell, id, &all).and_then(|it| it.value).expect(id))
+        columns.map(|id| sheet.measured_figure(cell, id, &all).and_then(|it| it.value).expect(id))
     };
-    sheet.picture.needs.iter().map(|need| figures(&need.settings)).collect()
+    sheet.picture.use_cases.iter().map(|need| figures(&need.settings_query)).collect()
 }
 
 #[test]
@@ -77,6 +77,7 @@ fn the_first_need_is_quick_or_cheap_and_the_others_are_calm() {
 #[test]
 fn only_the_monitor_misses_a_crash_while_a_watcher_is_down() {
     let (sheet, all) = detectors().measured("", "detector", 1);
-    let missed = [0, 1].map(|cell| sheet.reading(cell, "missed", &all).expect("measured").text);
+    let missed =
+        [0, 1].map(|cell| sheet.measured_figure(cell, "missed", &all).expect("measured").text);
     assert_eq!(missed, ["100%", "0%"]);
 }

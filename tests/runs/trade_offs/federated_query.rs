@@ -36,7 +36,7 @@ fn a_change_of_the_formats_shows_the_wrong_result_or_else_the_rows() {
 fn a_looser_bound_trades_fresh_data_for_complete_results() {
     let (sheet, all) = subject(QUERY).measured("rows=10&sources=2&tick=10s", "freshness", 1);
     let figures = |id| -> Vec<f64> {
-        let figure = |cell| sheet.reading(cell, id, &all).unwrap().value.unwrap();
+        let figure = |cell| sheet.measured_figure(cell, id, &all).unwrap().value.unwrap();
         (0..sheet.cells.len()).map(figure).collect()
     };
     let (ages, partial) = (figures("age"), figures("outage"));

@@ -34,7 +34,7 @@ fn one_attempt_cancels_the_backoff() {
 fn only_keys_prevent_a_second_charge_and_only_jitter_serves_a_rush() {
     let figures = |name, column, runs| -> Vec<(String, f64)> {
         let (sheet, all) = subject("idempotency").measured("", name, runs);
-        let value = |cell| sheet.reading(cell, column, &all).unwrap().value.unwrap();
+        let value = |cell| sheet.measured_figure(cell, column, &all).unwrap().value.unwrap();
         sheet
             .cells
             .iter()

@@ -44,7 +44,7 @@ fn the_rows_show_failures_only_for_the_options_that_allow_them() {
         let (sheet, all) = subject("leader-follower").measured("", name, 40);
         for (column, expected) in columns {
             let fails = |cell: &usize| {
-                sheet.reading(*cell, column, &all).expect("a figure").failure.is_some()
+                sheet.measured_figure(*cell, column, &all).expect("a figure").failing_seed.is_some()
             };
             let failing = (0..sheet.cells.len()).filter(fails);
             let options: Vec<&str> = failing.map(|it| &*sheet.cells[it].settings[0].1).collect();

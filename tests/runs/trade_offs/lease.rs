@@ -27,14 +27,14 @@ fn each_change_has_its_gain_and_price() {
 #[test]
 fn a_slow_clock_stops_the_holder_even_after_the_next_one_has_started() {
     let (sheet, all) = subject("lease").measured("deadline=5s", "skew", 1);
-    assert!(sheet.reading(0, "outage", &all).unwrap().value.is_some_and(|ms| ms > 9_900.0));
+    assert!(sheet.measured_figure(0, "outage", &all).unwrap().value.is_some_and(|ms| ms > 9_900.0));
 }
 
 #[test]
 fn the_holders_time_and_the_margin_add_up_to_the_lease() {
     let (sheet, all) = subject("lease").measured("", "deadline", 1);
     for cell in 0..sheet.cells.len() {
-        let figure = |id| sheet.reading(cell, id, &all).unwrap().value.unwrap();
+        let figure = |id| sheet.measured_figure(cell, id, &all).unwrap().value.unwrap();
         // The connection is cut one round trip after the request.
         assert!((4_950.0..5_000.0).contains(&(figure("outage") + figure("margin"))), "{cell}");
     }

@@ -24,12 +24,12 @@ fn starts(subject: &Subject) -> BTreeSet<String> {
     all.insert(String::new());
     for param in params.iter() {
         let values: Vec<String> = match param.kind {
-            Kind::Choice(words) | Kind::Several(words) => {
+            Kind::Choice(words) | Kind::Subset(words) => {
                 words.iter().map(|(word, _)| word.to_string()).collect()
             }
             _ => {
                 let (least, most) = param.range_for(&defaults);
-                [least, most].map(|amount| param.text(param.of(amount))).into()
+                [least, most].map(|amount| param.text(param.value_from_amount(amount))).into()
             }
         };
         all.extend(values.iter().map(|value| format!("{}={value}", param.name)));
@@ -73,14 +73,16 @@ fn sentences(declarations: Vec<Effects>) -> BTreeMap<[&'static str; 2], Sentence
     };
     for effects in declarations {
         // Quorum repeats the sentences of its effects here, for runs that miss them.
-        let gain =
-            effects.gain.filter(|it| effects.all.iter().all(|e| e.better.as_ref() != Some(it)));
-        let price =
-            effects.price.filter(|it| effects.all.iter().all(|e| e.worse.as_ref() != Some(it)));
+        let gain = effects
+            .fallback_gain
+            .filter(|it| effects.all.iter().all(|e| e.text_if_better.as_ref() != Some(it)));
+        let price = effects
+            .fallback_price
+            .filter(|it| effects.all.iter().all(|e| e.text_if_worse.as_ref() != Some(it)));
         add([WITHOUT_RUNS, WITHOUT_RUNS], [gain, price]);
         for effect in effects.all {
             let direction = if effect.figure.is_more_better { "more" } else { "less" };
-            add([effect.id, direction], [effect.better, effect.worse]);
+            add([effect.id, direction], [effect.text_if_better, effect.text_if_worse]);
         }
     }
     all

@@ -28,7 +28,7 @@ fn played(pattern: &str, actions: &[&str]) -> Session {
 }
 
 fn card(session: &Session) -> Vec<String> {
-    let pair = session.changed_pair(trade_offs(&session.link.pattern)).expect("a change");
+    let pair = session.latest_settings_change(trade_offs(&session.link.pattern)).expect("a change");
     pair.claims().iter().map(|claim| pair.sentence(claim, session)).collect()
 }
 
@@ -60,9 +60,14 @@ fn the_card_of_the_amount_starts_from_the_present_balance() {
     let sent = played("two-phase-commit", &["transfer.C.N1.N2.1000"]);
     for (amount, id) in [("1500", "balance"), ("2000", "rejected"), ("3000", "rejected")] {
         let session = set(&sent, "amount", amount);
-        let pair = session.changed_pair(trade_offs("two-phase-commit")).expect("a change");
+        let pair =
+            session.latest_settings_change(trade_offs("two-phase-commit")).expect("a change");
         let claim = &pair.claims()[0];
-        assert_eq!(claim.shown.as_ref().map(|(_, effect)| effect.id), Some(id), "{amount}");
+        assert_eq!(
+            claim.demonstrated_effect.as_ref().map(|(_, effect)| effect.id),
+            Some(id),
+            "{amount}"
+        );
         assert!(claim.text.contains("$1,500"), "{}", claim.text);
         assert!(pair.demonstration(claim).expect("two runs").title.contains("$1,500"));
     }
@@ -84,7 +89,7 @@ fn a_larger_quorum_costs_a_wait_and_a_large_ring_admits_chance() {
 fn a_better_outcome_does_not_hide_a_worse_one() {
     let split = played("quorum", &["split.D,E", "write.@doctor.latex", "read.D"]);
     let session = set(&split, "r", "2");
-    let told = session.own_run(trade_offs("quorum")).and_then(|it| it.sentence(&session));
+    let told = session.compare_own_run(trade_offs("quorum")).and_then(|it| it.sentence(&session));
     assert_eq!(told.as_deref(), Some("now no read fails, but a doctor saw an outdated chart."));
 }
 
@@ -109,7 +114,8 @@ fn a_replay_that_loses_an_order_says_so() {
                 &do=5.5597s.rush.S.6~6.233s.crash.P1~7.093s.rush.S.6~7.2597s.poison.S.Ana";
     let session = set(&open(Link::parse(link)), "commit", "before");
     assert!(notice(&session).is_some_and(|it| !it.contains("same")));
-    let told = session.own_run(trade_offs("message-queue")).and_then(|it| it.sentence(&session));
+    let told =
+        session.compare_own_run(trade_offs("message-queue")).and_then(|it| it.sentence(&session));
     assert_eq!(told.as_deref(), Some("now an order is lost."));
 }
 

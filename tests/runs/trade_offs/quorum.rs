@@ -3,10 +3,10 @@
 use super::subject;
 use lesson::link::Link;
 use measure::survey::Survey;
-use session::trade_offs::{Measurements, Sheet};
+use session::trade_offs::{Measurements, SettingChart};
 
-fn figure((sheet, all): &(Sheet, Measurements), cell: usize, column: &str) -> f64 {
-    sheet.reading(cell, column, all).and_then(|it| it.value).expect("a figure")
+fn figure((sheet, all): &(SettingChart, Measurements), cell: usize, column: &str) -> f64 {
+    sheet.measured_figure(cell, column, all).and_then(|it| it.value).expect("a figure")
 }
 
 #[test]
@@ -79,9 +79,9 @@ fn the_grid_agrees_with_a_survey_of_the_same_seeds() {
 
 #[test]
 fn the_measurements_meet_each_need() {
-    let cell_of = |sheet: &Sheet, need: usize| {
+    let cell_of = |sheet: &SettingChart, need: usize| {
         let settings =
-            Link::parse(&format!("quorum?{}", sheet.picture.needs[need].settings)).params;
+            Link::parse(&format!("quorum?{}", sheet.picture.use_cases[need].settings_query)).params;
         sheet.cells.iter().position(|cell| cell.settings == settings).expect("a cell")
     };
     let grid = subject("quorum").measured("", "w", 20);

@@ -42,7 +42,7 @@ fn more_virtual_nodes_meet_the_needs() {
     let (sheet, all) = subject("sharding").measured("nodes=7", "vnodes", 12);
     let excess = |points: &str| {
         let cell = sheet.cells.iter().position(|cell| cell.label == points).unwrap();
-        sheet.reading(cell, "fullest", &all).unwrap().value.unwrap() * 7.0 / 1_000.0 - 1.0
+        sheet.measured_figure(cell, "fullest", &all).unwrap().value.unwrap() * 7.0 / 1_000.0 - 1.0
     };
     assert!(excess("16") < excess("1") / 2.0);
     assert!(excess("128") < 0.2);

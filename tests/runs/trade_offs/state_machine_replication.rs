@@ -39,8 +39,8 @@ fn the_node_that_pauses_is_the_leader_on_both_sides() {
         let pair = subject(RAFT).pair(&format!("nodes={nodes}"), "election", "100ms", "200ms");
         for side in pair.demonstration(&pair.claims()[0]).unwrap().sides {
             let mut notes = side.trace.records.iter().flat_map(|record| &record.notes);
-            let leader = notes.find(|note| note.fact == "leads").map(|note| note.node);
-            assert_eq!(leader, side.trace.node("A"), "{}", side.link);
+            let leader = notes.find(|note| note.fact_id == "leads").map(|note| note.node);
+            assert_eq!(leader, side.trace.node_by_code("A"), "{}", side.link);
         }
     }
 }
@@ -50,10 +50,11 @@ fn a_timeout_that_outlasts_a_pause_delays_the_next_leader() {
     let (sheet, all) = subject(RAFT).measured("nodes=3", "election", 2);
     let figures = |timeout: &str| {
         let cell = sheet.cells.iter().position(|it| it.settings[0].1 == timeout).unwrap();
-        ["needless", "takeover"].map(|id| sheet.reading(cell, id, &all).unwrap().value.unwrap())
+        ["needless", "takeover"]
+            .map(|id| sheet.measured_figure(cell, id, &all).unwrap().value.unwrap())
     };
     let (short, needed) = (figures("150ms"), figures("550ms"));
-    assert_eq!(sheet.picture.needs[1].settings, "election=550ms");
+    assert_eq!(sheet.picture.use_cases[1].settings_query, "election=550ms");
     assert_eq!([short[0], needed[0]], [1.0, 0.0]);
     assert!(short[1] < needed[1]);
 }
@@ -61,13 +62,15 @@ fn a_timeout_that_outlasts_a_pause_delays_the_next_leader() {
 #[test]
 fn each_need_outlasts_its_pause() {
     let raft = subject(RAFT);
-    let needs = raft.measured("nodes=3", "election", 0).0.picture.needs;
+    let needs = raft.measured("nodes=3", "election", 0).0.picture.use_cases;
     for (need, pause_ms) in needs.iter().zip([100, 500, 1_000]) {
-        let pair = raft.pair("", "election", "50ms", need.settings.split_once('=').unwrap().1);
+        let pair =
+            raft.pair("", "election", "50ms", need.settings_query.split_once('=').unwrap().1);
         let kept = &pair.demonstration(&pair.claims()[0]).unwrap().sides[1];
         let pause = &kept.trace.fault_intervals[0];
-        let [from, to] = [pause.from, pause.to.unwrap()].map(|at| kept.trace.record(at).time);
-        assert_eq!(kept.outcome.mark, "still leads");
+        let [from, to] =
+            [pause.start_event, pause.end_event.unwrap()].map(|at| kept.trace.record(at).time);
+        assert_eq!(kept.outcome.timeline_label, "still leads");
         assert!(to.since(from).as_ms() >= f64::from(pause_ms), "{}", need.title);
     }
 }

@@ -40,8 +40,10 @@ fn the_audit_of_a_saga_misses_the_amount_that_can_be_paid() {
         let price = &pair.claims()[1];
         assert!(price.text.contains(&format!("**{found}**")), "{query}: {}", price.text);
         let shown = pair.demonstration(price).unwrap();
-        assert_eq!(shown.sides[1].outcome.mark, found, "{query}");
-        assert!(shown.stop == shown.sides[1].time() && shown.stop < shown.sides[0].time());
+        assert_eq!(shown.sides[1].outcome.timeline_label, found, "{query}");
+        assert!(
+            shown.stop_time == shown.sides[1].time() && shown.stop_time < shown.sides[0].time()
+        );
         assert_eq!(claim_faults(&pair), [""; 0], "{query}");
     }
 }
@@ -59,9 +61,10 @@ fn the_protocol_of_each_need_meets_it() {
         let is_chosen = |it: &[(String, String)]| settings == format!("protocol={}", it[0].1);
         let cell = sheet.cells.iter().position(|cell| is_chosen(&cell.settings)).unwrap();
         ["locked", "audits", "crash", "split"]
-            .map(|id| sheet.reading(cell, id, &all).unwrap().value.unwrap())
+            .map(|id| sheet.measured_figure(cell, id, &all).unwrap().value.unwrap())
     };
-    let [safe, unlocked, short] = [0, 1, 2].map(|at| figures(&sheet.picture.needs[at].settings));
+    let [safe, unlocked, short] =
+        [0, 1, 2].map(|at| figures(&sheet.picture.use_cases[at].settings_query));
     assert!(safe[0] > 1_900.0 && safe[1..] == [0.0; 3], "{safe:?}");
     assert!(unlocked[0] == 0.0 && unlocked[1] > 0.0 && unlocked[2..] == [0.0; 2], "{unlocked:?}");
     assert!(short[0] < 500.0 && short[1..3] == [0.0; 2] && short[3] > 0.0, "{short:?}");
@@ -73,7 +76,7 @@ fn each_variant_of_two_phase_commit_wins_a_column() {
     let (sheet, all) = subject(PATTERN).measured("", "protocol", 1);
     let figure = |protocol: &str, column| {
         let cell = sheet.cells.iter().position(|cell| cell.settings[0].1 == protocol).unwrap();
-        sheet.reading(cell, column, &all).unwrap().value.unwrap()
+        sheet.measured_figure(cell, column, &all).unwrap().value.unwrap()
     };
     assert!(figure("presumed-abort", "aborts") < figure("basic", "aborts"));
     assert!(figure("cooperative", "peer") * 2.0 < figure("basic", "peer"));

@@ -51,7 +51,8 @@ fn adding_totals_costs_nothing_while_a_shared_entry_hides_the_other_like() {
 #[test]
 fn the_rules_that_meet_the_needs_lose_and_repeat_no_like() {
     let (sheet, all) = subject("vector-clock").measured("", "merge", 1);
-    let column = |id| [0, 1, 2, 3].map(|at| sheet.reading(at, id, &all).unwrap().value.unwrap());
+    let column =
+        |id| [0, 1, 2, 3].map(|at| sheet.measured_figure(at, id, &all).unwrap().value.unwrap());
     assert_eq!(column("lost"), [0.0, 0.0, 1.0, 0.0]);
     assert_eq!(column("twice"), [0.0, 0.0, 0.0, 1.0]);
     assert_eq!(column("double"), [2.0, 1.0, 2.0, 2.0]);

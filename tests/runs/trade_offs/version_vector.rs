@@ -48,7 +48,8 @@ fn vectors_gain_nothing_if_a_conflict_keeps_only_one_version() {
 #[test]
 fn only_a_person_gets_both_movements_and_counts_right() {
     let (sheet, all) = subject("version-vector").measured("", "resolve", 1);
-    let column = |id| [0, 1, 2, 3].map(|at| sheet.reading(at, id, &all).unwrap().value.unwrap());
+    let column =
+        |id| [0, 1, 2, 3].map(|at| sheet.measured_figure(at, id, &all).unwrap().value.unwrap());
     assert_eq!(column("shipment"), [0.0, 10.0, 40.0, 0.0]);
     assert_eq!(column("delivery"), [0.0, 40.0, 10.0, 0.0]);
     assert_eq!(column("counts"), [10.0, 0.0, 0.0, 0.0]);

@@ -8,10 +8,10 @@
 //! manager that has decided, where they have no effect.
 
 use super::{Graph, Rm, Tm, TwoPhase, is_consistent};
-use sim::protocol::{judged, promised};
+use sim::protocol::{always_promised, no_check_limit};
 use sim::{
-    Checker, Context, DeliveryMode, Explored, GuaranteeCheck, Input, NodeId, Protocol, Role, Scope,
-    SortedSet, Span, Symmetry, When, World,
+    Checker, Context, DeliveryMode, GuaranteeCheck, GuaranteeScope, Input, NodeId, Protocol, Role,
+    SearchOutcome, SortedSet, Span, Symmetry, When, World,
 };
 use std::convert::Infallible;
 use std::fmt::{self, Debug, Display, Formatter};
@@ -88,7 +88,7 @@ impl Protocol for TwoPhase {
             nodes: (1..=self.managers).map(NodeId).collect(),
             rename_node: |node, names| {
                 if let Node::Transaction(_, prepared) = node {
-                    names.set(prepared);
+                    names.rename_set(prepared);
                 }
             },
             rename_message: |_, _| {},
@@ -99,8 +99,16 @@ impl Protocol for TwoPhase {
 
     fn guarantee_checks(&self) -> Vec<GuaranteeCheck<Self>> {
         let guarantee = |name, when, holds| {
-            let scope = Scope::World;
-            GuaranteeCheck { name, about: "", when, scope, promised, holds, judged }
+            let scope = GuaranteeScope::World;
+            GuaranteeCheck {
+                name,
+                about: "",
+                when,
+                scope,
+                check_promised: always_promised,
+                holds,
+                check_limit: no_check_limit,
+            }
         };
         vec![
             guarantee("consistent", When::Always, |_, world| to_result(is_consistent(rms(world)))),
@@ -193,11 +201,11 @@ pub fn explore_reduced(managers: u16) -> Graph {
 
 fn checker(managers: u16) -> Checker<TwoPhase> {
     let plain = Checker::new(TwoPhase { managers }, Vec::new());
-    Checker { mail: DeliveryMode::Kept, states_max: u32::MAX, ..plain }
+    Checker { delivery_mode: DeliveryMode::Redeliverable, states_max: u32::MAX, ..plain }
 }
 
-fn graph(found: &Explored<TwoPhase>) -> Graph {
+fn graph(found: &SearchOutcome<TwoPhase>) -> Graph {
     assert!(found.complete && found.violation.is_none(), "{:?}", found.violation);
-    assert_eq!(found.reached.len(), 2, "all can commit, and all can abort");
+    assert_eq!(found.reached_guarantees.len(), 2, "all can commit, and all can abort");
     Graph { states: found.states, levels: found.depth + 1 }
 }

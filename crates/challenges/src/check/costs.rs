@@ -1,8 +1,8 @@
 //! The costs of a solution in the run without faults, the reference's figures, and the budgets.
 
 use super::runner::Runner;
-use super::verdict::Failed;
-use crate::guarantees::BUDGET;
+use super::verdict::FailedRun;
+use crate::guarantees::OVER_BUDGET_ID;
 use crate::history::{Exhibit, Violation};
 use lesson::link::Link;
 use serde::{Deserialize, Serialize};
@@ -39,7 +39,7 @@ pub(crate) struct Costs {
 
 /// Returns the costs of the run of `link`, which `runner` has just played without a violation, and
 /// a failure if they exceed the budget.
-pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Failed>) {
+pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<FailedRun>) {
     let table = &runner.challenge().plan().costs;
     let cost = |(measure, reference): &(Measure, u64)| Cost {
         label: table.label(*measure),
@@ -59,10 +59,10 @@ pub(super) fn measure(runner: &Runner<'_>, link: Link) -> (Vec<Cost>, Option<Fai
         } else {
             "Every message between servers counts, including those that carry no news."
         };
-        let violation = Violation::new(BUDGET, "The code is over the budget", text);
+        let violation = Violation::new(OVER_BUDGET_ID, "The code is over the budget", text);
         let requests = link.interventions.len() as u32;
-        let link = Link { at: Some(runner.horizon().exact().to_string()), ..link };
-        Failed { requests, ..Failed::new(violation.showing(exhibits), link) }
+        let link = Link { cursor_event: Some(runner.horizon().exact().to_string()), ..link };
+        FailedRun { requests, ..FailedRun::new(violation.showing(exhibits), link) }
     });
     (table.references.iter().map(cost).collect(), failed)
 }

@@ -13,7 +13,7 @@ use crate::challenge::{Challenge, Kind};
 use crate::history::{Outcome, Request};
 use crate::judges::Judge;
 use crate::links;
-use crate::protocol::{HOP, Note, Scripted};
+use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY, Note};
 use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::AnyIntervention;
@@ -21,7 +21,7 @@ use lesson::run::trial::Trial;
 use sim::fault::MessageFault;
 use sim::{Effect, Envelope, Event, MessageName, NodeId, Span, Status, Step, Time};
 
-pub(super) const HOP_MS: u64 = HOP.0 / 1_000;
+pub(super) const HOP_MS: u64 = MESSAGE_DELAY.0 / 1_000;
 
 /// The strategies stop once a run has this many interventions.
 const INTERVENTIONS_MAX: usize = 500;
@@ -40,9 +40,9 @@ pub(super) struct Move<'r> {
     pub(super) has_changed: bool,
     /// Whether it answered a client, other than by a refusal.
     pub(super) has_answered: bool,
-    pub(super) sent: Vec<&'r Envelope<Scripted>>,
+    pub(super) sent: Vec<&'r Envelope<ChallengeProtocol>>,
     pub(super) runner: &'r Runner<'r>,
-    pub(super) step: &'r Step<Scripted>,
+    pub(super) step: &'r Step<ChallengeProtocol>,
 }
 
 type Reaction = Box<dyn FnMut(&mut Hunt, &Move<'_>)>;
@@ -89,8 +89,8 @@ pub(super) fn play(runner: &mut Runner<'_>, base: &Link, seed: u32) -> (Scenario
     let mut hunt = Hunt::new(runner.challenge(), seed);
     hunt.cause_faults(runner);
     hunt.test_progress(runner);
-    let at = runner.failure().map(|(violation, _)| violation.time.exact().to_string());
-    hunt.nemesis.into_run(runner, Link { at, ..link })
+    let cursor_event = runner.failure().map(|(violation, _)| violation.time.exact().to_string());
+    hunt.nemesis.into_run(runner, Link { cursor_event, ..link })
 }
 
 impl Hunt {
@@ -156,7 +156,7 @@ impl Hunt {
     fn test_progress(&mut self, runner: &mut Runner<'_>) {
         let interventions = self.nemesis.interventions.iter();
         let over = |(time, intervention): &(Time, AnyIntervention)| match intervention {
-            AnyIntervention::Command(..) => time.after(HOP).after(HOP),
+            AnyIntervention::Command(..) => time.after(MESSAGE_DELAY).after(MESSAGE_DELAY),
             _ => *time,
         };
         let last_intervention = interventions.map(over).max().unwrap_or_default();
@@ -171,7 +171,7 @@ impl Hunt {
         if self.nemesis.death.is_some() && self.challenge.judge().answers_alone() {
             // The others must also get whatever a survivor has from the dead server.
             reads(&survivors, self.now(), 0).into_iter().for_each(|planned| self.send(planned));
-            calm = calm.max(self.now.after(HOP).after(HOP));
+            calm = calm.max(self.now.after(MESSAGE_DELAY).after(MESSAGE_DELAY));
         }
         let deadline = calm.after(runner.history().grace()).0.div_ceil(1_000);
         let first = (deadline + HOP_MS + 1).max(self.now());
@@ -243,7 +243,7 @@ impl Hunt {
     /// Reacts to each message that may get a fault, and has none yet.
     pub(super) fn on_send(
         &mut self,
-        mut react: impl FnMut(&mut Hunt, &Move<'_>, &Envelope<Scripted>) + 'static,
+        mut react: impl FnMut(&mut Hunt, &Move<'_>, &Envelope<ChallengeProtocol>) + 'static,
     ) {
         self.on_step(move |hunt, seen| {
             for envelope in &seen.sent {
@@ -321,7 +321,7 @@ impl Hunt {
 
     /// Makes `server` fail for good, if the challenge allows it.
     pub(super) fn kill(&mut self, server: NodeId, ms: u64) {
-        if self.nemesis.death.is_none() && self.challenge.spec().mortal.contains(&server.0) {
+        if self.nemesis.death.is_none() && self.challenge.spec().may_be_down.contains(&server.0) {
             self.nemesis.kill(server, at(ms));
         }
     }
@@ -364,16 +364,16 @@ impl Hunt {
 }
 
 impl<'r> Move<'r> {
-    fn of(runner: &'r Runner<'r>, step: &'r Step<Scripted>) -> Option<Move<'r>> {
+    fn of(runner: &'r Runner<'r>, step: &'r Step<ChallengeProtocol>) -> Option<Move<'r>> {
         let (node, _) = step.applied.effects.first()?;
-        let sent = step.sent.iter().map(|id| &runner.messages()[*id as usize]);
+        let sent = step.sent_envelopes.iter().map(|id| &runner.messages()[*id as usize]);
         let sent: Vec<_> = sent.filter(|it| it.copy_of.is_none()).collect();
-        let is_change = |(_, effect): &(_, Effect<Scripted>)| match effect {
+        let is_change = |(_, effect): &(_, Effect<ChallengeProtocol>)| match effect {
             Effect::Note(Note::Handled(call)) => call.changes_disk || call.changes_memory,
             Effect::Note(Note::Booted { .. }) => step.index > 0,
             _ => false,
         };
-        let is_answer = |it: &&Envelope<Scripted>| {
+        let is_answer = |it: &&Envelope<ChallengeProtocol>| {
             runner.challenge().is_client(it.name.to) && !it.message.is_refusal()
         };
         Some(Move {
@@ -391,7 +391,9 @@ impl<'r> Move<'r> {
     }
 
     /// Returns the messages to other servers and to the store.
-    pub(super) fn to_others(&self) -> impl Iterator<Item = &'r Envelope<Scripted>> + Clone {
+    pub(super) fn to_others(
+        &self,
+    ) -> impl Iterator<Item = &'r Envelope<ChallengeProtocol>> + Clone {
         let is_other = |to: NodeId| to != self.node && !self.runner.challenge().is_client(to);
         self.sent.iter().copied().filter(move |it| is_other(it.name.to))
     }

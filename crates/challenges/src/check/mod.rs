@@ -17,8 +17,8 @@ mod verdict;
 pub(crate) mod workloads;
 
 pub use costs::Cost;
-pub use task::{Task, TaskResult, Work, begin};
-pub use verdict::{Failed, Verdict};
+pub use task::{Task, TaskInProgress, TaskResult, begin};
+pub use verdict::{FailedRun, Verdict};
 
 use crate::challenge::Challenge;
 use crate::links::opening_link;
@@ -30,7 +30,7 @@ use std::ops::RangeInclusive;
 use task::RunSummary;
 
 /// Number of runs with faults.
-pub const RUNS: u32 = 1_000;
+pub const RUNS_WITH_FAULTS: u32 = 1_000;
 
 /// Number of seeds in one task.
 const BATCH: u32 = 20;
@@ -39,7 +39,7 @@ const FAILURES_MAX: usize = 5;
 /// Number of runs after the first failure in which the test looks for a simpler one.
 const RUNS_AFTER_FAILURE: u32 = 200;
 /// Code that draws random numbers can miss any deadline by bad luck. A test forgives this many
-/// narrow misses in [`RUNS`] runs.
+/// narrow misses in [`RUNS_WITH_FAULTS`] runs.
 const UNLUCKY_MAX: u32 = 5;
 /// The engine steps that a test may use from its start. The rest of its limit grows with each run,
 /// so that slow code is stopped early.
@@ -82,9 +82,9 @@ pub struct Test {
     failing: Vec<u32>,
     /// Number of those seeds that have been handed out for shortening.
     shortening: usize,
-    shortened: SortedMap<u32, Failed>,
+    shortened: SortedMap<u32, FailedRun>,
     /// A failure that ends the test at once.
-    fatal: Option<Failed>,
+    fatal: Option<FailedRun>,
 }
 
 impl Test {
@@ -92,7 +92,7 @@ impl Test {
         Test {
             link: opening_link(challenge, source),
             version: Version::default(),
-            seeds: 1..=RUNS,
+            seeds: 1..=RUNS_WITH_FAULTS,
             has_started: false,
             next_seed: 1,
             costs: None,
@@ -169,7 +169,7 @@ impl Test {
     }
 
     /// Returns the number of runs with faults that have been judged.
-    pub fn runs(&self) -> u32 {
+    pub fn judged_runs(&self) -> u32 {
         self.runs
     }
 
@@ -178,7 +178,7 @@ impl Test {
     }
 
     /// Returns the kinds of request and fault in those runs, each with its count.
-    pub fn tried(&self) -> Vec<(&'static str, u32)> {
+    pub fn counts_by_kind(&self) -> Vec<(&'static str, u32)> {
         self.tried.labeled()
     }
 
@@ -188,8 +188,8 @@ impl Test {
     }
 
     /// Returns the simplest failure so far. A simpler one may follow until there is a verdict.
-    pub fn failure(&self) -> Option<&Failed> {
-        let mut best: Option<&Failed> = None;
+    pub fn failure(&self) -> Option<&FailedRun> {
+        let mut best: Option<&FailedRun> = None;
         for failed in self.failing.iter().map_while(|seed| self.shortened.get(seed)) {
             if best.is_none_or(|best| !best.is_simple() && failed.size() < best.size()) {
                 best = Some(failed);
@@ -209,7 +209,7 @@ impl Test {
     fn is_over(&self) -> bool {
         let is_shortened = |seed| self.shortened.contains_key(seed);
         self.fatal.is_some()
-            || self.failure().is_some_and(Failed::is_simple)
+            || self.failure().is_some_and(FailedRun::is_simple)
             || self.costs.is_some()
                 && !self.has_runs_left()
                 && self.failing.iter().all(is_shortened)
@@ -231,7 +231,8 @@ impl Test {
 
     /// Returns the number of engine steps that the first `runs` runs may use.
     fn steps_allowed(&self, runs: u32) -> u64 {
-        STEPS_ADVANCED + (STEPS_MAX - STEPS_ADVANCED) / u64::from(RUNS) * u64::from(runs)
+        STEPS_ADVANCED
+            + (STEPS_MAX - STEPS_ADVANCED) / u64::from(RUNS_WITH_FAULTS) * u64::from(runs)
     }
 
     fn is_too_slow(&self) -> bool {
@@ -243,12 +244,12 @@ impl Test {
         self.steps += run.steps;
         self.tried.add(&run.tried);
         self.unlucky += u32::from(run.is_unlucky);
-        let is_too_often = self.unlucky > UNLUCKY_MAX * self.runs.div_ceil(RUNS);
+        let is_too_often = self.unlucky > UNLUCKY_MAX * self.runs.div_ceil(RUNS_WITH_FAULTS);
         if run.has_failed || run.is_unlucky && is_too_often {
             self.failing.push(seed);
         }
         if self.is_too_slow() && self.failing.is_empty() {
-            self.fatal = Some(Failed::too_slow(self.link.clone(), seed));
+            self.fatal = Some(FailedRun::too_slow(self.link.clone(), seed));
         }
     }
 }

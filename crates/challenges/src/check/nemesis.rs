@@ -9,7 +9,7 @@ use super::Version;
 use super::runner::Runner;
 use super::workloads::{self, Plan, Planned, chance, one_of};
 use crate::challenge::{Challenge, Feature, Kind};
-use crate::protocol::{HOP, Scripted};
+use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY};
 use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Dice};
@@ -136,7 +136,7 @@ impl Nemesis {
     /// Gives `runner` the interventions after the first `posted`, and returns the number of all.
     pub(super) fn post(&self, runner: &mut Runner<'_>, posted: usize) -> usize {
         for (time, intervention) in &self.interventions[posted..] {
-            let is_valid = runner.post(*time, intervention);
+            let is_valid = runner.schedule(*time, intervention);
             debug_assert!(is_valid, "{intervention:?}");
         }
         self.interventions.len()
@@ -203,7 +203,7 @@ impl Nemesis {
     }
 
     pub(super) fn plan_death(&mut self) {
-        let (mortal, end) = (&self.challenge.spec().mortal, self.end);
+        let (mortal, end) = (&self.challenge.spec().may_be_down, self.end);
         if !mortal.is_empty() && chance(&mut self.dice, 40) {
             let server = NodeId(self.dice.between(0, u64::from(mortal.end) - 1) as u16);
             let time = at(if self.dice.one_in(2) { end } else { self.dice.between(1, end) });
@@ -266,7 +266,7 @@ impl Nemesis {
         self.dice.between(low, most.min(2 * low))
     }
 
-    pub(super) fn react(&mut self, runner: &Runner<'_>, step: &Step<Scripted>) {
+    pub(super) fn react(&mut self, runner: &Runner<'_>, step: &Step<ChallengeProtocol>) {
         if let (Some(Event::Deliver { to, .. }), Outcome::Done) =
             (&step.event, step.applied.outcome)
         {
@@ -275,14 +275,14 @@ impl Nemesis {
         if step.time >= at(self.end) {
             return;
         }
-        let sent = step.sent.iter().map(|id| &runner.messages()[*id as usize]);
+        let sent = step.sent_envelopes.iter().map(|id| &runner.messages()[*id as usize]);
         for envelope in sent.filter(|envelope| envelope.copy_of.is_none()) {
             let (name, rates) = (envelope.name, self.rates_of(&envelope.message.kind));
             if self.may_disturb(name) {
                 self.disturb(name, rates, step.time);
             }
             if self.challenge.is_server(name.to) && chance(&mut self.dice, rates.crash) {
-                self.crash_receiver(name.to, step.time.after(HOP));
+                self.crash_receiver(name.to, step.time.after(MESSAGE_DELAY));
             }
         }
     }
@@ -330,7 +330,7 @@ impl Nemesis {
     }
 
     pub(super) fn delay(&mut self, name: MessageName, sent: Time, lateness: Span) {
-        let delay = MessageFault::Delay(Span(HOP.0 + lateness.0));
+        let delay = MessageFault::Delay(Span(MESSAGE_DELAY.0 + lateness.0));
         self.add(Kind::Delay, sent, AnyIntervention::Message(name, delay));
     }
 
@@ -342,7 +342,7 @@ impl Nemesis {
         );
         // The original has arrived by then, so the delay applies only to the copy.
         self.follow_up(
-            sent.after(HOP),
+            sent.after(MESSAGE_DELAY),
             AnyIntervention::Message(name, MessageFault::Delay(lateness)),
         );
     }
@@ -359,7 +359,7 @@ impl Nemesis {
     fn draw_lateness(&mut self, name: MessageName, sent: Time) -> Span {
         let slowest = self.plan.slowest;
         Span::ms(if self.release_percent > 0 && chance(&mut self.dice, 70) {
-            let due = sent.after(HOP);
+            let due = sent.after(MESSAGE_DELAY);
             self.lurking.push((name, due, due.after(Span::ms(slowest))));
             slowest
         } else if self.dice.one_in(2) {

@@ -76,6 +76,6 @@ const TIMELY: &[Recipe] = &[
 
 pub(super) fn recipe(challenge: Challenge, seed: u32) -> Recipe {
     let without_clients = if challenge.has(Feature::Timely) { TIMELY } else { WATCHED };
-    let all = if challenge.is_watched() { without_clients } else { WITH_CLIENTS };
+    let all = if challenge.is_judged_by_state() { without_clients } else { WITH_CLIENTS };
     all[seed.wrapping_sub(1) as usize % all.len()]
 }

@@ -2,10 +2,10 @@
 //! fault has had the time that the judges allow.
 
 use crate::challenge::Challenge;
-use crate::guarantees::LIMIT;
+use crate::guarantees::OVER_LIMIT_ID;
 use crate::history::{History, Violation, lenient};
 use crate::judges::Judge;
-use crate::protocol::{Note, PATIENCE, Scripted};
+use crate::protocol::{ChallengeProtocol, Note, PATIENCE};
 use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, shown_time};
@@ -21,10 +21,10 @@ use sim::{Effect, Envelope, Intervention, NodeId, Simulation, Span, Step, Time, 
 const IDLE_DISCOUNT: u64 = 5;
 
 pub(super) struct Runner<'p> {
-    protocol: &'p Scripted,
+    protocol: &'p ChallengeProtocol,
     cast: Vec<NodeInfo>,
-    initial_world: World<Scripted>,
-    simulation: Simulation<'p, Scripted>,
+    initial_world: World<ChallengeProtocol>,
+    simulation: Simulation<'p, ChallengeProtocol>,
     /// The time up to which the run continues at least.
     horizon: Time,
     /// The violation that ended the run, and the same for the shrinker.
@@ -40,7 +40,7 @@ pub(super) struct Runner<'p> {
 }
 
 impl<'p> Runner<'p> {
-    pub(super) fn new(protocol: &'p Scripted) -> Runner<'p> {
+    pub(super) fn new(protocol: &'p ChallengeProtocol) -> Runner<'p> {
         let simulation = Simulation::new(protocol, protocol.network(), 1, limits(Span(0)));
         Runner {
             protocol,
@@ -56,7 +56,7 @@ impl<'p> Runner<'p> {
         }
     }
 
-    pub(super) fn protocol(&self) -> &'p Scripted {
+    pub(super) fn protocol(&self) -> &'p ChallengeProtocol {
         self.protocol
     }
 
@@ -74,7 +74,7 @@ impl<'p> Runner<'p> {
         self.simulation.world().history()
     }
 
-    pub(super) fn messages(&self) -> &[Envelope<Scripted>] {
+    pub(super) fn messages(&self) -> &[Envelope<ChallengeProtocol>] {
         self.simulation.envelopes()
     }
 
@@ -107,7 +107,7 @@ impl<'p> Runner<'p> {
         self.failure()
     }
 
-    pub(super) fn next_step(&mut self) -> Option<Step<Scripted>> {
+    pub(super) fn next_step(&mut self) -> Option<Step<ChallengeProtocol>> {
         loop {
             let step = self.step_until(self.horizon);
             if step.is_some() || self.has_failed() || self.horizon >= self.recovery_time() {
@@ -118,20 +118,20 @@ impl<'p> Runner<'p> {
     }
 
     /// Plays the next step, if it is due by `until` and the run has not failed.
-    pub(super) fn step_until(&mut self, until: Time) -> Option<Step<Scripted>> {
+    pub(super) fn step_until(&mut self, until: Time) -> Option<Step<ChallengeProtocol>> {
         if self.has_failed() {
             return None;
         }
         let Ok(step) = self.simulation.step_until(until) else {
             let text = "Send fewer messages, or run timers less often.";
-            let violation = Violation::new(LIMIT, "A run has too many events", text);
+            let violation = Violation::new(OVER_LIMIT_ID, "A run has too many events", text);
             self.fail(Violation { time: self.simulation.now(), ..violation });
             return None;
         };
         step.inspect(|step| self.record(step))
     }
 
-    fn record(&mut self, step: &Step<Scripted>) {
+    fn record(&mut self, step: &Step<ChallengeProtocol>) {
         self.events += 1;
         for (_, effect) in &step.applied.effects {
             if let Effect::Note(Note::Handled(call)) = effect {
@@ -147,7 +147,8 @@ impl<'p> Runner<'p> {
 
     fn fail(&mut self, violation: Violation) {
         let Violation { guarantee, time, .. } = violation;
-        let breach = Breach { guarantee, time, is_final: false, why: violation.title.clone() };
+        let breach =
+            Breach { guarantee, time, is_judged_at_end: false, why: violation.title.clone() };
         self.failure = Some((violation, breach));
     }
 
@@ -167,7 +168,7 @@ impl Trial for Runner<'_> {
         &self.cast
     }
 
-    fn keeps_time(&self, node: NodeId) -> bool {
+    fn reads_wall_clock(&self, node: NodeId) -> bool {
         self.challenge().is_server(node)
     }
 
@@ -179,13 +180,13 @@ impl Trial for Runner<'_> {
         debug_assert!(link.interventions.is_empty(), "a test posts all its interventions");
     }
 
-    fn post(&mut self, time: Time, any: &AnyIntervention) -> bool {
+    fn schedule(&mut self, time: Time, any: &AnyIntervention) -> bool {
         let Ok(intervention) = intervention::resolve(self.protocol, &self.cast, any) else {
             return false;
         };
         let is_request = matches!(intervention, Intervention::Command(..));
         self.horizon = self.horizon.max(if is_request { time.after(PATIENCE) } else { time });
-        self.simulation.post((time, Priority::Person), intervention, 0, None);
+        self.simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
         true
     }
 

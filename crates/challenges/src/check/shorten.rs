@@ -2,11 +2,11 @@
 
 use super::Version;
 use super::runner::Runner;
-use super::verdict::Failed;
+use super::verdict::FailedRun;
 use crate::entry::lesson;
-use crate::guarantees::LIMIT;
+use crate::guarantees::OVER_LIMIT_ID;
 use crate::links::with_plain_ids;
-use crate::protocol::{HOP, Scripted};
+use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY};
 use fault_search::{Scenario, Shortening};
 use lesson::link::Link;
 use lesson::live::{AnyIntervention, Target};
@@ -31,7 +31,7 @@ const KINDS: [&[&str]; 7] = [
 ];
 
 pub(super) struct Shortener {
-    protocol: Scripted,
+    protocol: ChallengeProtocol,
     version: Version,
     shortening: Shortening<'static>,
     is_done: bool,
@@ -52,7 +52,7 @@ impl Shortener {
             }
         }
         // Runs that reach the limit on events are too long to play many times.
-        let is_done = breach.guarantee == LIMIT;
+        let is_done = breach.guarantee == OVER_LIMIT_ID;
         let (run, breach) = if is_done { (run, breach) } else { prune(runner, run, breach) };
         let (protocol, shortening) =
             (runner.protocol().clone(), Shortening::new(lesson(), run, breach));
@@ -60,7 +60,7 @@ impl Shortener {
     }
 
     /// Tries one simpler run. Returns the result once there is nothing left to try.
-    pub(super) fn step(&mut self) -> Option<Failed> {
+    pub(super) fn step(&mut self) -> Option<FailedRun> {
         let runner = &mut Runner::new(&self.protocol);
         if self.is_done {
             return Some(self.result(runner));
@@ -73,7 +73,7 @@ impl Shortener {
         None
     }
 
-    fn result(&self, runner: &mut Runner<'_>) -> Failed {
+    fn result(&self, runner: &mut Runner<'_>) -> FailedRun {
         let mut run = with_timely_faults(runner, self.shortening.simplest());
         if self.version == Version::Two {
             run = in_true_order(runner, run);
@@ -85,7 +85,7 @@ impl Shortener {
             .filter(|(_, intervention)| matches!(intervention, AnyIntervention::Command(..)))
             .count();
         let (requests, faults) = (requests as u32, run.faults(lesson()).len() as u32);
-        Failed { requests, faults, ..Failed::new(violation, link(&run)) }
+        FailedRun { requests, faults, ..FailedRun::new(violation, link(&run)) }
     }
 }
 
@@ -156,8 +156,8 @@ fn in_true_order(runner: &mut Runner<'_>, mut run: Scenario) -> Scenario {
                     sent.after(Span::ms(1))
                 }
                 AnyIntervention::Message(_, MessageFault::Delay(delay)) if is_copied => {
-                    *delay = Span(delay.0.saturating_sub(HOP.0).max(1_000));
-                    sent.after(HOP)
+                    *delay = Span(delay.0.saturating_sub(MESSAGE_DELAY.0).max(1_000));
+                    sent.after(MESSAGE_DELAY)
                 }
                 _ => sent,
             };

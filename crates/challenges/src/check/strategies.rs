@@ -5,7 +5,7 @@
 use super::hunt::{HOP_MS, Hunt, Move};
 use super::workloads::{CHANGE, READ};
 use crate::challenge::Kind;
-use crate::protocol::Scripted;
+use crate::protocol::ChallengeProtocol;
 use lesson::live::AnyIntervention;
 use sim::fingerprint::{Fingerprint, fingerprint};
 use sim::{Envelope, MessageName, NodeId, SortedMap};
@@ -272,7 +272,7 @@ impl Stash {
         &mut self,
         hunt: &mut Hunt,
         seen: &Move<'_>,
-        envelope: &Envelope<Scripted>,
+        envelope: &Envelope<ChallengeProtocol>,
         topic: u64,
     ) {
         let count = self.counts.entry(topic).or_insert(0);

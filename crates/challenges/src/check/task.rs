@@ -4,11 +4,11 @@ use super::costs::{self, Cost};
 use super::nemesis::{self, Tried};
 use super::runner::Runner;
 use super::shorten::Shortener;
-use super::verdict::Failed;
+use super::verdict::FailedRun;
 use super::{FAILURES_MAX, Version, hunt, workloads};
 use crate::challenge::Feature;
 use crate::guarantees::DEADLINES;
-use crate::protocol::Scripted;
+use crate::protocol::ChallengeProtocol;
 use fault_search::Scenario;
 use lesson::link::Link;
 use lesson::{Lesson, split_point};
@@ -29,10 +29,10 @@ pub enum Task {
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub enum TaskResult {
     /// The costs, and the failure of the run without faults.
-    Measured(Vec<Cost>, Option<Failed>),
+    Measured(Vec<Cost>, Option<FailedRun>),
     /// The result of each seed.
     Tried(Vec<(u32, RunSummary)>),
-    Shortened(u32, Failed),
+    Shortened(u32, FailedRun),
 }
 
 /// The result of one run with faults.
@@ -59,27 +59,28 @@ impl Task {
 }
 
 /// A task in progress.
-pub trait Work {
+pub trait TaskInProgress {
     /// Plays at least one run, and further ones while `has_time` returns true. Returns the result
     /// once the task is done.
     fn advance(&mut self, has_time: &dyn Fn() -> bool) -> Option<TaskResult>;
 }
 
-split_point!("write_checks", pub fn begin(task: &Task) -> Box<dyn Work> = new_work);
+split_point!("write_checks", pub fn begin(task: &Task) -> Box<dyn TaskInProgress> = new_work);
 
-fn new_work(task: &Task) -> Box<dyn Work> {
-    let protocol = Scripted::new(&Scripted::params().resolve(&task.link().params).0);
+fn new_work(task: &Task) -> Box<dyn TaskInProgress> {
+    let protocol =
+        ChallengeProtocol::new(&ChallengeProtocol::params().resolve(&task.link().params).0);
     Box::new(Job { task: task.clone(), protocol, runs: Vec::new(), shortener: None })
 }
 
 struct Job {
     task: Task,
-    protocol: Scripted,
+    protocol: ChallengeProtocol,
     runs: Vec<(u32, RunSummary)>,
     shortener: Option<Shortener>,
 }
 
-impl Work for Job {
+impl TaskInProgress for Job {
     fn advance(&mut self, has_time: &dyn Fn() -> bool) -> Option<TaskResult> {
         loop {
             let result = self.step();
@@ -114,7 +115,7 @@ impl Job {
                 None
             }
             (Task::Shorten(.., seed), Some(shortener)) => {
-                let failed = Failed { seed: Some(*seed), ..shortener.step()? };
+                let failed = FailedRun { seed: Some(*seed), ..shortener.step()? };
                 Some(TaskResult::Shortened(*seed, failed))
             }
             (Task::Try { link, version, seeds: (first, last), steps }, _) => {
@@ -133,7 +134,7 @@ impl Job {
 
 impl Version {
     /// Returns the protocol for the run of `seed`.
-    fn protocol(self, usual: &Scripted, seed: u32) -> Scripted {
+    fn protocol(self, usual: &ChallengeProtocol, seed: u32) -> ChallengeProtocol {
         let mut protocol = usual.clone();
         protocol.has_random_ids = self == Version::Two && hunt::is_scrambled(seed);
         protocol.needs_any_amount = self == Version::Two && usual.challenge.has(Feature::Amounts);
@@ -147,7 +148,7 @@ impl Version {
         }
     }
 
-    fn try_run(self, mut protocol: Scripted, link: &Link, seed: u32) -> RunSummary {
+    fn try_run(self, mut protocol: ChallengeProtocol, link: &Link, seed: u32) -> RunSummary {
         let mut runner = Runner::new(&protocol);
         let (_, tried) = self.play(&mut runner, link, seed);
         let (has_failed, steps) = (runner.has_failed(), runner.steps);

@@ -1,8 +1,8 @@
 //! The result of a test, which can be sent between threads and workers.
 
-use super::RUNS;
+use super::RUNS_WITH_FAULTS;
 use super::costs::Cost;
-use crate::guarantees::LIMIT;
+use crate::guarantees::OVER_LIMIT_ID;
 use crate::history::{Exhibit, Violation};
 use lesson::link::Link;
 use lesson::with_thousands_separators;
@@ -13,12 +13,12 @@ use std::fmt;
 #[expect(clippy::large_enum_variant, reason = "a test has one verdict")]
 pub enum Verdict {
     Passed { runs: u32, costs: Vec<Cost> },
-    Failed(Failed),
+    Failed(FailedRun),
 }
 
 /// A shortened failing run. Its texts may quote the learner's data, so show them as plain text.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub struct Failed {
+pub struct FailedRun {
     /// The seed of the run, or `None` for the run without faults.
     pub seed: Option<u32>,
     /// The id of the broken guarantee.
@@ -37,19 +37,19 @@ pub struct Failed {
     pub faults: u32,
 }
 
-impl Failed {
+impl FailedRun {
     /// Creates a failure without a seed, requests or faults.
-    pub(super) fn new(violation: Violation, link: Link) -> Failed {
+    pub(super) fn new(violation: Violation, link: Link) -> FailedRun {
         let Violation { guarantee, title, exhibits, text, .. } = violation;
         let guarantee = guarantee.to_string();
-        Failed { seed: None, guarantee, title, exhibits, text, link, requests: 0, faults: 0 }
+        FailedRun { seed: None, guarantee, title, exhibits, text, link, requests: 0, faults: 0 }
     }
 
-    pub(super) fn too_slow(link: Link, seed: u32) -> Failed {
+    pub(super) fn too_slow(link: Link, seed: u32) -> FailedRun {
         let text = "The runs together take too many steps. Keep less state, or run timers and send \
                     messages less often.";
-        let violation = Violation::new(LIMIT, "The code is too slow to test", text);
-        Failed { seed: Some(seed), ..Failed::new(violation, link) }
+        let violation = Violation::new(OVER_LIMIT_ID, "The code is too slow to test", text);
+        FailedRun { seed: Some(seed), ..FailedRun::new(violation, link) }
     }
 
     /// Returns a key that is lower for a run that is easier to follow.
@@ -59,7 +59,7 @@ impl Failed {
 
     /// Whether the run is so short that looking for a simpler one is not worth the wait.
     pub(super) fn is_simple(&self) -> bool {
-        self.faults <= 1 && self.requests <= 2 || self.guarantee == LIMIT
+        self.faults <= 1 && self.requests <= 2 || self.guarantee == OVER_LIMIT_ID
     }
 
     /// Returns the words that say which run failed: "Failed in run 16 of 1,000".
@@ -67,13 +67,15 @@ impl Failed {
         let number = |count: u32| with_thousands_separators(count as usize);
         match self.seed {
             None => "Failed in the run without faults".to_string(),
-            Some(seed @ 1..=RUNS) => format!("Failed in run {} of {}", number(seed), number(RUNS)),
+            Some(seed @ 1..=RUNS_WITH_FAULTS) => {
+                format!("Failed in run {} of {}", number(seed), number(RUNS_WITH_FAULTS))
+            }
             Some(seed) => format!("Failed in the run with seed {seed}"),
         }
     }
 }
 
-impl fmt::Display for Failed {
+impl fmt::Display for FailedRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}. {}. ", self.heading(), self.title)?;
         self.exhibits.iter().try_for_each(|it| write!(f, "{}: {}. ", it.label, it.value))?;

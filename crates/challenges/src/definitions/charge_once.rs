@@ -12,7 +12,7 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "pay",
                 label: "Pay",
-                only: Some(A),
+                only_server: Some(A),
                 args: &[word("key", &["k1", "k2", "k3"]), number("amount", 40)],
                 phrases: [
                     "pay ${amount} with key {key}",
@@ -23,13 +23,13 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "total",
                 label: "Get total",
-                only: Some(A),
+                only_server: Some(A),
                 args: &[],
                 phrases: ["ask for the total", "Checking", "The total is ${total}."],
             },
         ],
-        mortal: 0..0,
-        grace: Span::ms(100),
+        may_be_down: 0..0,
+        grace_period: Span::ms(100),
         faults: &[],
         feature: Feature::LossyClients,
         guarantees: &[ONE_RECEIPT, CHARGED_ONCE, CHARGE_KEPT, ANSWERS],
@@ -66,7 +66,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "A phone repeats its payment until it gets a receipt. Charge each payment once, give \
            every repeat the same receipt, and never forget a confirmed charge.",
     runs_on: "Server A",
@@ -78,16 +78,16 @@ const TASK: Task = Task {
     ],
     faults: &[
         (
-            Style::Split,
+            ActionStyle::Split,
             "Messages get lost, arrive late or arrive twice. A phone retries every 200\u{a0}ms.",
         ),
-        (Style::Crash, "The server crashes, and restarts up to 20\u{a0}s later."),
+        (ActionStyle::Crash, "The server crashes, and restarts up to 20\u{a0}s later."),
         IDS,
     ],
-    passed: "Every payment was charged once and kept its receipt.",
-    explanation: "The server recognizes a repeated key even after a crash, so it can answer again \
-                  without charging again. Disk writes fall below one per payment only if several \
-                  payments wait and are saved together.",
+    passed_text: "Every payment was charged once and kept its receipt.",
+    passed_explanation: "The server recognizes a repeated key even after a crash, so it can \
+                  answer again without charging again. Disk writes fall below one per payment \
+                  only if several payments wait and are saved together.",
     hints: [
         "Lose a reply and watch the phone retry. Which field tells the server that it has seen \
          this payment before?",
@@ -96,7 +96,7 @@ const TASK: Task = Task {
         "Keep an object in `disk` that maps each key to its receipt. Charge only if the key is \
          missing, and always reply with the stored receipt.",
     ],
-    starter: include_str!("../texts/starters/charge-once.js"),
+    starter_code: include_str!("../texts/starters/charge-once.js"),
 };
 
 fn random(it: &mut Workload<'_>) {
@@ -124,7 +124,7 @@ fn receipt(history: &History, pay: &Request) -> Ruling {
     for other in history.of_kind("pay").filter(|it| it.is_confirmed()) {
         if other.fields["key"] == *key {
             repeated(history, other, pay)?;
-        } else if other.answer("receipt") == Some(receipt) {
+        } else if other.answer_field("receipt") == Some(receipt) {
             let keys = (show(&other.fields["key"]), show(key));
             let text = format!("The keys {} and {} each need their own receipt.", keys.0, keys.1);
             let violation = Violation::new(ONE_RECEIPT, "Two payments got the same receipt", &text);
@@ -136,7 +136,7 @@ fn receipt(history: &History, pay: &Request) -> Ruling {
 
 /// Judges two outcomes of the same payment.
 fn repeated(history: &History, first: &Request, again: &Request) -> Ruling {
-    if first.kind != "pay" || first.answer("receipt") == again.answer("receipt") {
+    if first.kind != "pay" || first.answer_field("receipt") == again.answer_field("receipt") {
         return Ok(());
     }
     let key = show(&first.fields["key"]);

@@ -13,8 +13,8 @@ pub(super) const DEFINITION: Definition = Definition {
         servers: servers!("controller", "Controller": A B C),
         clients: &[],
         requests: &[],
-        mortal: 0..3,
-        grace: Span::ms(2_000),
+        may_be_down: 0..3,
+        grace_period: Span::ms(2_000),
         faults: &[Kind::Split, Kind::Pause],
         feature: Feature::None,
         guarantees: &[ONE_LEADER, TERMS_GROW, ELECTS],
@@ -43,7 +43,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Three controllers choose a leader for a factory machine. A term must never have two \
            leaders. When the leader fails, the others must agree on a new one within two seconds \
            and keep it. There are no requests, because the lab watches `disk.term` and \
@@ -56,10 +56,10 @@ const TASK: Task = Task {
         "Once the faults have stopped for 2\u{a0}s, all name one running leader and keep it.",
     ],
     faults: &[NETWORK, CRASHES, DEATH, PAUSES],
-    passed: "No term had two leaders, and a failed leader was replaced.",
-    explanation: "Each term belongs to at most one controller, even across crashes, and a failed \
-                  leader leads to a new term. Messages fall with slower heartbeats, at the price \
-                  of noticing a failure later.",
+    passed_text: "No term had two leaders, and a failed leader was replaced.",
+    passed_explanation: "Each term belongs to at most one controller, even across crashes, and a \
+                  failed leader leads to a new term. Messages fall with slower heartbeats, at the \
+                  price of noticing a failure later.",
     hints: [
         "Crash A. How can the others notice, and what keeps both of them from taking over at the \
          same time?",
@@ -69,7 +69,7 @@ const TASK: Task = Task {
         "Put the term into every message. On a higher term, adopt it and clear your leader and \
          your vote. Ignore votes and heartbeats from a lower term.",
     ],
-    starter: include_str!("../texts/starters/election.js"),
+    starter_code: include_str!("../texts/starters/election.js"),
 };
 
 fn read(watch: &mut Watch, seen: &Seen<'_>) -> Result<Vec<NodeId>, Violation> {
@@ -153,11 +153,11 @@ fn agreement(history: &History) -> Ruling {
 
 fn naming(time: Time, node: NodeId, leader: Option<NodeId>) -> Exhibit {
     let value =
-        leader.map_or("no leader".to_string(), |it| format!("leader {}", Election.code(it)));
+        leader.map_or("no leader".to_string(), |it| format!("leader {}", Election.node_code(it)));
     exhibit(time, node, "named", value)
 }
 
 fn exhibit(time: Time, node: NodeId, verb: &str, value: String) -> Exhibit {
-    let label = format!("At {}, {} {verb}", clock(time), Election.name_of(node));
+    let label = format!("At {}, {} {verb}", clock(time), Election.node_name(node));
     Exhibit { label, value, request: None }
 }

@@ -6,15 +6,15 @@ use crate::json;
 use crate::protocol::Server;
 use crate::scene::values::{cut, member, members, unquoted};
 use lesson::draw::Color;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 
 pub(super) const DEFINITION: Definition = Definition {
     spec: Spec {
         servers: servers!("server", "Server": A B C),
         clients: &[],
         requests: &[],
-        mortal: 0..3,
-        grace: Span::ms(1_500),
+        may_be_down: 0..3,
+        grace_period: Span::ms(1_500),
         faults: &[Kind::Clock],
         feature: Feature::Timely,
         guarantees: &[ACCURATE, COMPLETE],
@@ -43,7 +43,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "List the servers that are down in `memory.suspects`. Notice a crash within 1.5 seconds, \
            and never accuse a server that has been running that long. There are no requests, \
            because the lab watches that list.",
@@ -55,17 +55,17 @@ const TASK: Task = Task {
     ],
     faults: &[
         (
-            Style::Split,
+            ActionStyle::Split,
             "Messages arrive up to 300\u{a0}ms late or arrive twice, and two in a row can be lost.",
         ),
         CRASHES,
         DEATH,
         CLOCKS,
     ],
-    passed: "Every crash was noticed in time, and no healthy server was suspected.",
-    explanation: "Your detector waits longer than a running server can stay silent, and less than \
-                  the deadline allows. Fewer messages mean longer silences, so they can fall only \
-                  until those two limits meet.",
+    passed_text: "Every crash was noticed in time, and no healthy server was suspected.",
+    passed_explanation: "Your detector waits longer than a running server can stay silent, and \
+                  less than the deadline allows. Fewer messages mean longer silences, so they can \
+                  fall only until those two limits meet.",
     hints: [
         "How long can a healthy server stay silent if two heartbeats in a row are lost, and the \
          third is 300\u{a0}ms late?",
@@ -75,7 +75,7 @@ const TASK: Task = Task {
          also be 300\u{a0}ms late, so stay within 1.1\u{a0}s. Rebuild the list often, so that a \
          restarted server leaves it.",
     ],
-    starter: include_str!("../texts/starters/failure-detector.js"),
+    starter_code: include_str!("../texts/starters/failure-detector.js"),
 };
 
 fn read(_: &mut Watch, seen: &Seen<'_>) -> Result<Vec<NodeId>, Violation> {
@@ -91,20 +91,20 @@ fn finding(server: &Server, _: &str) -> Option<(String, Color)> {
     let names: Vec<_> = suspects.iter().take(3).map(|it| cut(unquoted(it.json), 6)).collect();
     Some(match names[..] {
         [] => ("suspects nobody".to_string(), Color::Soft),
-        _ => (format!("suspects {}", listed(&names)), Color::Warn),
+        _ => (format!("suspects {}", english_list(&names)), Color::Warn),
     })
 }
 
 fn suspicions(history: &History) -> Ruling {
     let (challenge, faults) = (history.challenge, &history.faults);
-    let grace = challenge.spec().grace;
+    let grace = challenge.spec().grace_period;
     let is_old = |since: Time| since.after(grace) < history.now;
     for (observer, (suspects, _)) in history.watch.named.iter() {
         let has_run_long = is_old(faults.changed(*observer).unwrap_or_default());
         for subject in challenge.servers() {
             let (status, since) = (faults.status(subject), faults.changed(subject));
             let is_suspect = suspects.contains(&subject);
-            let names = || (challenge.name_of(*observer), challenge.name_of(subject));
+            let names = || (challenge.node_name(*observer), challenge.node_name(subject));
             let violation = if is_suspect && status == Status::Up && since.is_none_or(is_old) {
                 let text = format!("{} accuses {}, which is running.", names().0, names().1);
                 Violation::new(ACCURATE, "A running server is suspected", &text)
@@ -127,15 +127,15 @@ fn suspicions(history: &History) -> Ruling {
 
 fn status_of(history: &History, server: NodeId) -> Exhibit {
     let since = history.faults.changed(server).map_or("the start".to_string(), clock);
-    let label = format!("Since {since}, {} was", history.challenge.name_of(server));
+    let label = format!("Since {since}, {} was", history.challenge.node_name(server));
     let value = if history.faults.status(server) == Status::Up { "running" } else { "down" };
     Exhibit { label, value: value.to_string(), request: None }
 }
 
 fn list_of(history: &History, observer: NodeId, suspects: &[NodeId]) -> Exhibit {
     let challenge = history.challenge;
-    let label = format!("At {}, {} suspected", clock(history.now), challenge.name_of(observer));
-    let names: Vec<&str> = suspects.iter().map(|node| challenge.name_of(*node)).collect();
-    let value = if names.is_empty() { "no server".to_string() } else { listed(&names) };
+    let label = format!("At {}, {} suspected", clock(history.now), challenge.node_name(observer));
+    let names: Vec<&str> = suspects.iter().map(|node| challenge.node_name(*node)).collect();
+    let value = if names.is_empty() { "no server".to_string() } else { english_list(&names) };
     Exhibit { label, value, request: None }
 }

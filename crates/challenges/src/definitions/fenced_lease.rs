@@ -14,12 +14,12 @@ pub(super) const DEFINITION: Definition = Definition {
         requests: &[RequestKind {
             verb: "record",
             label: "Record",
-            only: None,
+            only_server: None,
             args: &[at("worker"), number("price", 91)],
             phrases: ["record ${price}", "Adding ${price}", "I added ${price}."],
         }],
-        mortal: 0..2,
-        grace: Span::ms(1_000),
+        may_be_down: 0..2,
+        grace_period: Span::ms(1_000),
         faults: &[Kind::Split, Kind::Pause, Kind::Clock, Kind::Drift],
         feature: Feature::Store,
         guarantees: &[ONLY_GROWS, PRICED_ONCE, PRICE_KEPT, ANSWERS],
@@ -58,7 +58,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Workers A and B add prices to a history in a store, by reading it and writing it back. \
            No price may be lost or added twice, even when a worker freezes or fails for good. C \
            can coordinate them, but cannot reach `\"store\"`. The store answers `refused` if a \
@@ -79,19 +79,22 @@ const TASK: Task = Task {
     faults: &[
         NETWORK,
         (
-            Style::Split,
+            ActionStyle::Split,
             "Messages to and from the store also get lost, arrive late or arrive twice.",
         ),
         CRASHES,
-        (Style::Crash, "One worker may fail for good."),
+        (ActionStyle::Crash, "One worker may fail for good."),
         PAUSES,
-        (Style::Pause, "The servers’ clocks differ, and run at 80% to 125% of the true speed."),
+        (
+            ActionStyle::Pause,
+            "The servers’ clocks differ, and run at 80% to 125% of the true speed.",
+        ),
         IDS,
     ],
-    passed: "The history kept every confirmed price, and the workers kept going.",
-    explanation: "A worker that has lost its turn cannot overwrite newer prices, however late its \
-                  write arrives. Messages fall when a worker keeps its turn for several prices, or \
-                  stores several with one write.",
+    passed_text: "The history kept every confirmed price, and the workers kept going.",
+    passed_explanation: "A worker that has lost its turn cannot overwrite newer prices, however \
+                  late its write arrives. Messages fall when a worker keeps its turn for several \
+                  prices, or stores several with one write.",
     hints: [
         "Crash a worker while it holds the lock. The lock has to expire, but what can a worker \
          that was only paused still do afterward?",
@@ -101,7 +104,7 @@ const TASK: Task = Task {
          read. Use each token for one attempt, match answers by `id`, and repeat `acquire` until \
          it is granted.",
     ],
-    starter: include_str!("../texts/starters/fenced-lease.js"),
+    starter_code: include_str!("../texts/starters/fenced-lease.js"),
 };
 
 fn random(it: &mut Workload<'_>) {
@@ -112,7 +115,7 @@ fn random(it: &mut Workload<'_>) {
 
 /// Judges a write that is about to replace the store's prices.
 pub(crate) fn stored(history: &History, worker: NodeId, written: &Value) -> Ruling {
-    let (worker, prices) = (history.challenge.name_of(worker), list(written));
+    let (worker, prices) = (history.challenge.node_name(worker), list(written));
     let is_real = |price: &Value| {
         let mut accepted = history.requests.iter().filter(|it| it.outcome != Outcome::Refused);
         accepted.any(|request| request.fields["price"] == *price)

@@ -10,20 +10,20 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "post",
                 label: "Post",
-                only: None,
+                only_server: None,
                 args: &[at("server"), word("text", POSTS)],
                 phrases: ["post {text}", "Posting {text}", "I posted {text}."],
             },
             RequestKind {
                 verb: "read",
                 label: "Read",
-                only: None,
+                only_server: None,
                 args: &[at("server")],
                 phrases: ["read", "Reading", "I read {texts}."],
             },
         ],
-        mortal: 0..9,
-        grace: Span::ms(2_000),
+        may_be_down: 0..9,
+        grace_period: Span::ms(2_000),
         faults: &[Kind::Split],
         feature: Feature::None,
         guarantees: &[REAL_POSTS, SPREADS, ANSWERS],
@@ -62,7 +62,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Spread each post to nine servers within two seconds, using at most eight messages per \
            post. One server may fail for good. Whatever a surviving server has, all survivors must \
            get.",
@@ -75,10 +75,10 @@ const TASK: Task = Task {
         "Without faults, 30 posts in a run of 4.5\u{a0}s take at most 8 messages each.",
     ],
     faults: &[NETWORK, CRASHES, DEATH, IDS],
-    passed: "Every post reached every surviving server, within the budget.",
-    explanation: "Servers also pass on the posts of others and keep trying, so a post does not \
-                  depend on one message or one server. Messages fall when each carries more posts, \
-                  at the price of a slower spread.",
+    passed_text: "Every post reached every surviving server, within the budget.",
+    passed_explanation: "Servers also pass on the posts of others and keep trying, so a post does \
+                  not depend on one message or one server. Messages fall when each carries more \
+                  posts, at the price of a slower spread.",
     hints: [
         "A post that is sent only once never reaches a server that was down. One message can carry \
          many posts, so repeating need not cost more.",
@@ -87,7 +87,7 @@ const TASK: Task = Task {
         "A fixed ring breaks when one server stays down. Change the partner in each round, for \
          example to the server 1, 2 and then 4 places after you.",
     ],
-    starter: include_str!("../texts/starters/gossip.js"),
+    starter_code: include_str!("../texts/starters/gossip.js"),
 };
 
 const POSTS: &[&str] = &["hello", "lunch", "rain", "party", "sale", "goal", "snow", "cake"];

@@ -11,20 +11,20 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "like",
                 label: "Like",
-                only: None,
+                only_server: None,
                 args: &[at("server")],
                 phrases: ["like the post", "Liking", "I liked it."],
             },
             RequestKind {
                 verb: "count",
                 label: "Count",
-                only: None,
+                only_server: None,
                 args: &[at("server")],
                 phrases: ["count the likes", "Counting", "Likes: {count}"],
             },
         ],
-        mortal: 0..0,
-        grace: Span::ms(1_000),
+        may_be_down: 0..0,
+        grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::None,
         guarantees: &[NO_EXTRA, NEVER_FALLS, CONVERGES, ANSWERS],
@@ -63,7 +63,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Three servers count the likes of a post, and each answers by itself. A count must never \
            fall or include a like twice. When the network recovers, every server must show every \
            like.",
@@ -76,10 +76,10 @@ const TASK: Task = Task {
         ALWAYS_ANSWERS,
     ],
     faults: &[NETWORK, CRASHES, IDS],
-    passed: "No like was lost or counted twice, and the servers caught up.",
-    explanation: "A confirmed like survives a crash, and hearing of it late or twice does no harm. \
-                  Messages fall when the servers exchange likes less often, or only while another \
-                  server may be behind.",
+    passed_text: "No like was lost or counted twice, and the servers caught up.",
+    passed_explanation: "A confirmed like survives a crash, and hearing of it late or twice does \
+                  no harm. Messages fall when the servers exchange likes less often, or only \
+                  while another server may be behind.",
     hints: [
         "The message `liked` means “add one”. What happens to the count if that message is lost, \
          or arrives twice?",
@@ -88,7 +88,7 @@ const TASK: Task = Task {
         "Keep one count per server in `disk`, and raise only your own. When counts arrive, keep \
          the larger number in each entry. The answer is their sum.",
     ],
-    starter: include_str!("../texts/starters/like-counter.js"),
+    starter_code: include_str!("../texts/starters/like-counter.js"),
 };
 
 fn random(it: &mut Workload<'_>) {
@@ -107,7 +107,7 @@ fn safety(history: &History, request: &Request) -> Ruling {
         return Err(violation.showing([tally("The clients had sent", sent), shown(request)]));
     }
     let is_own = |it: &Request| it.server == request.server && it.precedes(request);
-    let is_higher = |it: &Request| it.answer("count").and_then(Value::as_i64) > Some(count);
+    let is_higher = |it: &Request| it.answer_field("count").and_then(Value::as_i64) > Some(count);
     if let Some(higher) = history.of_kind("count").rfind(|it| is_own(it) && is_higher(it)) {
         let text = format!("Both answers came from {server}, and no like can be taken back.");
         let violation = Violation::new(NEVER_FALLS, "A count fell", &text);

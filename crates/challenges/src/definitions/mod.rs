@@ -28,10 +28,10 @@ use crate::history::{Exhibit, History, Outcome, Request, Violation};
 use crate::json::show;
 use crate::judges::*;
 use crate::requests::{Field, RequestKind, at, number, word};
-use crate::texts::Task;
+use crate::texts::TaskTexts;
 use crate::texts::phrases::{clock, money};
 use lesson::draw::things::Outfit;
-use lesson::live::Style;
+use lesson::live::ActionStyle;
 use serde_json::Value;
 use sim::{NodeId, Span, Status, Time};
 
@@ -41,7 +41,7 @@ struct Definition {
     judge: Judge,
     controls: Controls,
     plan: Plan,
-    task: Task,
+    task: TaskTexts,
 }
 
 /// The looks and the fault buttons of a challenge's live run.
@@ -109,7 +109,7 @@ parts! {
     pub(crate) judge: Judge;
     pub(crate) controls: Controls;
     pub(crate) plan: Plan;
-    pub(crate) task: Task;
+    pub(crate) task: TaskTexts;
 }
 
 /// Returns the servers of one kind, from a title and their letters.
@@ -124,16 +124,20 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-const NETWORK: (Style, &str) = (
-    Style::Split,
+const NETWORK: (ActionStyle, &str) = (
+    ActionStyle::Split,
     "Messages between servers get lost, arrive late or arrive twice, and the network splits, for \
      up to 20\u{a0}s.",
 );
-const CRASHES: (Style, &str) =
-    (Style::Crash, "Servers crash, even between two sends, and restart up to 20\u{a0}s later.");
-const DEATH: (Style, &str) = (Style::Crash, "One server may fail for good.");
-const CLOCKS: (Style, &str) = (Style::Pause, "The servers’ clocks show different times.");
-const PAUSES: (Style, &str) = (Style::Pause, "Servers pause and resume.");
-const IDS: (Style, &str) = (Style::Request, "A request’s id is unique, but can be any number.");
+const CRASHES: (ActionStyle, &str) = (
+    ActionStyle::Crash,
+    "Servers crash, even between two sends, and restart up to 20\u{a0}s later.",
+);
+const DEATH: (ActionStyle, &str) = (ActionStyle::Crash, "One server may fail for good.");
+const CLOCKS: (ActionStyle, &str) =
+    (ActionStyle::Pause, "The servers’ clocks show different times.");
+const PAUSES: (ActionStyle, &str) = (ActionStyle::Pause, "Servers pause and resume.");
+const IDS: (ActionStyle, &str) =
+    (ActionStyle::Request, "A request’s id is unique, but can be any number.");
 const ALWAYS_ANSWERS: &str =
     "A running server’s answer arrives within 100\u{a0}ms of the request, even in a split.";

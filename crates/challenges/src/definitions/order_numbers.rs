@@ -9,12 +9,12 @@ pub(super) const DEFINITION: Definition = Definition {
         requests: &[RequestKind {
             verb: "take",
             label: "Take a number",
-            only: None,
+            only_server: None,
             args: &[at("checkout")],
             phrases: ["take a number", "Ordering", "I got number\u{a0}{number}."],
         }],
-        mortal: 0..0,
-        grace: Span::ms(100),
+        may_be_down: 0..0,
+        grace_period: Span::ms(100),
         faults: &[Kind::Split],
         feature: Feature::None,
         guarantees: &[UNIQUE, IN_RANGE, ANSWERS],
@@ -51,7 +51,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Three checkouts hand out order numbers from 1 to 9999. No number may be used twice, \
            even after a crash. A checkout must answer when it cannot reach the others.",
     runs_on: "A, B and C",
@@ -62,10 +62,10 @@ const TASK: Task = Task {
         ALWAYS_ANSWERS,
     ],
     faults: &[NETWORK, CRASHES, IDS],
-    passed: "Every order got its own number, and every checkout kept answering.",
-    explanation: "No two checkouts pick the same number, and a crash makes none forget which \
-                  numbers it may have used. Disk writes fall when one write reserves a block of \
-                  numbers, and a restart skips the rest of the block.",
+    passed_text: "Every order got its own number, and every checkout kept answering.",
+    passed_explanation: "No two checkouts pick the same number, and a crash makes none forget \
+                  which numbers it may have used. Disk writes fall when one write reserves a \
+                  block of numbers, and a restart skips the rest of the block.",
     hints: [
         "Take a number, crash that checkout, restart it and take another. What happened to \
          `memory.taken`?",
@@ -74,7 +74,7 @@ const TASK: Task = Task {
         "Keep the count in `disk`. To write less often, reserve ten numbers with one write, count \
          through them in `memory`, and skip the rest in `on(\"start\", …)`.",
     ],
-    starter: include_str!("../texts/starters/order-numbers.js"),
+    starter_code: include_str!("../texts/starters/order-numbers.js"),
 };
 
 fn safety(history: &History, take: &Request) -> Ruling {
@@ -85,7 +85,9 @@ fn safety(history: &History, take: &Request) -> Ruling {
         let violation = Violation::new(IN_RANGE, "A number is out of range", text);
         return Err(violation.showing([shown(take)]));
     }
-    let is_same = |it: &&Request| it.id != take.id && it.answer("number") == take.answer("number");
+    let is_same = |it: &&Request| {
+        it.id != take.id && it.answer_field("number") == take.answer_field("number")
+    };
     let Some(first) = history.requests.iter().find(is_same) else { return Ok(()) };
     let (one, other) = (server_of(history, first), server_of(history, take));
     let text = if one == other {

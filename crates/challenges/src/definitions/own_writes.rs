@@ -12,20 +12,20 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "save",
                 label: "Save",
-                only: Some(A),
+                only_server: Some(A),
                 args: &[word("address", STREETS)],
                 phrases: ["save {address}", "Saving {address}", "I saved {address}."],
             },
             RequestKind {
                 verb: "load",
                 label: "Load",
-                only: None,
+                only_server: None,
                 args: &[at("server")],
                 phrases: ["load the address", "Loading", "I see {address}."],
             },
         ],
-        mortal: 0..0,
-        grace: Span::ms(1_000),
+        may_be_down: 0..0,
+        grace_period: Span::ms(1_000),
         faults: &[Kind::Split, Kind::Clock],
         feature: Feature::Tokens,
         guarantees: &[NEVER_BACK, REAL_ADDRESS, CATCHES_UP, ANSWERS],
@@ -64,7 +64,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Customers save an address at the leader, A, and load it from any server. Nobody may see \
            an older address than one they saved or saw. The address is `null` at first. If a reply \
            has a `token`, the customer sends it with each later request.",
@@ -77,8 +77,8 @@ const TASK: Task = Task {
         "Without faults, a typical load takes 20\u{a0}ms, so followers answer by themselves.",
     ],
     faults: &[NETWORK, CRASHES, CLOCKS, IDS],
-    passed: "No customer went back to an older address, and the followers caught up.",
-    explanation: "A load is answered only with an address that is at least as new as the \
+    passed_text: "No customer went back to an older address, and the followers caught up.",
+    passed_explanation: "A load is answered only with an address that is at least as new as the \
                   customer’s latest. The wait cannot fall below one round trip of 20\u{a0}ms, \
                   which a load takes whenever its server can answer alone.",
     hints: [
@@ -90,7 +90,7 @@ const TASK: Task = Task {
          its `from` and `id`, and A can `reply(msg.request, …)`. Let A repeat its copy with \
          `every`, and let followers accept only higher versions.",
     ],
-    starter: include_str!("../texts/starters/own-writes.js"),
+    starter_code: include_str!("../texts/starters/own-writes.js"),
 };
 
 const STREETS: &[&str] = &["Elm", "Pine", "Oak", "Maple", "Birch", "Cedar", "Willow", "Ash"];
@@ -133,7 +133,7 @@ fn safety(history: &History, load: &Request) -> Ruling {
     let seen = version(history, load);
     let own = history.requests.iter().filter(|it| it.client == load.client && it.precedes(load));
     let Some(newer) = own.rev().find(|it| version(history, it) > seen) else { return Ok(()) };
-    let (customer, server) = (history.challenge.name_of(load.client), server_of(history, load));
+    let (customer, server) = (history.challenge.node_name(load.client), server_of(history, load));
     let verb = if newer.kind == "save" { "saved" } else { "seen" };
     let text = format!("{customer} had already {verb} a newer address than the one from {server}.");
     let violation = Violation::new(NEVER_BACK, &format!("{customer} got an older address"), &text);
@@ -154,7 +154,7 @@ fn convergence(history: &History, load: &Request) -> Ruling {
 
 /// Returns the position among all saves of the address that `request` saved or loaded.
 fn version(history: &History, request: &Request) -> Option<usize> {
-    let address = request.fields.get("address").or(request.answer("address"))?;
+    let address = request.fields.get("address").or(request.answer_field("address"))?;
     history.of_kind("save").position(|save| save.fields["address"] == *address)
 }
 

@@ -12,20 +12,20 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "write",
                 label: "Write",
-                only: None,
+                only_server: None,
                 args: &[at("clinic"), word("value", ALLERGIES)],
                 phrases: ["write {value}", "Writing {value}", "I wrote {value}."],
             },
             RequestKind {
                 verb: "read",
                 label: "Read",
-                only: None,
+                only_server: None,
                 args: &[at("clinic")],
                 phrases: ["read", "Reading", "I read {value}."],
             },
         ],
-        mortal: 0..3,
-        grace: Span::ms(500),
+        may_be_down: 0..3,
+        grace_period: Span::ms(500),
         faults: &[Kind::Split, Kind::Clock],
         feature: Feature::None,
         guarantees: &[LINEARIZABLE, ANSWERS],
@@ -62,7 +62,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Three clinics keep a patient’s allergy record, which is `null` at first. Reads and \
            writes at any clinic must behave as if there were one copy. Keep working when one \
            clinic fails for good.",
@@ -74,10 +74,10 @@ const TASK: Task = Task {
         "Once the faults have stopped for 0.5\u{a0}s, a request succeeds within 1\u{a0}s.",
     ],
     faults: &[NETWORK, CRASHES, DEATH, CLOCKS, IDS],
-    passed: "The clinics acted like one copy and kept answering.",
-    explanation: "Any two majorities share a clinic, so a request finds whatever an earlier one \
-                  has stored or returned. Messages and waits fall when a read skips storing a \
-                  value that a majority already holds.",
+    passed_text: "The clinics acted like one copy and kept answering.",
+    passed_explanation: "Any two majorities share a clinic, so a request finds whatever an \
+                  earlier one has stored or returned. Messages and waits fall when a read skips \
+                  storing a value that a majority already holds.",
     hints: [
         "Any clinic can fail, so each needs a copy. If every write and every read waits for two of \
          the three, how many clinics do they share?",
@@ -88,7 +88,7 @@ const TASK: Task = Task {
          read answers, store what it saw on a majority. Count each clinic’s answer once per \
          request and round.",
     ],
-    starter: include_str!("../texts/starters/register.js"),
+    starter_code: include_str!("../texts/starters/register.js"),
 };
 
 const ALLERGIES: &[&str] = &["sulfa", "latex", "nuts", "pollen", "soy", "egg", "iodine", "dust"];
@@ -119,8 +119,8 @@ fn safety(history: &History, read: &Request) -> Ruling {
         |it: &&Request| it.is_confirmed() || is_write(it) && it.outcome != Outcome::Refused;
     let requests: Vec<&Request> = history.requests.iter().filter(counts).collect();
     let operations: Vec<_> = requests.iter().map(|it| operation(history, it)).collect();
-    match check_linearizable(&Register { start: None }, &operations, SEARCH_STEPS) {
-        Verdict::Not(proof) => {
+    match check_linearizable(&Register { initial_value: None }, &operations, SEARCH_STEPS) {
+        Verdict::NotLinearizable(proof) => {
             Err(explain(history, proof.iter().map(|at| requests[*at]).collect()))
         }
         Verdict::Linearizable | Verdict::Unknown => Ok(()),
@@ -132,7 +132,7 @@ fn is_write(request: &Request) -> bool {
 }
 
 fn value_of(request: &Request) -> &Value {
-    request.fields.get("value").or(request.answer("value")).unwrap_or(&Value::Null)
+    request.fields.get("value").or(request.answer_field("value")).unwrap_or(&Value::Null)
 }
 
 fn operation(
@@ -146,7 +146,7 @@ fn operation(
         (RegisterCall::Read, Some(version))
     };
     let returned = request.is_confirmed().then_some((request.order.1, answer));
-    Operation { call, invoked: request.order.0, returned }
+    Operation { call, invocation_index: request.order.0, returned }
 }
 
 /// Describes requests that have no valid order.

@@ -9,12 +9,12 @@ pub(super) const DEFINITION: Definition = Definition {
         requests: &[RequestKind {
             verb: "append",
             label: "Append",
-            only: None,
+            only_server: None,
             args: &[at("controller"), word("entry", STEPS)],
             phrases: ["append {entry}", "Adding {entry}", "The log is {log}."],
         }],
-        mortal: 0..3,
-        grace: Span::ms(1_500),
+        may_be_down: 0..3,
+        grace_period: Span::ms(1_500),
         faults: &[Kind::Split, Kind::Pause],
         feature: Feature::None,
         guarantees: &[ONE_ORDER, LOGGED_ONCE, ANSWERS],
@@ -53,7 +53,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "Three controllers agree on the order of a machine’s steps. Answer each new step with \
            the log up to that step. No two answers may disagree. Keep working when one controller \
            fails for good. Every entry is unique, and you may `refuse` one while there is no \
@@ -67,10 +67,10 @@ const TASK: Task = Task {
          no other is within 250\u{a0}ms of it.",
     ],
     faults: &[NETWORK, CRASHES, DEATH, PAUSES, IDS],
-    passed: "All answers agreed on one order, and the log kept growing.",
-    explanation: "An entry is confirmed only once it would survive the loss of any controller, and \
-                  every later decision builds on it. Messages fall when each carries several \
-                  entries or heartbeats are slower, at the price of longer waits.",
+    passed_text: "All answers agreed on one order, and the log kept growing.",
+    passed_explanation: "An entry is confirmed only once it would survive the loss of any \
+                  controller, and every later decision builds on it. Messages fall when each \
+                  carries several entries or heartbeats are slower, at the price of longer waits.",
     hints: [
         "Start from your leader election. Forward each request to the leader inside a message, as \
          `{request: msg}`, so that the leader can `reply(msg.request, …)`. When is an entry safe, \
@@ -80,7 +80,7 @@ const TASK: Task = Task {
         "Vote only for a candidate whose log is at least as new as yours: compare the last terms, \
          then the lengths. A late, shorter copy from the leader must not remove entries.",
     ],
-    starter: include_str!("../texts/starters/replicated-log.js"),
+    starter_code: include_str!("../texts/starters/replicated-log.js"),
 };
 
 const STEPS: &[&str] = &["heat", "stir", "pour", "cool", "press", "cut", "drill", "pack"];

@@ -12,20 +12,20 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "order",
                 label: "Order",
-                only: Some(A),
+                only_server: Some(A),
                 args: &[word("item", ITEMS)],
                 phrases: ["order {item}", "Ordering {item}", "I ordered {item}."],
             },
             RequestKind {
                 verb: "shipped",
                 label: "List parcels",
-                only: Some(B),
+                only_server: Some(B),
                 args: &[],
                 phrases: ["list the parcels", "Checking", "Shipped: {items}"],
             },
         ],
-        mortal: 0..0,
-        grace: Span::ms(1_000),
+        may_be_down: 0..0,
+        grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::None,
         guarantees: &[IN_ORDER, PARCEL_KEPT, SHIPS, ANSWERS],
@@ -62,7 +62,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "The shop, A, confirms orders at once, even when the warehouse, B, is out of reach. The \
            warehouse must ship every confirmed order exactly once, in the order in which the shop \
            took them. Two orders can name the same item.",
@@ -75,10 +75,10 @@ const TASK: Task = Task {
         ALWAYS_ANSWERS,
     ],
     faults: &[NETWORK, CRASHES, IDS],
-    passed: "Every confirmed order was shipped once, and in order.",
-    explanation: "The shop’s disk keeps an order for as long as the warehouse may lack it, and a \
-                  repeat can be told from a new order. Messages fall when each carries several \
-                  orders, and when none is sent while the warehouse is up to date.",
+    passed_text: "Every confirmed order was shipped once, and in order.",
+    passed_explanation: "The shop’s disk keeps an order for as long as the warehouse may lack it, \
+                  and a repeat can be told from a new order. Messages fall when each carries \
+                  several orders, and when none is sent while the warehouse is up to date.",
     hints: [
         "Split the network, place an order and repair the split. Which server still has a record \
          of that order?",
@@ -87,7 +87,7 @@ const TASK: Task = Task {
         "Number the orders. The warehouse ships only the number that comes next, and replies with \
          how many it has shipped. The shop removes only the orders up to that number.",
     ],
-    starter: include_str!("../texts/starters/ship-once.js"),
+    starter_code: include_str!("../texts/starters/ship-once.js"),
 };
 
 const ITEMS: &[&str] = &["tea", "mug", "book", "lamp", "pen", "scarf", "soap", "vase"];

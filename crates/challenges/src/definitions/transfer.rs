@@ -14,7 +14,7 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "transfer",
                 label: "Transfer",
-                only: Some(C),
+                only_server: Some(C),
                 args: &[Field { label: "payer", ..at("bank") }, number("amount", 40)],
                 phrases: [
                     "move ${amount} from {payer} to {payee}",
@@ -25,13 +25,13 @@ pub(super) const DEFINITION: Definition = Definition {
             RequestKind {
                 verb: "balance",
                 label: "Get balance",
-                only: None,
+                only_server: None,
                 args: &[at("bank")],
                 phrases: ["ask for the balance", "Checking", "Balance: ${balance}"],
             },
         ],
-        mortal: 0..0,
-        grace: Span::ms(1_000),
+        may_be_down: 0..0,
+        grace_period: Span::ms(1_000),
         faults: &[Kind::Split],
         feature: Feature::Amounts,
         guarantees: &[ATOMIC, ANSWERS],
@@ -68,7 +68,7 @@ pub(super) const DEFINITION: Definition = Definition {
     task: TASK,
 };
 
-const TASK: Task = Task {
+const TASK: TaskTexts = TaskTexts {
     text: "The coordinator, C, moves money between banks A and B, which start with $105 each. \
            Nobody may see half a transfer, and no balance may go below zero. You may `refuse` a \
            request that cannot be served now. A bank with no transfer in progress must show its \
@@ -84,11 +84,11 @@ const TASK: Task = Task {
         "After the last transfer and 1\u{a0}s without faults, a bank’s answer arrives within \
          100\u{a0}ms, even without C.",
     ],
-    faults: &[NETWORK, CRASHES, (Style::Crash, "At the end, C may fail for good."), IDS],
-    passed: "Every transfer happened at both banks or at neither.",
-    explanation: "Each transfer has one outcome that survives crashes, and no answer shows a \
-                  balance that contradicts it. Messages fall when a bank asks for an outcome only \
-                  once it is overdue, instead of acknowledging each one.",
+    faults: &[NETWORK, CRASHES, (ActionStyle::Crash, "At the end, C may fail for good."), IDS],
+    passed_text: "Every transfer happened at both banks or at neither.",
+    passed_explanation: "Each transfer has one outcome that survives crashes, and no answer shows \
+                  a balance that contradicts it. Messages fall when a bank asks for an outcome \
+                  only once it is overdue, instead of acknowledging each one.",
     hints: [
         "Crash a bank after it has voted yes. What does it know about the transfer when it \
          restarts, and what has C told the customer?",
@@ -98,7 +98,7 @@ const TASK: Task = Task {
          `every` until it learns the outcome. C aborts after a timeout, and answers “abort” for a \
          finished transfer that it has not recorded as committed.",
     ],
-    starter: include_str!("../texts/starters/transfer.js"),
+    starter_code: include_str!("../texts/starters/transfer.js"),
 };
 
 fn of_one_dollar(transfer: Planned) -> Planned {
@@ -169,7 +169,7 @@ impl Model for Banks {
     type Call = Call;
     type Answer = Answer;
 
-    fn start(&self) -> i64 {
+    fn initial_state(&self) -> i64 {
         OPENING_BALANCE
     }
 
@@ -183,7 +183,7 @@ impl Model for Banks {
         }
     }
 
-    fn only_looks(&self, call: &Call) -> bool {
+    fn is_read_only(&self, call: &Call) -> bool {
         matches!(call, Call::Balance)
     }
 }
@@ -195,7 +195,7 @@ fn safety(history: &History, request: &Request) -> Ruling {
     let requests = relevant(history);
     let operations: Vec<_> = requests.iter().map(|it| operation(it)).collect();
     match check_linearizable(&Banks, &operations, SEARCH_STEPS) {
-        Verdict::Not(proof) => {
+        Verdict::NotLinearizable(proof) => {
             Err(explain(history, proof.iter().map(|at| requests[*at]).collect()))
         }
         Verdict::Linearizable | Verdict::Unknown => Ok(()),
@@ -224,7 +224,7 @@ fn is_easy(history: &History, request: &Request) -> bool {
     let overdraft =
         Operation { returned: Some((request.order.1, Answer::Overdrawn)), ..operation(request) };
     let operations: Vec<_> = others.map(operation).chain([overdraft]).collect();
-    matches!(check_linearizable(&Banks, &operations, SEARCH_STEPS), Verdict::Not(_))
+    matches!(check_linearizable(&Banks, &operations, SEARCH_STEPS), Verdict::NotLinearizable(_))
 }
 
 fn is_transfer(request: &Request) -> bool {
@@ -243,13 +243,13 @@ fn operation(request: &Request) -> Operation<Call, Answer> {
         let change = if request.fields["payee"] == "A" { amount } else { -amount };
         (Call::Transfer(change), Answer::Moved)
     } else {
-        let shown = request.answer("balance").and_then(Value::as_i64).unwrap_or_default();
+        let shown = request.answer_field("balance").and_then(Value::as_i64).unwrap_or_default();
         let of_a =
             if request.server == NodeId(0) { shown } else { ALL_MONEY.saturating_sub(shown) };
         (Call::Balance, Answer::BalanceOfA(of_a))
     };
     let returned = request.is_confirmed().then_some((request.order.1, answer));
-    Operation { call, invoked: request.order.0, returned }
+    Operation { call, invocation_index: request.order.0, returned }
 }
 
 /// Describes requests that have no valid order.

@@ -6,7 +6,7 @@ mod buttons;
 pub(crate) mod quickjs_tests;
 
 use crate::challenge::{Challenge, Feature, Kind};
-use crate::protocol::{Node, Scripted};
+use crate::protocol::{ChallengeProtocol, Node};
 use crate::requests::RequestKind;
 use lesson::live::{AnyIntervention, Button, Dice, Journal, Play, Setup};
 use lesson::{Moment, Shot};
@@ -15,39 +15,39 @@ use sim::{NodeId, Span, Time, World};
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay;
 
-impl Play<Scripted> for FreePlay {
+impl Play<ChallengeProtocol> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "",
+        opening_query: "",
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "Your code started.",
         traffic: Some((4, "The clients now keep making requests.")),
         tasks: &[],
         scores: &[],
-        requests: "",
+        request_bars_label: "",
     };
 
-    fn buttons(protocol: &Scripted, shot: &Shot<'_, Scripted>) -> Vec<Button> {
+    fn buttons(protocol: &ChallengeProtocol, shot: &Shot<'_, ChallengeProtocol>) -> Vec<Button> {
         buttons::all(protocol.challenge, shot)
     }
 
     fn traffic(
         &mut self,
-        protocol: &Scripted,
-        world: &World<Scripted>,
+        protocol: &ChallengeProtocol,
+        world: &World<ChallengeProtocol>,
         dice: &mut Dice,
     ) -> Vec<AnyIntervention> {
         random_request(protocol.challenge, world, dice).into_iter().collect()
     }
 
     /// Makes one fault at a time. It lasts long enough for the usual timeouts to expire.
-    fn chaos(
-        protocol: &Scripted,
-        world: &World<Scripted>,
+    fn chaos_episode(
+        protocol: &ChallengeProtocol,
+        world: &World<ChallengeProtocol>,
         dice: &mut Dice,
     ) -> Vec<(Span, AnyIntervention)> {
         let challenge = protocol.challenge;
-        if !world.cuts().is_empty() || challenge.servers().any(|node| !world.is_up(node)) {
+        if !world.cut_links().is_empty() || challenge.servers().any(|node| !world.is_up(node)) {
             return Vec::new();
         }
         let last = challenge.spec().servers.len() as u64 - 1;
@@ -58,21 +58,21 @@ impl Play<Scripted> for FreePlay {
             _ => AnyIntervention::crash(node),
         };
         let repair = fault.undo();
-        let (least, most) = if challenge.is_watched() { (500, 1_800) } else { (100, 500) };
+        let (least, most) = if challenge.is_judged_by_state() { (500, 1_800) } else { (100, 500) };
         vec![(Span(0), fault), (Span::ms(dice.between(least, most)), repair)]
     }
 
     /// The page lists the run from its trace, with `RunList`.
-    fn observe(&mut self, _: &Moment<'_, Scripted>, _: &mut Journal) {}
+    fn observe(&mut self, _: &Moment<'_, ChallengeProtocol>, _: &mut Journal) {}
 }
 
-fn is_waiting(world: &World<Scripted>, client: NodeId) -> bool {
-    matches!(world.node(client), Node::Client(state) if !state.open.is_empty())
+fn is_waiting(world: &World<ChallengeProtocol>, client: NodeId) -> bool {
+    matches!(world.node(client), Node::Client(state) if !state.open_requests.is_empty())
 }
 
 /// Returns a request with fresh values. `route` is its client and its server.
 fn next_request(
-    world: &World<Scripted>,
+    world: &World<ChallengeProtocol>,
     kind: &RequestKind,
     route: (NodeId, NodeId),
 ) -> AnyIntervention {
@@ -81,7 +81,7 @@ fn next_request(
 
 fn random_request(
     challenge: Challenge,
-    world: &World<Scripted>,
+    world: &World<ChallengeProtocol>,
     dice: &mut Dice,
 ) -> Option<AnyIntervention> {
     let is_free = |client: &NodeId| world.is_up(*client) && !is_waiting(world, *client);

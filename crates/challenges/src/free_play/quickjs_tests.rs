@@ -23,7 +23,7 @@ impl Game {
     }
 
     pub(crate) fn with_starter(challenge: Challenge) -> Game {
-        Game::with_source(challenge, task(challenge.name()).expect("a task").starter)
+        Game::with_source(challenge, task(challenge.name()).expect("a task").starter_code)
     }
 
     pub(crate) fn event(&self) -> u32 {
@@ -32,7 +32,7 @@ impl Game {
 
     pub(crate) fn wait(&mut self, ms: u64) -> &mut Game {
         self.now = self.now.after(Span::ms(ms));
-        self.link.at = Some(self.now.exact().to_string());
+        self.link.cursor_event = Some(self.now.exact().to_string());
         self.trace = self.trace.continued(&self.link).expect("the same past").into();
         assert_eq!(self.trace.complaints, [], "{:?}", self.link.interventions);
         self
@@ -114,10 +114,10 @@ fn traffic_and_chaos_stay_within_what_the_judges_cover() {
         let mut game = Game::with_starter(challenge);
         game.act("traffic.on").act("chaos.on").wait(600);
         let list = RunList::of(&game.trace).expect("a challenge");
-        assert!(!list.faults(list.count_until(game.event())).is_empty(), "{challenge:?}");
-        let found = game.trace.with_shot::<crate::Scripted, _>(game.event(), |_, shot| {
-            (shot.world.history().unjudged, shot.world.history().requests.is_empty())
+        assert!(!list.fault_indexes(list.count_until(game.event())).is_empty(), "{challenge:?}");
+        let found = game.trace.with_shot::<crate::ChallengeProtocol, _>(game.event(), |_, shot| {
+            (shot.world.history().unjudged_reason, shot.world.history().requests.is_empty())
         });
-        assert_eq!(found, Some((None, challenge.is_watched())), "{challenge:?}");
+        assert_eq!(found, Some((None, challenge.is_judged_by_state())), "{challenge:?}");
     }
 }

@@ -5,8 +5,8 @@
 //! can the code. Its crash and its restart still interrupt the calm.
 
 use crate::challenge::{Challenge, Feature};
-use crate::protocol::HOP;
-use sim::fault::Disturbance;
+use crate::protocol::MESSAGE_DELAY;
+use sim::fault::AppliedMessageFault;
 use sim::time::TRUE_RATE_PPM;
 use sim::{Fault, MessageFault, MessageName, NodeId, SortedMap, Span, Status, Time};
 use std::ops::RangeInclusive;
@@ -66,19 +66,24 @@ impl Faults {
         }
         let mut stopped = self.nodes.iter().filter(|(_, (status, _))| *status != Status::Up);
         let is_tolerated = stopped.next().is_none_or(|(node, (status, _))| {
-            *status == Status::Down && challenge.spec().mortal.contains(&node.0)
+            *status == Status::Down && challenge.spec().may_be_down.contains(&node.0)
         });
         let are_nodes_fine = is_tolerated && stopped.next().is_none();
         self.is_troubled = self.is_split || !self.wild_clocks.is_empty() || !are_nodes_fine;
     }
 
-    pub(super) fn record_disturbance(&mut self, challenge: Challenge, now: Time, it: &Disturbance) {
+    pub(super) fn record_disturbance(
+        &mut self,
+        challenge: Challenge,
+        now: Time,
+        it: &AppliedMessageFault,
+    ) {
         self.interrupt(challenge, now);
         // Any fault but a duplication replaces the earlier faults of the same message.
         let is_replaced = |name| name == it.name && it.fault != MessageFault::Duplicate;
         self.late.retain(|(name, due)| !is_replaced(*name) && due.is_none_or(|due| due > now));
         if it.fault != MessageFault::Drop {
-            self.late.push((it.name, it.due));
+            self.late.push((it.name, it.arrives_at));
         } else if challenge.has(Feature::Timely) {
             self.lost.push(it.name);
         }
@@ -89,7 +94,7 @@ impl Faults {
 
     /// Ends the current calm period, if there is one.
     fn interrupt(&mut self, challenge: Challenge, now: Time) {
-        let is_long = |since: &Time| now.since(*since) >= challenge.spec().grace;
+        let is_long = |since: &Time| now.since(*since) >= challenge.spec().grace_period;
         self.calm_periods.extend(self.calm_since().filter(is_long).map(|since| (since, now)));
         self.latest = Some(now);
     }
@@ -142,7 +147,7 @@ impl Faults {
     pub(super) fn unexpected(
         &self,
         challenge: Challenge,
-        it: &Disturbance,
+        it: &AppliedMessageFault,
     ) -> Option<&'static str> {
         let is_lost = it.fault == MessageFault::Drop;
         if !challenge.has(Feature::Timely) {
@@ -156,7 +161,9 @@ impl Faults {
             let is_streak = firsts.any(|first| (first..first + 3).all(is_gone));
             return is_streak.then_some("three messages in a row were lost");
         }
-        let is_in_time = it.due.is_some_and(|due| due <= it.sent.after(HOP).after(DETECTOR_DELAY));
+        let is_in_time = it
+            .arrives_at
+            .is_some_and(|due| due <= it.sent.after(MESSAGE_DELAY).after(DETECTOR_DELAY));
         (!is_in_time).then_some("a message was held, or more than 300\u{a0}ms late")
     }
 }

@@ -14,9 +14,9 @@ use crate::definitions;
 use crate::guarantees::NO_ERROR;
 use crate::json;
 use crate::judges::{self, Seen, Watch};
-use crate::protocol::{Command, Handled, Message, Note};
+use crate::protocol::{Command, HandlerCall, Message, Note};
 use serde_json::Value;
-use sim::fault::Disturbance;
+use sim::fault::AppliedMessageFault;
 use sim::{Fault, NodeId, Span, Time};
 use std::rc::Rc;
 
@@ -32,7 +32,7 @@ pub struct History {
     pub violations: Vec<Violation>,
     /// The reason why the run went beyond the challenge's assumptions, after which only errors in
     /// the code are reported.
-    pub unjudged: Option<&'static str>,
+    pub unjudged_reason: Option<&'static str>,
     /// The time of the latest note or fault.
     pub(crate) now: Time,
     pub(crate) faults: Faults,
@@ -51,7 +51,7 @@ impl Default for History {
             needs_any_amount: false,
             requests: Vec::new(),
             violations: Vec::new(),
-            unjudged: None,
+            unjudged_reason: None,
             now: Time(0),
             faults: Faults::default(),
             watch: Watch::default(),
@@ -64,7 +64,7 @@ impl Default for History {
 impl History {
     /// Returns the length of the calm period after which progress is required.
     pub(crate) fn grace(&self) -> Span {
-        let grace = self.challenge.spec().grace;
+        let grace = self.challenge.spec().grace_period;
         if self.is_lenient { Span(lenient(grace.0)) } else { grace }
     }
 
@@ -88,12 +88,12 @@ impl History {
                 (self.challenge, self.is_lenient) = (*challenge, *is_lenient);
                 self.needs_any_amount = *needs_any_amount;
                 if *has_random_faults {
-                    self.unjudged = Some("the link loses or repeats messages at random");
+                    self.unjudged_reason = Some("the link loses or repeats messages at random");
                 }
                 self.faults.record(*challenge, now, &Fault::Restart(who));
             }
             Note::Handled(handled) => self.record_call(who, handled),
-            Note::Asked { id, command } => self.record_request(*id, who, command),
+            Note::Requested { id, command } => self.record_request(*id, who, command),
             Note::Answered { id, message } => self.end(*id, outcome_of(message)),
             Note::TimedOut(id) => self.end(*id, Outcome::TimedOut),
             Note::AnsweredAgain { id, message } => {
@@ -108,35 +108,37 @@ impl History {
             Note::Unexpected(why) => {
                 self.report_error(Violation::new(NO_ERROR, "A message cannot be handled", why));
             }
-            Note::Watched | Note::Busy | Note::Retried(_) | Note::Fenced { .. } => {}
+            Note::StateJudged | Note::Busy | Note::Retried(_) | Note::Fenced { .. } => {}
         }
     }
 
     pub(crate) fn record_fault(&mut self, now: Time, fault: &Fault) {
         self.advance(now);
-        self.unjudged = self.unjudged.or(faults::unexpected_fault(self.challenge, now, fault));
+        self.unjudged_reason =
+            self.unjudged_reason.or(faults::unexpected_fault(self.challenge, now, fault));
         self.faults.record(self.challenge, now, fault);
         if let Fault::Crash(node) = fault {
             self.watch.forget(*node);
         }
     }
 
-    pub(crate) fn record_disturbance(&mut self, now: Time, disturbance: &Disturbance) {
+    pub(crate) fn record_disturbance(&mut self, now: Time, disturbance: &AppliedMessageFault) {
         self.faults.record_disturbance(self.challenge, now, disturbance);
-        self.unjudged = self.unjudged.or(self.faults.unexpected(self.challenge, disturbance));
+        self.unjudged_reason =
+            self.unjudged_reason.or(self.faults.unexpected(self.challenge, disturbance));
     }
 
     /// Moves on to `now`. A deadline of a watched challenge may have passed since the last event.
     fn advance(&mut self, now: Time) {
-        if std::mem::replace(&mut self.now, now) < now && self.challenge.is_watched() {
+        if std::mem::replace(&mut self.now, now) < now && self.challenge.is_judged_by_state() {
             self.judge(judges::watched);
         }
     }
 
-    fn record_call(&mut self, server: NodeId, handled: &Handled) {
+    fn record_call(&mut self, server: NodeId, handled: &HandlerCall) {
         match &handled.result {
             Err(error) => self.report_error(Violation::of_error(self.challenge, server, error)),
-            Ok(step) if self.challenge.is_watched() => {
+            Ok(step) if self.challenge.is_judged_by_state() => {
                 if handled.changes_disk || handled.changes_memory || !self.watch.knows(server) {
                     let seen = self.watch.update(&Seen {
                         challenge: self.challenge,
@@ -154,7 +156,7 @@ impl History {
     fn record_request(&mut self, id: u32, client: NodeId, command: &Command) {
         self.ticks += 1;
         let request = Request::new(id, client, command, (self.now, self.ticks));
-        self.unjudged = self.unjudged.or(judges::unexpected_request(self, &request));
+        self.unjudged_reason = self.unjudged_reason.or(judges::unexpected_request(self, &request));
         self.requests.push(request);
     }
 
@@ -169,7 +171,7 @@ impl History {
 
     fn judge(&mut self, rule: impl FnOnce(&History) -> Result<(), Violation>) {
         if self.violations.is_empty()
-            && self.unjudged.is_none()
+            && self.unjudged_reason.is_none()
             && let Err(violation) = rule(self)
         {
             self.violations.push(Violation { time: self.now, ..violation });

@@ -59,7 +59,7 @@ impl Request {
     }
 
     /// Returns a field of the answer, if the request succeeded and its answer has that field.
-    pub fn answer(&self, field: &str) -> Option<&Value> {
+    pub fn answer_field(&self, field: &str) -> Option<&Value> {
         match &self.outcome {
             Outcome::Answered(fields) => fields.get(field),
             _ => None,

@@ -46,7 +46,7 @@ impl Violation {
     pub(super) fn of_error(challenge: Challenge, server: NodeId, error: &Error) -> Violation {
         let title = match (error.kind, error.line) {
             (ErrorKind::NoEngine, _) => "The code cannot be run".to_string(),
-            (ErrorKind::Limit, _) => format!("{} reached a limit", challenge.name_of(server)),
+            (ErrorKind::Limit, _) => format!("{} reached a limit", challenge.node_name(server)),
             (ErrorKind::Exception, Some(line)) => format!("Line {line} has an error"),
             (ErrorKind::Exception, None) => "The code has an error".to_string(),
         };

@@ -147,7 +147,7 @@ pub(crate) fn required<'r, T>(
     (name, form): (&str, &str),
     convert: impl FnOnce(&'r Value) -> Option<T>,
 ) -> Result<T, Violation> {
-    request.answer(name).and_then(convert).ok_or_else(|| {
+    request.answer_field(name).and_then(convert).ok_or_else(|| {
         let text = format!("The answer to {} needs the field {name}, with {form}.", request.kind);
         let shown = got(history, request, name);
         Violation::new(WELL_FORMED, "An answer has the wrong form", &text).showing([shown])
@@ -172,7 +172,7 @@ pub(crate) fn array<'r>(
 
 /// Returns the items of a field of an answer that has already been judged.
 pub(crate) fn items<'r>(request: &'r Request, name: &str) -> &'r [Value] {
-    request.answer(name).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+    request.answer_field(name).and_then(Value::as_array).map_or(&[], Vec::as_slice)
 }
 
 /// Returns the first item that occurs a second time.
@@ -181,17 +181,17 @@ pub(crate) fn first_repeat(items: &[Value]) -> Option<&Value> {
 }
 
 pub(crate) fn server_of(history: &History, request: &Request) -> &'static str {
-    history.challenge.name_of(request.server)
+    history.challenge.node_name(request.server)
 }
 
 pub(crate) fn label(history: &History, request: &Request, verb: &str) -> String {
     let time = clock(request.ended.unwrap_or(request.began));
-    format!("At {time}, {} {verb}", history.challenge.name_of(request.client))
+    format!("At {time}, {} {verb}", history.challenge.node_name(request.client))
 }
 
 /// Returns the exhibit of a field of an answer.
 pub(crate) fn got(history: &History, request: &Request, name: &str) -> Exhibit {
-    let value = match (&request.outcome, request.answer(name)) {
+    let value = match (&request.outcome, request.answer_field(name)) {
         (Outcome::Refused, _) => "a refusal".to_string(),
         (_, Some(value)) => quantity(history.challenge, name, value),
         (_, None) => format!("no {name}"),
@@ -205,7 +205,7 @@ pub(crate) fn asked(history: &History, request: &Request) -> Exhibit {
         "{}" => request.kind.to_string(),
         fields => format!("{} {fields}", request.kind),
     };
-    let client = history.challenge.name_of(request.client);
+    let client = history.challenge.node_name(request.client);
     let label = format!("At {}, {client} sent", clock(request.began));
     Exhibit { label, value, request: Some(request.id) }
 }

@@ -42,7 +42,7 @@ pub(super) fn unanswered(history: &History, request: &Request) -> Ruling {
     let server = server_of(history, request);
     let challenge = history.challenge;
     let down = challenge.servers().find(|it| history.faults.status(*it) == Status::Down);
-    let without = down.map(|it| format!(", even without {}", challenge.name_of(it)));
+    let without = down.map(|it| format!(", even without {}", challenge.node_name(it)));
     let text = format!(
         "{server} was running, and there had been no new fault for {grace}, so this request had to \
          succeed{}.",
@@ -86,7 +86,7 @@ fn violation(history: &History, request: &Request, text: &str, deadline: Span) -
     let (title, outcome) = if request.outcome == Outcome::Refused {
         (format!("{server} refused a request"), got(history, request, ""))
     } else {
-        let client = history.challenge.name_of(request.client);
+        let client = history.challenge.node_name(request.client);
         let label = format!("At {}, {client} had", clock(history.now));
         let value = format!("no answer after {deadline}");
         (format!("{server} did not answer"), Exhibit { label, value, request: Some(request.id) })

@@ -64,12 +64,13 @@ pub(crate) struct Seen<'s> {
 
 impl Seen<'_> {
     pub(crate) fn server_called(&self, code: &Value) -> Option<NodeId> {
-        self.challenge.servers().find(|it| *code == self.challenge.code(*it))
+        self.challenge.servers().find(|it| *code == self.challenge.node_code(*it))
     }
 
     /// Returns the violation for a value at `path` that does not have the required `form`.
     pub(crate) fn malformed(&self, path: &str, value: Option<&Value>, form: &str) -> Violation {
-        let label = format!("At {}, {} had", clock(self.now), self.challenge.name_of(self.server));
+        let label =
+            format!("At {}, {} had", clock(self.now), self.challenge.node_name(self.server));
         let value =
             value.map_or_else(|| format!("no {path}"), |it| format!("{path} = {}", json::show(it)));
         let text = format!("The lab watches {path}, which must be {form}.");

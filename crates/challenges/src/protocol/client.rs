@@ -1,6 +1,6 @@
 //! A client, which sends requests and reports their answers and timeouts.
 
-use super::{Command, Message, Note, Scripted, Timer};
+use super::{ChallengeProtocol, Command, Message, Note, Timer};
 use crate::challenge::{Challenge, Feature};
 use crate::json;
 use sim::{Context, Input, NodeId, Span};
@@ -18,29 +18,31 @@ const RANDOM_STEP: u32 = 100_003;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Client {
     /// Number of requests so far.
-    pub asked: u32,
+    pub request_count: u32,
     /// The unanswered requests, each with its id and its server.
-    pub open: Vec<(u32, NodeId, Message)>,
+    pub open_requests: Vec<(u32, NodeId, Message)>,
     /// The latest `token` in an answer, as JSON.
     pub token: Option<Rc<str>>,
 }
 
 impl Client {
     pub(super) fn rebooted(&self) -> Client {
-        Client { open: Vec::new(), ..self.clone() }
+        Client { open_requests: Vec::new(), ..self.clone() }
     }
 
     pub(super) fn step(
         &mut self,
-        protocol: &Scripted,
-        input: Input<Scripted>,
-        io: &mut Context<'_, Scripted>,
+        protocol: &ChallengeProtocol,
+        input: Input<ChallengeProtocol>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) {
         match input {
             Input::Command(command) => self.ask(protocol, command, io),
             Input::Message { from, message } => self.receive(protocol, from, message, io),
             Input::Timer(Timer::Retry(id)) => {
-                if let Some((_, server, message)) = self.open.iter().find(|(it, ..)| *it == id) {
+                if let Some((_, server, message)) =
+                    self.open_requests.iter().find(|(it, ..)| *it == id)
+                {
                     io.note(Note::Retried(id));
                     io.send(*server, message.clone());
                     io.arm(Timer::Retry(id), RETRY_PERIOD);
@@ -55,15 +57,20 @@ impl Client {
         }
     }
 
-    fn ask(&mut self, protocol: &Scripted, command: Command, io: &mut Context<'_, Scripted>) {
+    fn ask(
+        &mut self,
+        protocol: &ChallengeProtocol,
+        command: Command,
+        io: &mut Context<'_, ChallengeProtocol>,
+    ) {
         let challenge = protocol.challenge;
         let has_tokens = challenge.has(Feature::Tokens);
-        if has_tokens && !self.open.is_empty() {
+        if has_tokens && !self.open_requests.is_empty() {
             return io.note(Note::Busy);
         }
         let random = if protocol.has_random_ids { io.roll(u32::MAX / RANDOM_STEP) } else { 0 };
-        let id = random * RANDOM_STEP + id_of(challenge, io.me(), self.asked);
-        self.asked += 1;
+        let id = random * RANDOM_STEP + id_of(challenge, io.me(), self.request_count);
+        self.request_count += 1;
         let mut fields = command.fields.trim_end_matches('}').to_string();
         if fields != "{" {
             fields.push(',');
@@ -73,8 +80,8 @@ impl Client {
         }
         let fields = format!("{fields}\"id\":{id}}}").into();
         let (server, message) = (command.to, Message { kind: command.kind.into(), fields });
-        self.open.push((id, server, message.clone()));
-        io.note(Note::Asked { id, command });
+        self.open_requests.push((id, server, message.clone()));
+        io.note(Note::Requested { id, command });
         io.send(server, message);
         // One more millisecond lets an answer count that arrives exactly at the deadline.
         let just_after = |span: Span| Span(span.0 + 1_000);
@@ -89,19 +96,19 @@ impl Client {
 
     fn receive(
         &mut self,
-        protocol: &Scripted,
+        protocol: &ChallengeProtocol,
         from: NodeId,
         message: Message,
-        io: &mut Context<'_, Scripted>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) {
         let (challenge, fields, me) = (protocol.challenge, json::parse(&message.fields), io.me());
         let is_own = |id: &u32| {
             let counted = if protocol.has_random_ids { id % RANDOM_STEP } else { *id };
-            (0..self.asked).rev().any(|serial| id_of(challenge, me, serial) == counted)
+            (0..self.request_count).rev().any(|serial| id_of(challenge, me, serial) == counted)
         };
         let id = fields["id"].as_u64().and_then(|id| id.try_into().ok());
         let id = id.filter(|id| message.is_answer() && is_own(id));
-        let open = self.open.iter().find(|(it, ..)| Some(*it) == id);
+        let open = self.open_requests.iter().find(|(it, ..)| Some(*it) == id);
         let fits = |asked: &Message| {
             message.is_refusal() || message.kind.strip_suffix("_ok") == Some(&asked.kind)
         };
@@ -117,15 +124,15 @@ impl Client {
             _ => io.note(Note::Unexpected(format!(
                 "{} sent {} to {}, which answers none of that client’s requests. Answer a request \
                  with reply or refuse.",
-                challenge.name_of(from),
+                challenge.node_name(from),
                 message.kind,
-                challenge.name_of(me),
+                challenge.node_name(me),
             ))),
         }
     }
 
-    fn close(&mut self, id: u32, io: &mut Context<'_, Scripted>) {
-        self.open.retain(|(it, ..)| *it != id);
+    fn close(&mut self, id: u32, io: &mut Context<'_, ChallengeProtocol>) {
+        self.open_requests.retain(|(it, ..)| *it != id);
         for timer in [Timer::Retry(id), Timer::Overdue(id), Timer::GiveUp(id)] {
             io.disarm(timer);
         }

@@ -1,7 +1,7 @@
 //! The log lines and warnings of a run's handlers. They come from running a handler again when it
 //! is shown, so they cost a test nothing.
 
-use super::{Handled, Note, Scripted, Trigger};
+use super::{ChallengeProtocol, HandlerCall, Note, Trigger};
 use lesson::link::Link;
 use lesson::run::Trace;
 use script::{Call, Diagnosis, Input, Warning};
@@ -21,27 +21,27 @@ pub(super) struct Inputs {
     pub memory: Rc<str>,
     pub now: i64,
     /// The index of the handler, for a timer.
-    pub timer: u8,
+    pub timer_handler: u8,
     pub rolls: Vec<u32>,
     pub diagnosis: OnceCell<Rc<Diagnosis>>,
 }
 
-impl Handled {
+impl HandlerCall {
     /// Returns the `disk` and the `memory` with which the call began.
     pub(crate) fn state_before(&self) -> Option<[&str; 2]> {
         self.inputs.as_ref().map(|it| [&*it.disk, &*it.memory])
     }
 
     /// Returns the call's log lines and warnings, also if it failed.
-    pub fn diagnosis(&self, protocol: &Scripted) -> Rc<Diagnosis> {
+    pub fn diagnosis(&self, protocol: &ChallengeProtocol) -> Rc<Diagnosis> {
         let (Some(inputs), Ok(program)) = (&self.inputs, &protocol.program) else {
             return Rc::default();
         };
         let input = match &self.trigger {
             Trigger::Start => Input::Start,
-            Trigger::Timer(_) => Input::Timer(inputs.timer),
+            Trigger::Timer(_) => Input::Timer(inputs.timer_handler),
             Trigger::Message { from, message } => {
-                let from = &program.names()[from.index()];
+                let from = &program.node_names()[from.index()];
                 Input::Message { kind: &message.kind, from, fields: &message.fields }
             }
         };
@@ -53,7 +53,7 @@ impl Handled {
 
 /// Returns the log lines and warnings of the handler that ran at `event`, if one did.
 pub fn diagnosis(trace: &Trace, event: u32) -> Option<Rc<Diagnosis>> {
-    trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         let mut own = shot.notes().iter().rev().take_while(|(at, ..)| *at == shot.event);
         own.find_map(|(.., note)| Some(call_of(note)?.diagnosis(protocol)))
     })?
@@ -63,7 +63,7 @@ pub fn diagnosis(trace: &Trace, event: u32) -> Option<Rc<Diagnosis>> {
 /// that are not routine, one for each line of code.
 pub fn warnings_until(trace: &Trace, event: u32) -> Vec<(u32, Warning)> {
     let mut found: Vec<(u32, Warning)> = Vec::new();
-    trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         let calls = shot.notes().iter().filter_map(|(at, _, note)| Some((*at, call_of(note)?)));
         let calls: Vec<_> = calls.collect();
         let (first, rest) = calls.split_at(CALLS_SEARCHED.min(calls.len()));
@@ -86,7 +86,7 @@ pub fn warnings_of(link: &Link) -> Vec<Warning> {
     warnings_until(&trace, event).into_iter().map(|(_, warning)| warning).collect()
 }
 
-fn call_of(note: &Note) -> Option<&Handled> {
+fn call_of(note: &Note) -> Option<&HandlerCall> {
     match note {
         Note::Handled(call) => Some(call),
         _ => None,

@@ -12,7 +12,7 @@ pub use client::Client;
 pub(crate) use client::{PATIENCE, PROMPT};
 pub use diagnosis::{diagnosis, warnings_of, warnings_until};
 pub use message::{Command, Message, REFUSED, Timer};
-pub use note::{Handled, Note, Trigger};
+pub use note::{HandlerCall, Note, Trigger};
 pub use server::Server;
 pub use store::Store;
 
@@ -20,7 +20,7 @@ use crate::challenge::Challenge;
 use crate::guarantees;
 use crate::history::History;
 use script::{Error, ErrorKind, Outline, Program};
-use sim::fault::Disturbance;
+use sim::fault::AppliedMessageFault;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Fault, GuaranteeCheck, Input, NodeId, PendingActivity, Protocol, Role, Span, Time,
@@ -28,11 +28,11 @@ use sim::{
 use std::rc::Rc;
 
 /// The time that a message takes.
-pub const HOP: Span = Span::ms(10);
+pub const MESSAGE_DELAY: Span = Span::ms(10);
 
 /// A challenge with the learner's code.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Scripted {
+pub struct ChallengeProtocol {
     pub challenge: Challenge,
     /// The code, or the reason why the link's code cannot be read.
     program: Result<Program, Error>,
@@ -54,16 +54,20 @@ pub enum Node {
     Client(Client),
 }
 
-impl Scripted {
+impl ChallengeProtocol {
     /// Creates the protocol from the packed code of a link.
-    pub(crate) fn from_packed(challenge: Challenge, code: &str, random_rate: u32) -> Scripted {
+    pub(crate) fn from_packed(
+        challenge: Challenge,
+        code: &str,
+        random_rate: u32,
+    ) -> ChallengeProtocol {
         let source = if code.is_empty() { Ok(String::new()) } else { script::unpack(code) };
-        let codes: Vec<&str> = challenge.nodes().map(|node| challenge.code(node)).collect();
+        let codes: Vec<&str> = challenge.nodes().map(|node| challenge.node_code(node)).collect();
         let (servers, others) = codes.split_at(challenge.spec().servers.len());
         let program = source.map(|source| Program::new(&source, servers, others));
         let program = program.map_err(|why| exception(why.to_string()));
         let has_random_faults = random_rate > 0;
-        Scripted {
+        ChallengeProtocol {
             challenge,
             program,
             has_random_faults,
@@ -92,7 +96,7 @@ fn exception(message: String) -> Error {
     Error { kind: ErrorKind::Exception, line: None, message }
 }
 
-impl Protocol for Scripted {
+impl Protocol for ChallengeProtocol {
     type Node = Node;
     type Message = Message;
     type Timer = Timer;
@@ -103,9 +107,9 @@ impl Protocol for Scripted {
     fn cast(&self) -> Vec<Role> {
         let challenge = self.challenge;
         let role = |node| Role {
-            code: challenge.code(node).to_string(),
-            name: challenge.name_of(node).to_string(),
-            kind: challenge.kind_of(node),
+            code: challenge.node_code(node).to_string(),
+            name: challenge.node_name(node).to_string(),
+            kind: challenge.node_kind(node),
         };
         challenge.nodes().map(role).collect()
     }
@@ -137,15 +141,17 @@ impl Protocol for Scripted {
         history.record_fault(now, fault);
     }
 
-    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &AppliedMessageFault) {
         history.record_disturbance(now, disturbance);
     }
 
     fn fingerprint(node: &Node) -> u64 {
         match node {
             Node::Server(server) => fingerprint(&(&*server.disk, &*server.memory)),
-            Node::Store(store) => fingerprint(&(&*store.prices, store.highest)),
-            Node::Client(client) => fingerprint(&(client.asked, client.open.len() as u32)),
+            Node::Store(store) => fingerprint(&(&*store.prices, store.highest_token)),
+            Node::Client(client) => {
+                fingerprint(&(client.request_count, client.open_requests.len() as u32))
+            }
         }
     }
 
@@ -153,7 +159,7 @@ impl Protocol for Scripted {
         guarantees::guarantee_checks(self.challenge)
     }
 
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => matches!(timer, Timer::Handler(_) | Timer::Watch),
             // The code may keep messages going forever. A client that waits has a timer.

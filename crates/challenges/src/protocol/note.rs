@@ -18,11 +18,11 @@ pub enum Note {
         needs_any_amount: bool,
     },
     /// A server ran the learner's code.
-    Handled(Rc<Handled>),
+    Handled(Rc<HandlerCall>),
     /// The judge's timer fired.
-    Watched,
+    StateJudged,
     /// A client sent a new request.
-    Asked { id: u32, command: Command },
+    Requested { id: u32, command: Command },
     /// A client sent nothing, because it makes one request at a time.
     Busy,
     /// A client sent a request again.
@@ -45,10 +45,10 @@ pub enum Note {
 
 /// One call of the learner's code.
 #[derive(Clone, Debug)]
-pub struct Handled {
+pub struct HandlerCall {
     pub trigger: Trigger,
     /// The first and last line of the handler, if there is one.
-    pub lines: Option<(u32, u32)>,
+    pub line_range: Option<(u32, u32)>,
     /// The new state and the effects. After an error, nothing was saved or sent.
     pub result: Result<Rc<Step>, Error>,
     pub changes_disk: bool,
@@ -71,11 +71,12 @@ pub enum Trigger {
     },
 }
 
-impl Handled {
+impl HandlerCall {
     /// Whether the call changed no state, and neither sent nor logged anything.
     pub fn is_idle(&self) -> bool {
-        let is_timer =
-            |action: &Action| matches!(action, Action::Arm { .. } | Action::Cancel { .. });
+        let is_timer = |action: &Action| {
+            matches!(action, Action::SetTimer { .. } | Action::CancelTimer { .. })
+        };
         let is_silent = |step: &Rc<Step>| step.effects.iter().all(|it| is_timer(&it.action));
         !self.changes_disk && !self.changes_memory && self.result.as_ref().is_ok_and(is_silent)
     }
@@ -86,8 +87,8 @@ impl fmt::Display for Note {
         match self {
             Note::Booted { .. } => f.write_str("It loads the code."),
             Note::Handled(handled) => handled.fmt(f),
-            Note::Watched => f.write_str("The lab looks at its state."),
-            Note::Asked { command, .. } => write!(f, "It sends {command}."),
+            Note::StateJudged => f.write_str("The lab looks at its state."),
+            Note::Requested { command, .. } => write!(f, "It sends {command}."),
             Note::Busy => f.write_str("It is still waiting for an answer, so it sends nothing."),
             Note::Retried(_) => f.write_str("It repeats the request."),
             Note::Answered { message, .. } if message.is_refusal() => {
@@ -104,7 +105,7 @@ impl fmt::Display for Note {
     }
 }
 
-impl fmt::Display for Handled {
+impl fmt::Display for HandlerCall {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let step = match &self.result {
             Ok(step) => step,

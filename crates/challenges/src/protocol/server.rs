@@ -2,7 +2,7 @@
 //! After an error it runs nothing more, so that faulty code cannot keep the lab busy.
 
 use super::diagnosis::Inputs;
-use super::{Handled, Message, Note, Scripted, Timer, Trigger};
+use super::{ChallengeProtocol, HandlerCall, Message, Note, Timer, Trigger};
 use script::{Action, Call, Error, ErrorKind, Handler, Outline, Step};
 use sim::{Context, Input, NodeId, Span};
 use std::cell::OnceCell;
@@ -34,25 +34,27 @@ pub struct Server {
 }
 
 impl Server {
-    pub(super) fn new(protocol: &Scripted, me: NodeId) -> Server {
+    pub(super) fn new(protocol: &ChallengeProtocol, me: NodeId) -> Server {
         let (disk, memory) = match protocol.outline(me) {
-            Ok(outline) => (outline.disk.clone(), outline.memory.clone()),
+            Ok(outline) => (outline.initial_disk.clone(), outline.initial_memory.clone()),
             Err(_) => ("{}".into(), "{}".into()),
         };
         Server { disk, memory, error: None, has_booted: false, load: Load::default() }
     }
 
-    pub(super) fn rebooted(&self, protocol: &Scripted, me: NodeId) -> Server {
+    pub(super) fn rebooted(&self, protocol: &ChallengeProtocol, me: NodeId) -> Server {
         Server { memory: Server::new(protocol, me).memory, ..self.clone() }
     }
 
     pub(super) fn step(
         &mut self,
-        protocol: &Scripted,
-        input: Input<Scripted>,
-        io: &mut Context<'_, Scripted>,
+        protocol: &ChallengeProtocol,
+        input: Input<ChallengeProtocol>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) {
-        let Scripted { challenge, has_random_faults, is_lenient, needs_any_amount, .. } = *protocol;
+        let ChallengeProtocol {
+            challenge, has_random_faults, is_lenient, needs_any_amount, ..
+        } = *protocol;
         if input == Input::Boot {
             io.note(Note::Booted { challenge, has_random_faults, is_lenient, needs_any_amount });
         }
@@ -73,12 +75,13 @@ impl Server {
                 self.finish(Trigger::Timer(handler.name.clone()), Some(handler), result, io);
             }
             Input::Timer(Timer::Watch) => {
-                io.note(Note::Watched);
+                io.note(Note::StateJudged);
                 io.arm(Timer::Watch, WATCH_PERIOD);
             }
             Input::Message { from, message } => {
                 let (kind, fields) = (&*message.kind, &*message.fields);
-                let input = script::Input::Message { kind, from: challenge.code(from), fields };
+                let input =
+                    script::Input::Message { kind, from: challenge.node_code(from), fields };
                 let (result, handler) = (self.call(protocol, input, io), outline.handler(kind));
                 self.finish(Trigger::Message { from, message }, handler, result, io);
             }
@@ -86,12 +89,17 @@ impl Server {
         }
     }
 
-    fn boot(&mut self, protocol: &Scripted, outline: &Outline, io: &mut Context<'_, Scripted>) {
+    fn boot(
+        &mut self,
+        protocol: &ChallengeProtocol,
+        outline: &Outline,
+        io: &mut Context<'_, ChallengeProtocol>,
+    ) {
         let is_first = !std::mem::replace(&mut self.has_booted, true);
         if is_first {
             io.arm(Timer::Start, START_DELAY);
         }
-        if protocol.challenge.is_watched() {
+        if protocol.challenge.is_judged_by_state() {
             io.arm(Timer::Watch, WATCH_PERIOD);
         }
         for (index, handler) in (0..=u8::MAX).zip(&outline.handlers) {
@@ -102,16 +110,21 @@ impl Server {
         }
     }
 
-    fn start(&mut self, protocol: &Scripted, outline: &Outline, io: &mut Context<'_, Scripted>) {
+    fn start(
+        &mut self,
+        protocol: &ChallengeProtocol,
+        outline: &Outline,
+        io: &mut Context<'_, ChallengeProtocol>,
+    ) {
         let result = self.call(protocol, script::Input::Start, io);
         self.finish(Trigger::Start, outline.handler("start"), result, io);
     }
 
     fn call(
         &mut self,
-        protocol: &Scripted,
+        protocol: &ChallengeProtocol,
         input: script::Input<'_>,
-        io: &mut Context<'_, Scripted>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) -> Called {
         let (node, now) = (io.me().index(), io.now().0.div_euclid(1_000));
         let (disk, memory, mut rolls) = (self.disk.clone(), self.memory.clone(), Vec::new());
@@ -128,8 +141,19 @@ impl Server {
             self.load.add(io.monotonic_now().0 / 1_000, step.effects.len() as u64 + 1)?;
             Ok(step)
         });
-        let timer = if let script::Input::Timer(index) = input { index } else { 0 };
-        (Some(Inputs { node, disk, memory, now, timer, rolls, diagnosis: OnceCell::new() }), result)
+        let timer_handler = if let script::Input::Timer(index) = input { index } else { 0 };
+        (
+            Some(Inputs {
+                node,
+                disk,
+                memory,
+                now,
+                timer_handler,
+                rolls,
+                diagnosis: OnceCell::new(),
+            }),
+            result,
+        )
     }
 
     /// Saves the state and carries out the effects. The note comes first, because a crash in
@@ -139,11 +163,11 @@ impl Server {
         trigger: Trigger,
         handler: Option<&Handler>,
         (inputs, result): Called,
-        io: &mut Context<'_, Scripted>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) {
-        io.note(Note::Handled(Rc::new(Handled {
+        io.note(Note::Handled(Rc::new(HandlerCall {
             trigger,
-            lines: handler.map(|handler| (handler.first_line, handler.last_line)),
+            line_range: handler.map(|handler| (handler.first_line, handler.last_line)),
             changes_disk: result.as_ref().is_ok_and(|step| step.disk != self.disk),
             changes_memory: result.as_ref().is_ok_and(|step| step.memory != self.memory),
             result: result.clone(),
@@ -160,24 +184,24 @@ impl Server {
     }
 }
 
-fn arm_if_periodic(index: u8, handler: &Handler, io: &mut Context<'_, Scripted>) {
+fn arm_if_periodic(index: u8, handler: &Handler, io: &mut Context<'_, ChallengeProtocol>) {
     if let Some(period) = handler.period {
         io.arm(Timer::Handler(index), Span::ms(period.into()));
     }
 }
 
-fn carry_out(action: &Action, io: &mut Context<'_, Scripted>) {
+fn carry_out(action: &Action, io: &mut Context<'_, ChallengeProtocol>) {
     match action {
         Action::Send { to, kind, fields } => {
             io.send(NodeId(*to as u16), Message { kind: kind.clone(), fields: fields.clone() });
         }
-        Action::Arm { timer, least, most } => {
+        Action::SetTimer { timer, least, most } => {
             let wait = |ms: &u32| Span::ms((*ms).into());
             // Draw whole milliseconds, so that times are easy to read.
             let extra = if most > least { io.roll(most - least + 1) } else { 0 };
             io.arm(Timer::Handler(*timer), wait(&(least + extra)));
         }
-        Action::Cancel { timer } => io.disarm(Timer::Handler(*timer)),
+        Action::CancelTimer { timer } => io.disarm(Timer::Handler(*timer)),
         Action::Log(_) => {}
     }
 }

@@ -1,6 +1,6 @@
 //! The store of the fenced lease: a list of prices behind `get` and `put`, with fencing tokens.
 
-use super::{Message, Note, REFUSED, Scripted};
+use super::{ChallengeProtocol, Message, Note, REFUSED};
 use crate::challenge::Challenge;
 use crate::json;
 use serde_json::Value;
@@ -12,12 +12,12 @@ pub struct Store {
     /// The history of prices, as a JSON array.
     pub prices: Rc<str>,
     /// The highest token so far, or 0.
-    pub highest: i64,
+    pub highest_token: i64,
 }
 
 impl Default for Store {
     fn default() -> Store {
-        Store { prices: "[]".into(), highest: 0 }
+        Store { prices: "[]".into(), highest_token: 0 }
     }
 }
 
@@ -25,13 +25,13 @@ impl Store {
     pub(super) fn step(
         &mut self,
         challenge: Challenge,
-        input: Input<Scripted>,
-        io: &mut Context<'_, Scripted>,
+        input: Input<ChallengeProtocol>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) {
         let Input::Message { from, message } = input else { return };
         let fields = json::parse(&message.fields);
-        if let Some(why) = misuse(challenge.kind_of(from), &message.kind, &fields) {
-            let sender = challenge.name_of(from);
+        if let Some(why) = misuse(challenge.node_kind(from), &message.kind, &fields) {
+            let sender = challenge.node_name(from);
             return io
                 .note(Note::Unexpected(format!("{sender} sent {message} to the store. {why}")));
         }
@@ -48,14 +48,14 @@ impl Store {
         by: NodeId,
         kind: &str,
         fields: &Value,
-        io: &mut Context<'_, Scripted>,
+        io: &mut Context<'_, ChallengeProtocol>,
     ) -> (&'static str, Option<String>) {
         match fields["token"].as_i64() {
-            Some(token) if token < self.highest => {
+            Some(token) if token < self.highest_token => {
                 io.note(Note::Fenced { by, token });
                 return (REFUSED, None);
             }
-            Some(token) => self.highest = token,
+            Some(token) => self.highest_token = token,
             None => {}
         }
         if kind == "get" {

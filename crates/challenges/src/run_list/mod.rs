@@ -8,11 +8,11 @@ mod quickjs_tests;
 use crate::heartbeats::notable_events;
 use crate::history::Violation;
 use crate::inspect::failure;
-use crate::protocol::{HOP, Handled, Message, Note, Scripted, Trigger};
+use crate::protocol::{ChallengeProtocol, HandlerCall, MESSAGE_DELAY, Message, Note, Trigger};
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, RecordKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome, RecordKind};
 use script::Action;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::sorted::sort_by_key;
 use sim::{NodeId, SortedSet};
 use std::ops::Range;
@@ -23,7 +23,7 @@ pub use rows::{Detail, Row};
 /// The subject of an entry. The numbers are indexes into the trace's messages and fault intervals.
 #[derive(Clone)]
 enum Subject {
-    Call(NodeId, Rc<Handled>),
+    Call(NodeId, Rc<HandlerCall>),
     /// A client or the store did this. The store has no note for a read.
     Other(NodeId, Option<Note>),
     Began(usize),
@@ -32,7 +32,7 @@ enum Subject {
     Prepared,
     Duplicated(u32),
     Delayed(u32),
-    Lost(u32, Loss),
+    Lost(u32, LossReason),
     Violation(Violation),
     /// The run is not judged from here on, for this reason.
     Unjudged(&'static str),
@@ -47,7 +47,7 @@ struct Entry {
 /// The entries of a whole trace.
 pub struct RunList {
     trace: Rc<Trace>,
-    protocol: Scripted,
+    protocol: ChallengeProtocol,
     entries: Vec<Entry>,
     /// The content of each message that a server sent or that arrived.
     contents: Vec<Option<Message>>,
@@ -57,7 +57,7 @@ impl RunList {
     /// Returns `None` if `trace` is not the run of a challenge.
     pub fn of(trace: &Rc<Trace>) -> Option<RunList> {
         let (mut list, is_unjudged) =
-            trace.with_shot::<Scripted, _>(trace.last(), |it, shot| {
+            trace.with_shot::<ChallengeProtocol, _>(trace.last(), |it, shot| {
                 let (protocol, contents) = (it.clone(), vec![None; trace.messages.len()]);
                 let mut list =
                     RunList { trace: trace.clone(), protocol, entries: vec![], contents };
@@ -68,7 +68,7 @@ impl RunList {
                 list.add_notes(shot.notes());
                 list.add_faults();
                 list.add_violations(&shot.world.history().violations);
-                (list, shot.world.history().unjudged.is_some())
+                (list, shot.world.history().unjudged_reason.is_some())
             })?;
         if is_unjudged {
             list.add_unjudged();
@@ -81,7 +81,7 @@ impl RunList {
     }
 
     /// Leaves out the faults that wait for a message. Each is still listed when it strikes.
-    pub fn without_preparations(mut self) -> RunList {
+    pub fn without_pending_faults(mut self) -> RunList {
         self.entries.retain(|it| !matches!(it.subject, Subject::Prepared));
         self
     }
@@ -92,7 +92,7 @@ impl RunList {
     }
 
     /// Returns the indexes of the entries of the latest event that has any, up to `event`.
-    pub fn step_at(&self, event: u32) -> Range<usize> {
+    pub fn latest_entries_at(&self, event: u32) -> Range<usize> {
         let past = &self.entries[..self.count_until(event)];
         let last = past.last().map_or(0, |entry| entry.event);
         past.partition_point(|entry| entry.event < last)..past.len()
@@ -103,7 +103,7 @@ impl RunList {
     }
 
     /// Returns the events at which a handler ran, in order.
-    pub fn handlers(&self) -> impl DoubleEndedIterator<Item = u32> + '_ {
+    pub fn handler_events(&self) -> impl DoubleEndedIterator<Item = u32> + '_ {
         let calls = self.entries.iter().filter(|it| matches!(it.subject, Subject::Call(..)));
         calls.map(|entry| entry.event)
     }
@@ -120,7 +120,7 @@ impl RunList {
     }
 
     /// Returns the indexes of the faults among the first `count` entries.
-    pub fn faults(&self, count: usize) -> Vec<usize> {
+    pub fn fault_indexes(&self, count: usize) -> Vec<usize> {
         (0..count).filter(|index| self.entries[*index].subject.is_fault()).collect()
     }
 
@@ -132,11 +132,11 @@ impl RunList {
         let (trace, store) = (self.trace.clone(), self.protocol.challenge.store());
         for (event, node, note) in notes {
             match note {
-                Note::Handled(call) if call.lines.is_some() || call.result.is_err() => {
+                Note::Handled(call) if call.line_range.is_some() || call.result.is_err() => {
                     self.add(*event, Subject::Call(*node, call.clone()));
                     self.record_contents(*event, call);
                 }
-                Note::Handled(_) | Note::Booted { .. } | Note::Watched => {}
+                Note::Handled(_) | Note::Booted { .. } | Note::StateJudged => {}
                 _ => self.add(*event, Subject::Other(*node, Some(note.clone()))),
             }
         }
@@ -148,7 +148,7 @@ impl RunList {
         }
     }
 
-    fn record_contents(&mut self, event: u32, call: &Handled) {
+    fn record_contents(&mut self, event: u32, call: &HandlerCall) {
         let effects = call.result.iter().flat_map(|step| &step.effects);
         let messages = effects.filter_map(|effect| match &effect.action {
             Action::Send { kind, fields, .. } => {
@@ -167,11 +167,11 @@ impl RunList {
         let trace = self.trace.clone();
         let mut explained = SortedSet::new();
         for (index, interval) in trace.fault_intervals.iter().enumerate() {
-            explained.insert(interval.from);
-            self.add(interval.from, Subject::Began(index));
+            explained.insert(interval.start_event);
+            self.add(interval.start_event, Subject::Began(index));
         }
         for (index, interval) in trace.fault_intervals.iter().enumerate() {
-            if let Some(event) = interval.to.filter(|event| explained.insert(*event)) {
+            if let Some(event) = interval.end_event.filter(|event| explained.insert(*event)) {
                 self.add(event, Subject::Ended(index));
             }
         }
@@ -194,7 +194,7 @@ impl RunList {
             if self.is_delayed(id) {
                 self.add(decided[id as usize], Subject::Delayed(id));
             }
-            if let Ending::Lost(event, loss) = message.ending {
+            if let MessageOutcome::Lost(event, loss) = message.outcome {
                 self.add(event, Subject::Lost(id, loss));
             }
         }
@@ -203,17 +203,17 @@ impl RunList {
     /// Whether a message is late for another reason than a pause of its receiver.
     fn is_delayed(&self, id: u32) -> bool {
         let (trace, message) = (&self.trace, &self.trace.messages[id as usize]);
-        let (due, time) = (message.sent.after(HOP), |event| trace.record(event).time);
-        let end = match message.ending {
-            Ending::Arrived(event) | Ending::Lost(event, _) => Some(time(event)),
-            Ending::Open(due) => due,
+        let (due, time) = (message.sent_at.after(MESSAGE_DELAY), |event| trace.record(event).time);
+        let end = match message.outcome {
+            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(time(event)),
+            MessageOutcome::InFlight(due) => due,
         };
         let mut pauses = trace
             .fault_intervals
             .iter()
             .filter(|it| it.kind == FaultIntervalKind::Paused(message.name.to));
-        let waits = pauses.any(|it| time(it.from) <= due && it.to.map(time) == end);
-        message.held.is_some() || end.is_some_and(|end| end > due) && !waits
+        let waits = pauses.any(|it| time(it.start_event) <= due && it.end_event.map(time) == end);
+        message.held_at.is_some() || end.is_some_and(|end| end > due) && !waits
     }
 
     /// Adds the first violation with each title.
@@ -229,8 +229,11 @@ impl RunList {
 
     fn add_unjudged(&mut self) {
         let trace = self.trace.clone();
-        let why =
-            |it| trace.with_shot::<Scripted, _>(it, |_, shot| shot.world.history().unjudged)?;
+        let why = |it| {
+            trace.with_shot::<ChallengeProtocol, _>(it, |_, shot| {
+                shot.world.history().unjudged_reason
+            })?
+        };
         let events: Vec<u32> = (0..=trace.last()).collect();
         let event = events.partition_point(|event| why(*event).is_none()) as u32;
         why(event).into_iter().for_each(|why| self.add(event, Subject::Unjudged(why)));
@@ -251,7 +254,7 @@ impl RunList {
                         if seen.insert((node.0, Some(message.kind.clone()))));
                     is_first || effects.any(|effect| matches!(effect.action, Action::Log(_)))
                 }
-                Subject::Lost(id, Loss::Cut | Loss::Down) => {
+                Subject::Lost(id, LossReason::Cut | LossReason::Down) => {
                     seen.insert((trace.messages[*id as usize].name.to.0, None))
                 }
                 _ => true,
@@ -271,7 +274,10 @@ impl Subject {
         use Subject::{Began, Delayed, Duplicated, Lost};
         matches!(
             self,
-            Began(_) | Duplicated(_) | Delayed(_) | Lost(_, Loss::Dropped | Loss::Weather)
+            Began(_)
+                | Duplicated(_)
+                | Delayed(_)
+                | Lost(_, LossReason::Dropped | LossReason::Random)
         )
     }
 }

@@ -3,7 +3,7 @@
 use super::RunList;
 use crate::challenge::Challenge;
 use crate::free_play::quickjs_tests::Game;
-use crate::handled;
+use crate::handler_report_at;
 
 fn assert_in_order(lines: &[String], expected: &[&str]) {
     let mut rest = lines.iter();
@@ -49,8 +49,8 @@ fn a_fault_follows_its_message_and_only_a_second_arrival_is_again() {
     let arrivals = ["from Shop A and changed", "from Shop A again"];
     assert_in_order(&lines, &["Sent ship", "was duplicated", arrivals[0], arrivals[1]]);
     assert_in_order(&lines, &["Sent ship", "was delayed until 82", "It was sent at 32"]);
-    let list = RunList::of(&game.trace).unwrap().without_preparations();
-    assert_eq!(list.faults(list.count_until(game.event())).len(), 2);
+    let list = RunList::of(&game.trace).unwrap().without_pending_faults();
+    assert_eq!(list.fault_indexes(list.count_until(game.event())).len(), 2);
     assert!(list.row(0).title[0].ends_with(" sent "), "{:?}", list.row(0));
 }
 
@@ -61,8 +61,8 @@ fn heartbeats_fold_but_no_handler_is_left_out() {
     let mut game = Game::with_source(Challenge::Election, source);
     let (end, trace) = (game.wait(2_000).event(), &game.trace);
     let list = RunList::of(trace).unwrap();
-    let all = (0..=end).filter(|event| handled(trace, *event).is_some());
-    assert!(list.handlers().take_while(|event| *event <= end).eq(all));
+    let all = (0..=end).filter(|event| handler_report_at(trace, *event).is_some());
+    assert!(list.handler_events().take_while(|event| *event <= end).eq(all));
     let (count, groups) = (list.count_until(end), list.groups(list.count_until(end)));
     assert!(groups.len() * 3 < count, "{} of {count}", groups.len());
     assert!(groups.into_iter().flatten().eq(0..count));

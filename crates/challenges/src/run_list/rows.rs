@@ -4,13 +4,13 @@
 use super::{RunList, Subject};
 use crate::inspect::{Effect, describe};
 use crate::presentation::describe_split;
-use crate::protocol::{HOP, Handled, Note, Trigger};
+use crate::protocol::{HandlerCall, MESSAGE_DELAY, Note, Trigger};
 use crate::scene::values::{cut, literal};
 use crate::texts::phrases::clock;
-use lesson::live::Style;
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::live::ActionStyle;
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use script::Warning;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::{NodeId, Time};
 use std::ops::Range;
 
@@ -22,7 +22,7 @@ const NAMES_MAX: usize = 4;
 pub struct Row {
     pub event: u32,
     pub time: Time,
-    pub style: Style,
+    pub style: ActionStyle,
     /// A sentence whose middle part is code, and may be empty.
     pub title: [String; 3],
     pub details: Vec<Detail>,
@@ -41,9 +41,9 @@ pub enum Detail {
     Error(String),
 }
 
-type Wording = (Style, [String; 3], Vec<Detail>);
+type Wording = (ActionStyle, [String; 3], Vec<Detail>);
 
-fn plain(style: Style, title: String, text: &str) -> Wording {
+fn plain(style: ActionStyle, title: String, text: &str) -> Wording {
     let details = (!text.is_empty()).then(|| Detail::Text(text.to_string()));
     (style, [title, String::new(), String::new()], details.into_iter().collect())
 }
@@ -57,7 +57,7 @@ impl RunList {
             Subject::Other(node, note) => self.other(event, *node, note.as_ref()),
             Subject::Began(interval) => self.began(event, &trace.fault_intervals[*interval].kind),
             Subject::Ended(interval) => self.ended(&trace.fault_intervals[*interval].kind),
-            Subject::Prepared => plain(Style::Split, trace.record(event).text.clone(), ""),
+            Subject::Prepared => plain(ActionStyle::Split, trace.record(event).text.clone(), ""),
             Subject::Duplicated(id) => self.struck(*id, "was duplicated"),
             Subject::Delayed(id) => self.delayed(*id),
             Subject::Lost(id, loss) => self.lost(*id, *loss),
@@ -67,14 +67,14 @@ impl RunList {
                     .all(|it| !matches!(it.subject, Subject::Violation(_)));
                 // The verdict explains the first one.
                 plain(
-                    Style::Incident,
+                    ActionStyle::Incident,
                     format!("{}.", it.title),
                     if is_first { "" } else { &it.text },
                 )
             }
             Subject::Unjudged(why) => {
                 let text = format!("From here on the run is not judged, because {why}.");
-                plain(Style::Notice, text, "")
+                plain(ActionStyle::Notice, text, "")
             }
         };
         let time = match &self.entries[index].subject {
@@ -107,7 +107,7 @@ impl RunList {
     }
 
     fn name(&self, node: NodeId) -> &'static str {
-        self.protocol.challenge.name_of(node)
+        self.protocol.challenge.node_name(node)
     }
 
     /// Returns a message with all its fields. Of a client's or the store's message that has not
@@ -119,24 +119,26 @@ impl RunList {
         message.map_or_else(|| letters[id].label.clone(), |it| it.whole())
     }
 
-    fn call(&self, index: usize, node: NodeId, call: &Handled) -> Wording {
+    fn call(&self, index: usize, node: NodeId, call: &HandlerCall) -> Wording {
         let event = self.entries[index].event;
         let step = describe(&self.protocol, &self.trace, (event, node), call);
-        let (verb, what, from) = match (&call.trigger, &step.from) {
+        let (verb, what, from) = match (&call.trigger, &step.sender_and_fields) {
             (Trigger::Message { message, .. }, Some((sender, _))) => {
                 let again = if self.is_repeat(index, node, call) { " again" } else { "" };
                 ("handled", message.whole(), format!(" from {sender}{again}"))
             }
             _ if call.state_before().is_none() => ("loaded the", String::new(), "code".into()),
-            (Trigger::Timer(_), _) => ("ran the timer", step.what.clone(), String::new()),
-            _ => ("ran", step.what.clone(), String::new()),
+            (Trigger::Timer(_), _) => ("ran the timer", step.handler_name.clone(), String::new()),
+            _ => ("ran", step.handler_name.clone(), String::new()),
         };
         let (style, ending) = match &step.error {
-            Some(_) => (Style::Incident, " and failed"),
-            None if step.changes.is_empty() && (step.from.is_some() || call.is_idle()) => {
-                (Style::Notice, " and changed nothing")
+            Some(_) => (ActionStyle::Incident, " and failed"),
+            None if step.changes.is_empty()
+                && (step.sender_and_fields.is_some() || call.is_idle()) =>
+            {
+                (ActionStyle::Notice, " and changed nothing")
             }
-            None => (Style::Notice, ""),
+            None => (ActionStyle::Notice, ""),
         };
         let mut details = Vec::from_iter(self.lateness(event));
         details.extend(step.changes.into_iter().map(Detail::Change));
@@ -146,11 +148,15 @@ impl RunList {
         }));
         details.extend(step.warnings.into_iter().map(Detail::Warning));
         details.extend(step.error.map(|error| Detail::Error(error.to_string())));
-        (style, [format!("{} {verb} ", step.name), what, format!("{from}{ending}.")], details)
+        (
+            style,
+            [format!("{} {verb} ", step.server_name), what, format!("{from}{ending}.")],
+            details,
+        )
     }
 
     /// Whether the server has already handled a copy of this message, or this request of a client.
-    fn is_repeat(&self, index: usize, node: NodeId, call: &Handled) -> bool {
+    fn is_repeat(&self, index: usize, node: NodeId, call: &HandlerCall) -> bool {
         let is_request = matches!(call.trigger, Trigger::Message { from, .. }
             if self.protocol.challenge.is_client(from));
         let is_same = |subject: &Subject| {
@@ -166,16 +172,16 @@ impl RunList {
         let letters = &self.trace.messages;
         let name = self.trace.record(event).message.map(|id| letters[id as usize].name);
         let mut copies = letters.iter().filter(|it| Some(it.name) == name);
-        copies.any(|it| matches!(it.ending, Ending::Arrived(at) if at < event))
+        copies.any(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at < event))
     }
 
     /// Tells when the message that arrives at `event` was sent, if it is late.
     fn lateness(&self, event: u32) -> Option<Detail> {
         let (record, letters) = (self.trace.record(event), &self.trace.messages);
         let message = &letters[record.message? as usize];
-        let sent = message.copy_of.map_or(message, |original| &letters[original as usize]).sent;
+        let sent = message.copy_of.map_or(message, |original| &letters[original as usize]).sent_at;
         let text = || Detail::Text(format!("It was sent at {}.", clock(sent)));
-        (sent.after(HOP) < record.time).then(text)
+        (sent.after(MESSAGE_DELAY) < record.time).then(text)
     }
 
     fn other(&self, event: u32, node: NodeId, note: Option<&Note>) -> Wording {
@@ -188,13 +194,13 @@ impl RunList {
             return match (sent, note) {
                 (Some((message, to)), _) => {
                     let title = [format!("{name} sent "), message, format!(" to {to}{again}.")];
-                    (Style::Request, title, Vec::new())
+                    (ActionStyle::Request, title, Vec::new())
                 }
                 (None, Some(Note::TimedOut(id))) => {
                     let title = format!("{name} got no answer to the request with id {id}.");
-                    plain(Style::Request, title, &text)
+                    plain(ActionStyle::Request, title, &text)
                 }
-                (None, _) => plain(Style::Request, format!("{name} is waiting."), &text),
+                (None, _) => plain(ActionStyle::Request, format!("{name} is waiting."), &text),
             };
         };
         let mut details = Vec::from_iter(self.lateness(event));
@@ -209,30 +215,34 @@ impl RunList {
         details.extend(sent.map(|effect| Detail::Effect(effect.to_string())));
         let again = if self.has_arrived_before(event) { " again" } else { "" };
         let from = format!(" from {}{again}.", self.name(route(id).from));
-        (Style::Read, [format!("{name} got "), self.content(id), from], details)
+        (ActionStyle::Read, [format!("{name} got "), self.content(id), from], details)
     }
 
     fn began(&self, event: u32, fault: &FaultIntervalKind) -> Wording {
         let caption = &self.trace.record(event).text;
         let about = |node: &NodeId, rest: &str| format!("{} {rest}.", self.name(*node));
         match fault {
-            FaultIntervalKind::Down(node) => {
-                plain(Style::Crash, about(node, "crashed"), "Its memory and its timers are gone.")
-            }
+            FaultIntervalKind::Down(node) => plain(
+                ActionStyle::Crash,
+                about(node, "crashed"),
+                "Its memory and its timers are gone.",
+            ),
             FaultIntervalKind::Paused(node) => {
                 let text = "Its messages and timers wait until it resumes.";
-                plain(Style::Pause, about(node, "was paused"), text)
+                plain(ActionStyle::Pause, about(node, "was paused"), text)
             }
-            FaultIntervalKind::Skewed(node) => {
-                plain(Style::Pause, about(node, "got a wrong clock"), caption)
+            FaultIntervalKind::ClockSkewed(node) => {
+                plain(ActionStyle::Pause, about(node, "got a wrong clock"), caption)
             }
-            FaultIntervalKind::Slow(node) => {
+            FaultIntervalKind::SlowDisk(node) => {
                 let text = "Nothing changes, because a disk write takes no time here.";
-                plain(Style::Pause, about(node, "got another disk speed"), text)
+                plain(ActionStyle::Pause, about(node, "got another disk speed"), text)
             }
             FaultIntervalKind::Cut(pairs) => match describe_split(self.protocol.challenge, pairs) {
-                Some(names) => plain(Style::Split, format!("The network cut off {names}."), ""),
-                None => plain(Style::Split, "The network was split.".to_string(), caption),
+                Some(names) => {
+                    plain(ActionStyle::Split, format!("The network cut off {names}."), "")
+                }
+                None => plain(ActionStyle::Split, "The network was split.".to_string(), caption),
             },
         }
     }
@@ -243,11 +253,13 @@ impl RunList {
                 (self.name(*node), "restarted with what is on its disk")
             }
             FaultIntervalKind::Paused(node) => (self.name(*node), "resumed"),
-            FaultIntervalKind::Skewed(node) => (self.name(*node), "has the right time again"),
-            FaultIntervalKind::Slow(node) => (self.name(*node), "has its usual disk speed again"),
+            FaultIntervalKind::ClockSkewed(node) => (self.name(*node), "has the right time again"),
+            FaultIntervalKind::SlowDisk(node) => {
+                (self.name(*node), "has its usual disk speed again")
+            }
             FaultIntervalKind::Cut(_) => ("The network", "healed"),
         };
-        plain(Style::Repair, format!("{subject} {rest}."), "")
+        plain(ActionStyle::Repair, format!("{subject} {rest}."), "")
     }
 
     /// Words a fault of a message. The title has only its type, because the verdict repeats it.
@@ -257,7 +269,7 @@ impl RunList {
         let kind = cut(content.split(" {").next().unwrap_or_default(), 40);
         let details = Vec::from_iter((kind != content).then_some(Detail::Change(content)));
         (
-            Style::Split,
+            ActionStyle::Split,
             [String::new(), kind, format!(" from {from} to {to} {message_fault}.")],
             details,
         )
@@ -265,20 +277,20 @@ impl RunList {
 
     fn delayed(&self, id: u32) -> Wording {
         let message = &self.trace.messages[id as usize];
-        let due = match message.ending {
-            Ending::Arrived(event) => Some(self.trace.record(event).time),
-            Ending::Open(due) => due,
-            Ending::Lost(..) => None,
+        let due = match message.outcome {
+            MessageOutcome::Arrived(event) => Some(self.trace.record(event).time),
+            MessageOutcome::InFlight(due) => due,
+            MessageOutcome::Lost(..) => None,
         };
         let until = due.map(|due| format!(" until {}", clock(due))).unwrap_or_default();
         self.struck(id, &format!("was delayed{until}"))
     }
 
-    fn lost(&self, id: u32, loss: Loss) -> Wording {
+    fn lost(&self, id: u32, loss: LossReason) -> Wording {
         let message_fault = match loss {
-            Loss::Cut => "was lost in the split",
-            Loss::Down => "was lost, because its receiver was down",
-            Loss::Dropped | Loss::Weather => "was lost",
+            LossReason::Cut => "was lost in the split",
+            LossReason::Down => "was lost, because its receiver was down",
+            LossReason::Dropped | LossReason::Random => "was lost",
         };
         self.struck(id, message_fault)
     }

@@ -71,7 +71,7 @@ pub(super) fn summary(ctx: &SceneContext<'_>, id: NodeId) -> Option<String> {
     let (latest, earlier) = topics(ctx, id)?;
     let all: Vec<_> = earlier.iter().chain([&latest]).map(|it| words(ctx, it, VALUE_MAX)).collect();
     let words = all.join(" ").replace('\n', " ");
-    Some(format!("{} says: {words}", ctx.challenge.name_of(id)))
+    Some(format!("{} says: {words}", ctx.challenge.node_name(id)))
 }
 
 /// Returns the person, and the bubble if there is one.
@@ -90,7 +90,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
         Outfit::Doctor => (Color::Id(index as u16), Outfit::Doctor),
         Outfit::Casual => (Color::Id([3, 1, 4][index % 3]), Outfit::Casual),
     };
-    let (key, feet, name) = (ctx.key(id), ctx.layout.feet(index), ctx.challenge.name_of(id));
+    let (key, feet, name) = (ctx.key(id), ctx.layout.feet(index), ctx.challenge.node_name(id));
     let mut person = things::person(&key, feet, name, look, mood).node(id);
     if !ctx.shot.world.is_up(id) {
         person.opacity = 0.4;

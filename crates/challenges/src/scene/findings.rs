@@ -13,7 +13,7 @@ use sim::{NodeId, Status};
 fn finding(ctx: &SceneContext<'_>, id: NodeId) -> Option<(String, Color)> {
     let Node::Server(server) = ctx.shot.world.node(id) else { return None };
     let Judge::State(watching) = ctx.challenge.judge() else { return None };
-    (watching.finding)(server, ctx.challenge.code(id))
+    (watching.finding)(server, ctx.challenge.node_code(id))
 }
 
 /// Returns a server's finding as the rest of a sentence about it.
@@ -26,7 +26,7 @@ pub(super) fn item(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let (text, color) = finding(ctx, id).filter(|_| ctx.shot.status(id) != Status::Down)?;
     let blamed = ctx.shot.world.history().violations.first().and_then(|it| it.node);
     let color = if blamed == Some(id) { Color::Bad } else { color };
-    let (code, layout) = (ctx.challenge.code(id), &ctx.layout);
+    let (code, layout) = (ctx.challenge.node_code(id), &ctx.layout);
     let label = if layout.is_ring() {
         cut_to_width(&format!("{code} {text}"), MIN_SIZE, 300.0)
     } else {

@@ -85,14 +85,14 @@ impl Layout {
             Room::Wide if self.clients == 0 => ARCS_HEIGHT + 40.0,
             Room::Wide | Room::Presenting => ARCS_HEIGHT,
         };
-        frame.part(left + index as f64 * (width + gap), top, width, height_for(self.rows()))
+        frame.sub_rect(left + index as f64 * (width + gap), top, width, height_for(self.rows()))
     }
 
     /// Returns the box of the one server that shows its tables beside a ring.
     pub(super) fn details(&self) -> Rect {
         let (frame, width) = (self.frame(), if self.is_narrow() { 176.0 } else { 204.0 });
         let top = if self.is_narrow() { MARGIN } else { 28.0 };
-        frame.part(frame.width - width - MARGIN, top, width, height_for(self.rows()))
+        frame.sub_rect(frame.width - width - MARGIN, top, width, height_for(self.rows()))
     }
 
     /// Returns the box that holds the centers of a ring's servers.
@@ -100,7 +100,7 @@ impl Layout {
         let frame = self.frame();
         let (side, below) = if self.is_narrow() { (30.0, 50.0) } else { (40.0, 66.0) };
         let height = frame.height - PERSON_HEIGHT - below - 22.0;
-        frame.part(side, 22.0, self.details().x - frame.x - 2.0 * side, height)
+        frame.sub_rect(side, 22.0, self.details().x - frame.x - 2.0 * side, height)
     }
 
     fn ring_position(&self, index: usize) -> Point {
@@ -142,7 +142,7 @@ impl Layout {
         let right = if self.has_store { self.store().x - 8.0 } else { frame.right() - MARGIN };
         let width = (right - frame.x - MARGIN) / self.clients as f64;
         let top = frame.height - PERSON_HEIGHT;
-        frame.part(MARGIN + index as f64 * width, top, width, PERSON_HEIGHT)
+        frame.sub_rect(MARGIN + index as f64 * width, top, width, PERSON_HEIGHT)
     }
 
     /// Whether a client stands at the right end of the row, with the bubble on the left.

@@ -16,7 +16,7 @@ pub(crate) mod values;
 use crate::challenge::Challenge;
 use crate::history::Violation;
 use crate::inspect::{breaking_event, first_violation};
-use crate::protocol::{HOP, Node, Note, Scripted, Trigger};
+use crate::protocol::{ChallengeProtocol, MESSAGE_DELAY, Node, Note, Trigger};
 use layout::{Layout, Place};
 use lesson::Shot;
 use lesson::draw::text::MIN_SIZE;
@@ -34,22 +34,26 @@ const SPOKEN_MAX: usize = 80;
 
 /// The inputs for drawing one moment.
 struct SceneContext<'s> {
-    protocol: &'s Scripted,
+    protocol: &'s ChallengeProtocol,
     challenge: Challenge,
-    shot: &'s Shot<'s, Scripted>,
+    shot: &'s Shot<'s, ChallengeProtocol>,
     layout: Layout,
     /// The violation that this moment shows.
     violation: Option<Violation>,
 }
 
-pub(crate) fn draw(protocol: &Scripted, shot: &Shot<'_, Scripted>, room: Room) -> Option<Scene> {
+pub(crate) fn draw(
+    protocol: &ChallengeProtocol,
+    shot: &Shot<'_, ChallengeProtocol>,
+    room: Room,
+) -> Option<Scene> {
     let ctx = SceneContext::new(protocol, shot, room);
     let mut scene = Scene::new(room);
     network::add_connections(&ctx, &mut scene);
     for id in ctx.challenge.servers() {
         let (key, frame) = (ctx.key(id), ctx.layout.server(id.index()));
         let item = if ctx.layout.is_ring() {
-            server::compact(&key, frame, ctx.challenge.code(id), shot.status(id))
+            server::compact(&key, frame, ctx.challenge.node_code(id), shot.status(id))
         } else {
             ctx.server_with_tables(&key, id)
         };
@@ -82,7 +86,7 @@ fn advice(details: Rect) -> Item {
 pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
     let room = scene.room;
     let Some(item) = scene.items.iter_mut().find(|item| item.key == DETAILS) else { return };
-    trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+    trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         if protocol.challenge.is_server(node) {
             *item = SceneContext::new(protocol, shot, room).details(node);
         }
@@ -91,7 +95,7 @@ pub fn show_server(scene: &mut Scene, trace: &Trace, event: u32, node: NodeId) {
 
 /// Returns the accessible name of each node at `event` of `trace`, which includes its state.
 pub fn node_labels(trace: &Trace, event: u32) -> Vec<(NodeId, String)> {
-    let labels = trace.with_shot::<Scripted, _>(event, |protocol, shot| {
+    let labels = trace.with_shot::<ChallengeProtocol, _>(event, |protocol, shot| {
         let (ctx, challenge) = (SceneContext::new(protocol, shot, Room::Wide), protocol.challenge);
         let nodes = challenge.servers().chain(challenge.store()).chain(challenge.clients());
         nodes.map(|id| (id, ctx.label(id))).collect()
@@ -101,7 +105,7 @@ pub fn node_labels(trace: &Trace, event: u32) -> Vec<(NodeId, String)> {
 
 /// Returns the run's violation at its own moment, and while the message that causes it makes its
 /// last hop. Playback pauses at one of the two.
-fn shown_violation(shot: &Shot<'_, Scripted>) -> Option<Violation> {
+fn shown_violation(shot: &Shot<'_, ChallengeProtocol>) -> Option<Violation> {
     let history = shot.world.history();
     if let Some(violation) = history.violations.first() {
         // The run may go on after the violation, and so does the picture.
@@ -109,12 +113,16 @@ fn shown_violation(shot: &Shot<'_, Scripted>) -> Option<Violation> {
     }
     let record = shot.trace.record(breaking_event(shot.trace)?);
     let is_sent = record.message.is_some() && record.cause.is_some_and(|it| it <= shot.event);
-    let is_near = record.time <= shot.now().after(HOP);
+    let is_near = record.time <= shot.now().after(MESSAGE_DELAY);
     (is_sent && is_near).then(|| first_violation(shot.trace))?.map(|(_, violation)| violation)
 }
 
 impl<'s> SceneContext<'s> {
-    fn new(protocol: &'s Scripted, shot: &'s Shot<'s, Scripted>, room: Room) -> Self {
+    fn new(
+        protocol: &'s ChallengeProtocol,
+        shot: &'s Shot<'s, ChallengeProtocol>,
+        room: Room,
+    ) -> Self {
         let (challenge, spec) = (protocol.challenge, protocol.challenge.spec());
         let (servers, clients) = (spec.servers.len(), spec.clients.len());
         let layout = Layout { room, servers, clients, has_store: challenge.store().is_some() };
@@ -122,7 +130,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn key(&self, node: NodeId) -> String {
-        format!("node-{}", self.challenge.code(node))
+        format!("node-{}", self.challenge.node_code(node))
     }
 
     fn place(&self, node: NodeId) -> Place {
@@ -164,13 +172,14 @@ impl<'s> SceneContext<'s> {
         let frame = if layout.is_ring() { layout.details() } else { layout.server(id.index()) };
         let Node::Server(state) = self.shot.world.node(id) else { return Item::new(key, frame) };
         let outline = self.protocol.outline(id).ok();
-        let initial = outline.as_ref().map_or(("{}", "{}"), |it| (&*it.disk, &*it.memory));
+        let initial =
+            outline.as_ref().map_or(("{}", "{}"), |it| (&*it.initial_disk, &*it.initial_memory));
         let before = self.state_before(id, initial).unwrap_or((&state.disk, &state.memory));
         let tables = [
             Versions { initial: initial.0, before: before.0, now: &state.disk },
             Versions { initial: initial.1, before: before.1, now: &state.memory },
         ];
-        let title = (key, self.challenge.name_of(id));
+        let title = (key, self.challenge.node_name(id));
         server::with_tables(title, (frame, layout.rows()), self.shot.status(id), tables)
     }
 
@@ -220,12 +229,12 @@ impl<'s> SceneContext<'s> {
 
     /// Returns a sentence with the name and the status of a server or the store.
     fn status(&self, id: NodeId) -> String {
-        let state = match things::outage(self.shot.status(id)) {
+        let state = match things::outage_label(self.shot.status(id)) {
             Some((word, ..)) => format!("has {word}"),
             None if self.has_error(id) => "has stopped at an error".to_string(),
             None => findings::text(self, id).unwrap_or_else(|| "is running".to_string()),
         };
-        format!("{} {state}.", self.challenge.name_of(id))
+        format!("{} {state}.", self.challenge.node_name(id))
     }
 
     fn label(&self, id: NodeId) -> String {
@@ -238,10 +247,11 @@ impl<'s> SceneContext<'s> {
             }
             Node::Store(store) => {
                 let prices = value("Prices", &store.prices);
-                format!("{}{prices} Highest token: {}.", self.status(id), store.highest)
+                format!("{}{prices} Highest token: {}.", self.status(id), store.highest_token)
             }
-            Node::Client(_) => client::summary(self, id)
-                .unwrap_or_else(|| format!("{} has made no request.", self.challenge.name_of(id))),
+            Node::Client(_) => client::summary(self, id).unwrap_or_else(|| {
+                format!("{} has made no request.", self.challenge.node_name(id))
+            }),
         }
     }
 

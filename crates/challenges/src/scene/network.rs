@@ -2,10 +2,12 @@
 
 use super::values::{cut_to_width, members, shortened};
 use super::{SceneContext, client};
-use crate::protocol::{HOP, Message};
+use crate::protocol::{MESSAGE_DELAY, Message};
 use lesson::draw::text::{self, MIN_SIZE};
-use lesson::draw::{CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Track};
-use lesson::run::trace::{Ending, VerdictStatus};
+use lesson::draw::{
+    CapsuleContent, Color, Dash, DeliveryProgress, Item, Point, Rect, Scene, Shape, Track,
+};
+use lesson::run::trace::{MessageOutcome, VerdictStatus};
 use sim::NodeId;
 
 /// The part of each end of a track that a message skips, so that it has room for its label from the
@@ -34,7 +36,7 @@ pub(super) fn add_connections(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if ctx.shot.is_cut(from, to) {
             scene.add_cut(&key, &track(ctx, from, to));
         } else {
-            scene.add(track(ctx, from, to).idle(key));
+            scene.add(track(ctx, from, to).dotted_item(key));
         }
     }
     scene.items.extend(challenge.servers().filter_map(|id| split_mark(ctx, id)));
@@ -67,12 +69,12 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let is_wrong = |id: u32| {
         let message = &trace.messages[id as usize];
         let breaks = |status: &VerdictStatus| match status {
-            VerdictStatus::Broken(event, _) => message.ending == Ending::Arrived(*event),
+            VerdictStatus::Broken(event, _) => message.outcome == MessageOutcome::Arrived(*event),
             _ => false,
         };
         !challenge.is_server(message.name.to) && trace.verdicts.iter().any(|it| breaks(&it.status))
     };
-    let flights = ctx.shot.flights();
+    let flights = ctx.shot.visible_messages();
     let shows_wrong = ctx.violation.is_some() && flights.iter().any(|(it, _)| is_wrong(it.id));
     for (mut flight, sent) in flights {
         let is_internal = challenge.is_server(sent.from) && challenge.is_server(sent.to);
@@ -89,13 +91,14 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let message = &trace.messages[flight.id as usize];
         if is_wrong(flight.id) {
             content.color = Some(Color::Bad);
-        } else if message.sent.after(HOP) < ctx.shot.now() || sent.message.is_refusal() {
+        } else if message.sent_at.after(MESSAGE_DELAY) < ctx.shot.now() || sent.message.is_refusal()
+        {
             content.color = Some(Color::Warn);
         }
-        if let Progress::Moving(elapsed) = &mut flight.progress {
+        if let DeliveryProgress::Moving(elapsed) = &mut flight.progress {
             *elapsed = SKIPPED + (1.0 - 2.0 * SKIPPED) * *elapsed;
         }
-        scene.deliver(flight, track(ctx, sent.from, sent.to), content);
+        scene.add_absorbed_message(flight, track(ctx, sent.from, sent.to), content);
     }
 }
 

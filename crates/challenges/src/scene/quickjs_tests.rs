@@ -92,7 +92,7 @@ fn a_late_answer_that_conflicts_is_shown_and_marked_with_the_other_one() {
     let bubble = texts(scene.item("speech-0").expect("a bubble"));
     assert_eq!(bubble, ["I got receipt\u{a0}2.", "I got receipt\u{a0}1."]);
     let failure = crate::failure(&game.trace).expect("a failure");
-    let (event, step) = crate::blamed_step(&game.trace, &failure).expect("a step");
+    let (event, step) = crate::blamed_handler(&game.trace, &failure).expect("a step");
     assert_eq!(game.trace.record(event).time, Time(212_000), "the second charge");
     let [(_, first), (_, second)] = &step.effects[..] else { panic!("{step:?}") };
     let (first, second) = (first.to_string(), second.to_string());
@@ -131,7 +131,10 @@ fn a_label_has_the_name_and_the_state_of_its_node() {
         let game = Game::with_starter(challenge);
         let (labels, scene) = (node_labels(&game.trace, game.event()), scene(&game, Room::Wide));
         assert!(scene.node(NodeId(labels.len() as _)).is_none(), "{challenge:?}");
-        assert!(labels.iter().all(|(id, it)| it.starts_with(challenge.name_of(*id))), "{labels:?}");
+        assert!(
+            labels.iter().all(|(id, it)| it.starts_with(challenge.node_name(*id))),
+            "{labels:?}"
+        );
     }
 }
 

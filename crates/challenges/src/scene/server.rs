@@ -41,8 +41,8 @@ pub(super) fn with_tables(
     let width = frame.width - 2.0 * GAP;
     let on_disk = disk_rows(disk.initial, memory.initial, rows, columns(width));
     let height = |rows: usize| HEADING_HEIGHT + ROW_HEIGHT * rows as f64;
-    let upper = frame.part(GAP, TITLE_HEIGHT + GAP, width, height(on_disk));
-    let lower = upper.part(0.0, upper.height + GAP, width, height(rows - on_disk));
+    let upper = frame.sub_rect(GAP, TITLE_HEIGHT + GAP, width, height(on_disk));
+    let lower = upper.sub_rect(0.0, upper.height + GAP, width, height(rows - on_disk));
     let disk = heading("disk", upper)
         .shape(Sign::Disk.shape(upper.at(13.0, 12.0), Color::Soft, 0.75))
         .children(table(upper, on_disk, &disk));
@@ -62,7 +62,7 @@ pub(super) fn compact(key: &str, frame: Rect, letter: &str, status: Status) -> I
     let light = frame.at(frame.width * 0.72, frame.height / 2.0);
     let label = Shape::label(frame.at(frame.width * 0.32, frame.height / 2.0), letter, 15.0);
     let outline = Shape::rect(frame, 9.0);
-    Item::new(key, frame).shapes(match things::outage(status) {
+    Item::new(key, frame).shapes(match things::outage_label(status) {
         None => [outline.fill(Color::METAL), label, Shape::circle(light, 4.0).solid(Color::Answer)],
         Some((_, color, sign)) => [
             outline.tinted(color).dash(Dash::Dashed),
@@ -107,7 +107,7 @@ fn heading(name: &str, frame: Rect) -> Item {
 
 fn row_frame(table: Rect, index: usize) -> Rect {
     let top = HEADING_HEIGHT - 3.0 + ROW_HEIGHT * index as f64;
-    table.part(2.0, top, table.width - 4.0, ROW_HEIGHT)
+    table.sub_rect(2.0, top, table.width - 4.0, ROW_HEIGHT)
 }
 
 fn remark(frame: Rect, text: &str, color: Color) -> Item {

@@ -16,7 +16,7 @@ pub struct ApiEntry {
 }
 
 /// Number of entries at the start of [`API`] that the short list shows.
-pub const API_BASICS: usize = 6;
+pub const BASIC_API_COUNT: usize = 6;
 
 /// Every name of the API, the most important first.
 pub static API: [ApiEntry; 15] = [

@@ -18,7 +18,7 @@ pub struct Card {
 }
 
 /// The headings of the ladder. Each covers an equal share of [`CARDS`].
-pub const GROUPS: [&str; 3] = [
+pub const GROUP_HEADINGS: [&str; 3] = [
     "How do you do each thing exactly once?",
     "How do you cope with late messages?",
     "How do several servers agree?",

@@ -10,6 +10,6 @@ mod tasks;
 #[cfg(test)]
 mod tests;
 
-pub use api::{API, API_BASICS, ApiEntry};
-pub use cards::{CARDS, Card, GROUPS, card};
-pub use tasks::{Task, task};
+pub use api::{API, ApiEntry, BASIC_API_COUNT};
+pub use cards::{CARDS, Card, GROUP_HEADINGS, card};
+pub use tasks::{TaskTexts, task};

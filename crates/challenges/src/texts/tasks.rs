@@ -1,11 +1,11 @@
 //! The form of a challenge's task, with its requests, guarantees, faults, hints and starter.
 
 use crate::challenge::Challenge;
-use lesson::live::Style;
+use lesson::live::ActionStyle;
 
 /// The texts of an open challenge.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Task {
+pub struct TaskTexts {
     /// The statement of the task.
     pub text: &'static str,
     /// The servers that run the code, to follow "runs on".
@@ -15,18 +15,18 @@ pub struct Task {
     /// The guarantees that a test checks.
     pub guarantees: &'static [&'static str],
     /// The faults of a test, each with the style of its icon.
-    pub faults: &'static [(Style, &'static str)],
+    pub faults: &'static [(ActionStyle, &'static str)],
     /// A sentence about the runs of a passed test.
-    pub passed: &'static str,
+    pub passed_text: &'static str,
     /// Two sentences for a passed test: why any passing design works, and where its cost can fall.
-    pub explanation: &'static str,
+    pub passed_explanation: &'static str,
     /// The hints, from a question to an outline of a solution.
     pub hints: [&'static str; 3],
     /// The code that the learner starts from. It works until a fault occurs.
-    pub starter: &'static str,
+    pub starter_code: &'static str,
 }
 
 /// Returns the task of the challenge called `name`.
-pub fn task(name: &str) -> Option<&'static Task> {
+pub fn task(name: &str) -> Option<&'static TaskTexts> {
     Challenge::named(name).map(Challenge::task)
 }

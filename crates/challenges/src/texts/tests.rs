@@ -9,7 +9,7 @@ fn every_starter_handles_the_requests_that_its_task_lists() {
         let requests = task.requests.iter().filter(|(request, _)| !request.ends_with("the store"));
         for (request, _) in requests {
             let kind = request.split(' ').next().unwrap_or_default();
-            assert!(task.starter.contains(&format!("on(\"{kind}\"")), "{}: {kind}", card.name);
+            assert!(task.starter_code.contains(&format!("on(\"{kind}\"")), "{}: {kind}", card.name);
         }
     }
 }

@@ -22,13 +22,13 @@ const PARTS: [(&str, &str); 3] =
 /// The parts of an exercise that a link has changed: one flag each for the goal, the budget and the
 /// given interventions.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Altered([bool; 3]);
+pub struct AlteredParts([bool; 3]);
 
-impl Altered {
+impl AlteredParts {
     /// Returns the changes that are recorded in the link of a run.
-    pub fn recorded(link: &Link) -> Altered {
+    pub fn recorded(link: &Link) -> AlteredParts {
         let record = entries(link).find_map(|entry| entry.strip_prefix(PREFIX)).unwrap_or_default();
-        Altered(PARTS.map(|(name, _)| record.split(',').any(|it| it == name)))
+        AlteredParts(PARTS.map(|(name, _)| record.split(',').any(|it| it == name)))
     }
 
     /// Returns the changed parts for a sentence, such as "goal and budget", if there are any.
@@ -58,7 +58,7 @@ fn is_record(entry: &str) -> bool {
 }
 
 /// Returns `link`'s goals without the record of changes.
-pub fn goal_without_record(link: &Link) -> Option<String> {
+pub fn goal_without_altered(link: &Link) -> Option<String> {
     let goals: Vec<&str> = entries(link).filter(|entry| !is_record(entry)).collect();
     (!goals.is_empty()).then(|| goals.join("~"))
 }
@@ -70,19 +70,19 @@ fn entries(link: &Link) -> impl Iterator<Item = &str> {
 impl Exercise {
     /// Returns the parts of this exercise that `link` defines differently, or has recorded as
     /// changed.
-    pub(crate) fn altered_by(&self, link: &Link) -> Altered {
+    pub(crate) fn altered_by(&self, link: &Link) -> AlteredParts {
         fn differ<T: PartialEq>(one: &[T], other: &[T]) -> bool {
             one.len() != other.len() || other.iter().any(|it| !one.contains(it))
         }
-        let has_goal = goal_without_record(link).is_some();
+        let has_goal = goal_without_altered(link).is_some();
         // A link that has a goal and names no built-in exercise must spell out the whole
         // definition. For such a link, a missing `may` or `given` is a change too.
         let is_complete = has_goal && link.exercise.is_none();
         let defined = Exercise::from_link(link);
-        let Altered([goal, may, given]) = Altered::recorded(link);
-        Altered([
+        let AlteredParts([goal, may, given]) = AlteredParts::recorded(link);
+        AlteredParts([
             goal || has_goal && differ(&defined.goals, &self.goals),
-            may || (is_complete || link.may.is_some()) && differ(&defined.may, &self.may),
+            may || (is_complete || link.budget.is_some()) && differ(&defined.budget, &self.budget),
             given
                 || (is_complete || !link.given.is_empty())
                     && differ(&link.given, &self.start.given),

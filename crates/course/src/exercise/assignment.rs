@@ -76,7 +76,7 @@ pub fn practice_reason<'t>(text: &'t str, name: &str) -> Option<&'t str> {
 /// Returns the link to a run that solves a variant, or `None` if `exercise` declares no solution.
 pub fn reference_solution(exercise: &Exercise) -> Option<Link> {
     let solution = exercise.solution.as_ref()?;
-    Some(exercise.brief(&exercise.run(solution)))
+    Some(exercise.hand_in_link(&exercise.run(solution)))
 }
 
 /// Returns the number of variants that students can get of the exercise `name`.
@@ -100,7 +100,7 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
         // Allow no interventions: there is nothing to solve until the student is known.
         let exercise = section.exercise(pattern, None);
         let (id, task) = (id.to_string(), ASSIGNED_TASK.to_string());
-        let exercise = Exercise { id, task, may: Vec::new(), least: None, ..exercise };
+        let exercise = Exercise { id, task, budget: Vec::new(), par: None, ..exercise };
         return (variants.count() > 0).then_some(exercise);
     }
     let exercise = variants.exercise(pattern, variant_index(text, id)?);
@@ -112,5 +112,5 @@ pub(super) fn named(pattern: &str, text: &str, id: &str) -> Option<Exercise> {
 fn hash(name: &str, student: &str) -> u64 {
     let bytes = name.bytes().chain([0]).chain(student.bytes());
     let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    sim::random::mix(bytes.fold(0xcbf2_9ce4_8422_2325, step))
+    sim::random::splitmix64_finalize(bytes.fold(0xcbf2_9ce4_8422_2325, step))
 }

@@ -11,11 +11,13 @@ impl Exercise {
     pub fn run(&self, link: &Link) -> Link {
         let mut run = self.start.clone();
         // An attempt is a finished run, so it cannot be live.
-        for (name, value) in link.params.iter().filter(|(name, _)| name != lesson::live::MODE.0) {
+        for (name, value) in
+            link.params.iter().filter(|(name, _)| name != lesson::live::LIVE_MODE_PARAM.0)
+        {
             run = run.with_param(name, Some(value));
         }
-        if !link.skips.is_empty() {
-            run.skips.clone_from(&link.skips);
+        if !link.skipped_script_lines.is_empty() {
+            run.skipped_script_lines.clone_from(&link.skipped_script_lines);
         }
         run.interventions.clone_from(&link.interventions);
         // Do not apply the exercise's own interventions twice. A link made outside the exercise has
@@ -31,23 +33,23 @@ impl Exercise {
         }
         // A built-in exercise needs only its id. The `goal` field is reused to record which parts
         // of its definition the link has altered.
-        let (exercise, goal, may, task) = if self.is_custom() {
-            (None, link.goal.clone(), link.may.clone(), link.task.clone())
+        let (exercise, goal, budget, task) = if self.is_custom() {
+            (None, link.goal.clone(), link.budget.clone(), link.task.clone())
         } else {
             (Some(self.id.clone()), self.altered_by(link).record(), None, None)
         };
         Link {
             exercise,
             goal,
-            may,
+            budget,
             task,
             notes: link.notes.clone(),
             origin: link.origin.clone(),
-            at: link.at.clone(),
+            cursor_event: link.cursor_event.clone(),
             select: link.select.clone(),
             with: link.with.clone(),
             cut: link.cut.clone(),
-            clocks: link.clocks.clone(),
+            show_clocks: link.show_clocks.clone(),
             embed: link.embed.clone(),
             run: link.run.clone(),
             ..run
@@ -55,15 +57,15 @@ impl Exercise {
     }
 
     /// Returns `link` without the parts that the exercise implies: the shortest form of a hand-in.
-    pub fn brief(&self, link: &Link) -> Link {
+    pub fn hand_in_link(&self, link: &Link) -> Link {
         if self.is_custom() {
             return link.clone();
         }
         let mut brief = link.clone();
         brief.params.retain(|pair| !self.start.params.contains(pair));
         brief.given.clear();
-        if brief.skips == self.start.skips {
-            brief.skips.clear();
+        if brief.skipped_script_lines == self.start.skipped_script_lines {
+            brief.skipped_script_lines.clear();
         }
         brief
     }

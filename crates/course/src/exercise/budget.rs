@@ -23,17 +23,17 @@ use super::Exercise;
 use lesson::link::Link;
 use lesson::link::intervention::{self, CommandSpec};
 use lesson::link::params::Params;
-use lesson::run::trace::{FaultIntervalKind, NodeInfo, Source, Trace};
+use lesson::run::trace::{FaultIntervalKind, InterventionSource, NodeInfo, Trace};
 
 /// One entry of a budget: a kind of intervention that is allowed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Allowed {
+pub struct BudgetEntry {
     /// The intervention's verb, such as `crash` or `write`, or `set` for changing settings.
     pub verb: String,
     /// The maximum number of uses, or `None` if uses are unlimited and not counted.
-    pub most: Option<u32>,
+    pub max_uses: Option<u32>,
     /// The codes of the allowed target nodes (empty for all nodes), or the names of the settings.
-    pub only: Vec<String>,
+    pub allowed_targets: Vec<String>,
 }
 
 /// The vocabulary needed to parse a run's settings and interventions.
@@ -49,14 +49,14 @@ pub struct Vocabulary<'p> {
 
 /// The part of a budget that an attempt uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Spent {
+pub struct BudgetUsed {
     /// Total number of interventions and changed settings, including those that are not allowed.
     /// Repairs of the learner's own faults and uses of unlimited entries are not counted.
     pub count: u32,
     /// Number of uses of each budget entry, in the exercise's order.
-    pub each: Vec<u32>,
+    pub uses_per_entry: Vec<u32>,
     /// One message for each violation of the budget.
-    pub refused: Vec<String>,
+    pub violations: Vec<String>,
 }
 
 /// Each repairing verb, with the fault verbs that it undoes.
@@ -97,7 +97,7 @@ pub fn is_repair(verb: &str) -> bool {
 }
 
 /// Formats a number of interventions: "2 crashes", "1 lost message", "2 × Write".
-pub fn noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
+pub fn counted_noun(verb: &str, count: u32, commands: &[CommandSpec]) -> String {
     if let Some((_, one, many)) = NOUNS.iter().find(|(word, ..)| *word == verb) {
         return format!("{count} {}", if count == 1 { one } else { many });
     }
@@ -116,31 +116,35 @@ fn command_label<'a>(verb: &'a str, commands: &[CommandSpec]) -> &'a str {
     commands.iter().find(|spec| spec.verb == verb).map_or(verb, |spec| spec.label)
 }
 
-impl Allowed {
+impl BudgetEntry {
     /// Parses a budget entry. The error is a message for the user.
-    pub fn read(text: &str) -> Result<Allowed, String> {
+    pub fn read(text: &str) -> Result<BudgetEntry, String> {
         let (verb, rest) = text.split_once('.').unwrap_or((text, ""));
         let names = |list: &str| -> Vec<String> {
             let names = list.split(',').map(str::trim).filter(|name| !name.is_empty());
             names.map(str::to_string).collect()
         };
         if verb == "set" {
-            return Ok(Allowed { verb: verb.to_string(), most: None, only: names(rest) });
+            return Ok(BudgetEntry {
+                verb: verb.to_string(),
+                max_uses: None,
+                allowed_targets: names(rest),
+            });
         }
         let (count, targets) = rest.split_once('.').unwrap_or((rest, ""));
-        let most = match count {
+        let max_uses = match count {
             "" => None,
             count => Some(count.parse().map_err(|_| {
                 format!("“{text}” does not say how often; one writes crash.2 or crash.1.A,B")
             })?),
         };
-        Ok(Allowed { verb: verb.to_string(), most, only: names(targets) })
+        Ok(BudgetEntry { verb: verb.to_string(), max_uses, allowed_targets: names(targets) })
     }
 
     /// Returns the settings that may be changed, each with its original value if the entry gives
     /// one.
     pub fn settings(&self) -> impl Iterator<Item = (&str, Option<&str>)> {
-        let settings = self.only.iter().filter(|_| self.verb == "set");
+        let settings = self.allowed_targets.iter().filter(|_| self.verb == "set");
         settings.map(|one| match one.split_once(':') {
             Some((name, was)) => (name, Some(was)),
             None => (one.as_str(), None),
@@ -152,8 +156,9 @@ impl Allowed {
         if self.verb != verb {
             return false;
         }
-        let is_allowed =
-            |code: &str| self.only.is_empty() || self.only.iter().any(|one| one == code);
+        let is_allowed = |code: &str| {
+            self.allowed_targets.is_empty() || self.allowed_targets.iter().any(|one| one == code)
+        };
         let list = |codes: &str| codes.split(',').all(&is_allowed);
         match verb {
             // Only the entry's nodes may be cut off, so the others must stay on one side. With
@@ -164,13 +169,15 @@ impl Allowed {
             // any side.
             "split" => {
                 let kind = |code: &str| cast.iter().find(|it| it.code == code).map(|it| it.kind);
-                let is_relevant = |code: &str| self.only.iter().any(|one| kind(one) == kind(code));
+                let is_relevant =
+                    |code: &str| self.allowed_targets.iter().any(|one| kind(one) == kind(code));
                 let has_disallowed_node =
                     |side: &str| side.split(',').any(|code| is_relevant(code) && !is_allowed(code));
                 let is_listed = |code: &str| args.split(['.', ',']).any(|one| one == code);
                 let mut rest = cast.iter().map(|it| it.code.as_str()).filter(|it| !is_listed(it));
                 let sides = args.split('.').filter(|side| has_disallowed_node(side)).count();
-                self.only.is_empty() || sides + usize::from(rest.any(has_disallowed_node)) <= 1
+                self.allowed_targets.is_empty()
+                    || sides + usize::from(rest.any(has_disallowed_node)) <= 1
             }
             // The first argument names the target. For a connection or a message, such as `A-B`,
             // only the sender has to be allowed.
@@ -187,12 +194,13 @@ impl Exercise {
     pub fn allows(&self, verb: &str) -> bool {
         let repaired =
             REPAIRS.iter().find(|(repair, _)| *repair == verb).map_or(&[][..], |(_, it)| *it);
-        self.may.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
+        self.budget.iter().any(|one| one.verb == verb || repaired.contains(&one.verb.as_str()))
     }
 
     /// Returns the part of the budget that `link` uses, without running the link.
-    pub fn spent(&self, link: &Link, vocabulary: &Vocabulary<'_>) -> Spent {
-        let mut spent = Spent { each: vec![0; self.may.len()], ..Spent::default() };
+    pub fn budget_used(&self, link: &Link, vocabulary: &Vocabulary<'_>) -> BudgetUsed {
+        let mut spent =
+            BudgetUsed { uses_per_entry: vec![0; self.budget.len()], ..BudgetUsed::default() };
         let canonical =
             |text: &String| intervention::canonicalize(vocabulary.commands, vocabulary.cast, text);
         let texts: Vec<String> = link.interventions.iter().map(canonical).collect();
@@ -202,16 +210,19 @@ impl Exercise {
             spent.charge(self, *intervention, &interventions, vocabulary);
         }
         for name in self.changed_settings(link, vocabulary.params) {
-            let allowed = self.may.iter().position(|one| one.settings().any(|(it, _)| it == name));
+            let allowed =
+                self.budget.iter().position(|one| one.settings().any(|(it, _)| it == name));
             spent.count += 1;
             match allowed {
-                Some(at) => spent.each[at] += 1,
-                None if name == "off" => spent.refused.push("the algorithm is locked".to_string()),
-                None => spent.refused.push(format!("{name} is locked")),
+                Some(at) => spent.uses_per_entry[at] += 1,
+                None if name == "off" => {
+                    spent.violations.push("the algorithm is locked".to_string())
+                }
+                None => spent.violations.push(format!("{name} is locked")),
             }
         }
-        if link.skips != self.start.skips {
-            spent.refused.push("the script is locked".to_string());
+        if link.skipped_script_lines != self.start.skipped_script_lines {
+            spent.violations.push("the script is locked".to_string());
         }
         spent
     }
@@ -230,7 +241,7 @@ impl Exercise {
     }
 }
 
-impl Spent {
+impl BudgetUsed {
     fn charge(
         &mut self,
         exercise: &Exercise,
@@ -238,19 +249,20 @@ impl Spent {
         interventions: &[(&str, &str)],
         vocabulary: &Vocabulary<'_>,
     ) {
-        let fits = |one: &Allowed| one.covers(verb, args, vocabulary.cast);
-        let mut fitting = (0..).zip(&exercise.may).filter(|(_, one)| fits(one));
-        let has_room =
-            |(at, one): &(usize, &Allowed)| one.most.is_none_or(|most| self.each[*at] < most);
-        let all: Vec<(usize, &Allowed)> = fitting.by_ref().collect();
+        let fits = |one: &BudgetEntry| one.covers(verb, args, vocabulary.cast);
+        let mut fitting = (0..).zip(&exercise.budget).filter(|(_, one)| fits(one));
+        let has_room = |(at, one): &(usize, &BudgetEntry)| {
+            one.max_uses.is_none_or(|most| self.uses_per_entry[*at] < most)
+        };
+        let all: Vec<(usize, &BudgetEntry)> = fitting.by_ref().collect();
         if let Some((at, one)) = all.iter().find(|one| has_room(one)).or(all.first()) {
-            self.each[*at] += 1;
-            let Some(most) = one.most else { return };
+            self.uses_per_entry[*at] += 1;
+            let Some(most) = one.max_uses else { return };
             self.count += 1;
-            if self.each[*at] > most {
-                let [used, most] =
-                    [self.each[*at], most].map(|count| noun(verb, count, vocabulary.commands));
-                self.refused.push(format!("this run has {used}, but the task allows {most}"));
+            if self.uses_per_entry[*at] > most {
+                let [used, most] = [self.uses_per_entry[*at], most]
+                    .map(|count| counted_noun(verb, count, vocabulary.commands));
+                self.violations.push(format!("this run has {used}, but the task allows {most}"));
             }
             return;
         }
@@ -275,9 +287,9 @@ impl Spent {
             let info = vocabulary.cast.iter().find(|info| info.code == *code);
             info.map_or_else(|| code.clone(), |info| info.name.clone())
         };
-        let allowed = exercise.may.iter().filter(|one| one.verb == verb);
-        let only: Vec<String> = allowed.flat_map(|one| &one.only).map(name).collect();
-        self.refused.push(match repairs {
+        let allowed = exercise.budget.iter().filter(|one| one.verb == verb);
+        let only: Vec<String> = allowed.flat_map(|one| &one.allowed_targets).map(name).collect();
+        self.violations.push(match repairs {
             Some(_) => format!("{verb} is only allowed to undo one of your own faults"),
             None if only.is_empty() => format!("{verb} is not allowed here"),
             None => format!("{verb} is not allowed here, only for {}", only.join(", ")),
@@ -285,8 +297,8 @@ impl Spent {
     }
 
     /// Adds a violation that was found only by running the link, if there is one.
-    pub(super) fn with_violation(mut self, refused: Option<String>) -> Spent {
-        self.refused.extend(refused);
+    pub(super) fn with_violation(mut self, refused: Option<String>) -> BudgetUsed {
+        self.violations.extend(refused);
         self
     }
 }
@@ -301,28 +313,33 @@ pub(super) fn forbidden_repair(exercise: &Exercise, trace: &Trace) -> Option<Str
         trace
             .fault_intervals
             .iter()
-            .any(|it| it.from == event && matches!(it.kind, FaultIntervalKind::Down(_)))
+            .any(|it| it.start_event == event && matches!(it.kind, FaultIntervalKind::Down(_)))
     };
     let ended = trace.fault_intervals.iter().find_map(|interval| {
-        let to = interval.to?;
+        let to = interval.end_event?;
         let by_exercise = match interval.kind {
             // A crash in the middle of a step begins at the event of that step, so the event's
             // source does not say who caused the crash. Look for the crash among the exercise's
             // given interventions instead.
-            FaultIntervalKind::Down(node) if trace.record(interval.from).kind.is_a_step() => {
+            FaultIntervalKind::Down(node)
+                if trace.record(interval.start_event).kind.is_a_step() =>
+            {
                 let prefix = format!("{}.", trace.cast[node.index()].code);
                 let mut given = exercise.start.given.iter().filter_map(|it| verb_and_args(it));
                 given.any(|(verb, args)| verb == "crash" && args.starts_with(&prefix))
             }
-            _ => matches!(source(interval.from), Some(Source::Script(_) | Source::Given(_))),
+            _ => matches!(
+                source(interval.start_event),
+                Some(InterventionSource::Script(_) | InterventionSource::Given(_))
+            ),
         };
         let repaired = match interval.kind {
             FaultIntervalKind::Down(_) | FaultIntervalKind::Cut(_) => true,
             // Crashing a paused node does not repair it.
             FaultIntervalKind::Paused(_) => !crashes(to),
-            FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => false,
+            FaultIntervalKind::ClockSkewed(_) | FaultIntervalKind::SlowDisk(_) => false,
         };
-        let by_student = matches!(source(to), Some(Source::Link(_)));
+        let by_student = matches!(source(to), Some(InterventionSource::Link(_)));
         (by_exercise && repaired && by_student).then_some(to)
     })?;
     Some(format!("a fault of the exercise must not be undone: {}", trace.record(ended).text))

@@ -66,7 +66,7 @@ impl Condition {
             Kind::Nodes { fact, count, before } => {
                 let is_early = |record: &&Record| before.iter().all(|it| !announces(record, it));
                 let notes = trace.records.iter().take_while(is_early).flat_map(|it| &it.notes);
-                let nodes = notes.filter(|note| note.fact == fact).map(|note| note.node);
+                let nodes = notes.filter(|note| note.fact_id == fact).map(|note| note.node);
                 nodes.collect::<SortedSet<NodeId>>().len() >= *count
             }
             Kind::Spread(fact) => {
@@ -74,7 +74,7 @@ impl Condition {
                     .fault_intervals
                     .iter()
                     .find(|it| matches!(it.kind, FaultIntervalKind::Down(_)));
-                let crash = crash.map_or(u32::MAX, |interval| interval.from);
+                let crash = crash.map_or(u32::MAX, |interval| interval.start_event);
                 let causes = trace.records.iter().filter(|record| announces(record, fact));
                 causes
                     .filter_map(|it| it.message)
@@ -90,7 +90,7 @@ impl Condition {
 }
 
 fn announces(record: &Record, fact: &str) -> bool {
-    record.notes.iter().any(|note| note.fact == fact)
+    record.notes.iter().any(|note| note.fact_id == fact)
 }
 
 /// Returns every directed connection between two nodes that is cut at some moment of the run.

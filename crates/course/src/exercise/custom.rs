@@ -1,7 +1,7 @@
 //! Parses a custom exercise. Such an exercise is defined in the link itself, by the parameters
 //! `goal=`, `may=` and `task=`. The `run` line of a built-in exercise is parsed in the same way.
 
-use super::{Allowed, Exercise, Goal, altered};
+use super::{BudgetEntry, Exercise, Goal, altered};
 use lesson::link::Link;
 
 impl Exercise {
@@ -11,32 +11,32 @@ impl Exercise {
             let parts = text.iter().flat_map(|text| text.split('~'));
             parts.map(str::trim).filter(|part| !part.is_empty()).map(str::to_string).collect()
         };
-        let (mut goals, mut may, mut wrong) = (Vec::new(), Vec::new(), Vec::new());
-        for text in read(&altered::goal_without_record(link)) {
+        let (mut goals, mut budget, mut definition_errors) = (Vec::new(), Vec::new(), Vec::new());
+        for text in read(&altered::goal_without_altered(link)) {
             match Goal::read(&text) {
                 Ok(goal) => goals.push(goal),
-                Err(why) => wrong.push(why),
+                Err(why) => definition_errors.push(why),
             }
         }
-        for text in read(&link.may) {
-            match Allowed::read(&text) {
-                Ok(allowed) => may.push(allowed),
-                Err(why) => wrong.push(why),
+        for text in read(&link.budget) {
+            match BudgetEntry::read(&text) {
+                Ok(allowed) => budget.push(allowed),
+                Err(why) => definition_errors.push(why),
             }
         }
-        if goals.is_empty() && wrong.is_empty() {
-            wrong.push("it has no goal".to_string());
+        if goals.is_empty() && definition_errors.is_empty() {
+            definition_errors.push("it has no goal".to_string());
         }
         let mut start = Link {
             pattern: link.pattern.clone(),
             params: link.params.clone(),
             given: link.given.clone(),
-            skips: link.skips.clone(),
+            skipped_script_lines: link.skipped_script_lines.clone(),
             ..Link::default()
         };
         // The learner may have changed these settings in the link, so restore the starting values
         // that `may=` records.
-        for (name, original) in may.iter().flat_map(Allowed::settings) {
+        for (name, original) in budget.iter().flat_map(BudgetEntry::settings) {
             if let Some(original) = original {
                 start = start.with_param(name, Some(original));
             }
@@ -46,13 +46,13 @@ impl Exercise {
             title: String::new(),
             task: link.task.clone().unwrap_or_default(),
             hints: Vec::new(),
-            solved: String::new(),
-            known: String::new(),
-            least: None,
+            solution_explanation: String::new(),
+            standard_term: String::new(),
+            par: None,
             start,
             goals,
-            may,
-            wrong,
+            budget,
+            definition_errors,
             solution: None,
             conditions: Vec::new(),
         }

@@ -95,11 +95,11 @@ impl<'t> Section<'t> {
             if !like.given.is_empty() {
                 link.given = like.given;
             }
-            if !like.skips.is_empty() {
-                link.skips = like.skips;
+            if !like.skipped_script_lines.is_empty() {
+                link.skipped_script_lines = like.skipped_script_lines;
             }
             link.goal = like.goal.or(link.goal);
-            link.may = like.may.or(link.may);
+            link.budget = like.budget.or(link.budget);
             link = link.with_param("seed", Some(&seed.to_string()));
         }
         let least = self.value("least");
@@ -110,7 +110,9 @@ impl<'t> Section<'t> {
         for line in self.values("need") {
             match Condition::parse(line, par) {
                 Some(condition) => exercise.conditions.push(condition),
-                None => exercise.wrong.push(format!("“{line}” is not a valid condition")),
+                None => {
+                    exercise.definition_errors.push(format!("“{line}” is not a valid condition"))
+                }
             }
         }
         let id = match variant {
@@ -122,10 +124,10 @@ impl<'t> Section<'t> {
             title: self.title.to_string(),
             task: task.to_string(),
             hints: self.values("hint").map(str::to_string).collect(),
-            solved: self.value("solved").to_string(),
-            known: self.value("known").to_string(),
+            solution_explanation: self.value("solved").to_string(),
+            standard_term: self.value("known").to_string(),
             // `least` was determined for the original exercise, so it does not apply to a variant.
-            least: least.filter(|_| variant.is_none()),
+            par: least.filter(|_| variant.is_none()),
             solution,
             ..exercise
         }
@@ -133,7 +135,7 @@ impl<'t> Section<'t> {
 }
 
 /// Parses the exercises that a pattern declares in `text`.
-pub fn declared(pattern: &str, text: &str) -> Vec<Exercise> {
+pub fn parse_all(pattern: &str, text: &str) -> Vec<Exercise> {
     Section::all(text).iter().map(|one| one.exercise(pattern, None)).collect()
 }
 

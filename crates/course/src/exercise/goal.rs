@@ -25,9 +25,9 @@ pub enum Goal {
     /// The named guarantee holds in the run, and not just by chance: the settings promise it.
     Keep(String),
     /// The named metric is at least this value.
-    Least(String, f64),
+    MetricAtLeast(String, f64),
     /// The named metric is at most this value.
-    Most(String, f64),
+    MetricAtMost(String, f64),
 }
 
 impl Goal {
@@ -43,8 +43,8 @@ impl Goal {
         let goal = match kind {
             "break" => Some(Goal::Break(rest.to_string())),
             "keep" => Some(Goal::Keep(rest.to_string())),
-            "least" => amount().map(|(name, amount)| Goal::Least(name, amount)),
-            "most" => amount().map(|(name, amount)| Goal::Most(name, amount)),
+            "least" => amount().map(|(name, amount)| Goal::MetricAtLeast(name, amount)),
+            "most" => amount().map(|(name, amount)| Goal::MetricAtMost(name, amount)),
             _ => None,
         };
         goal.filter(|_| !rest.is_empty()).ok_or_else(syntax_error)
@@ -52,7 +52,7 @@ impl Goal {
 
     /// Returns why the goal is not reached, or `None` if it is. The message uses generic wording
     /// instead of the pattern's own sentences (`Statements`).
-    pub fn missing(&self, outcome: &Outcome<'_>) -> Option<String> {
+    pub fn unmet_reason(&self, outcome: &Outcome<'_>) -> Option<String> {
         self.unmet(outcome, Statements::default(), &[])
     }
 
@@ -72,19 +72,25 @@ impl Goal {
             Goal::Keep(name) => {
                 return check_guarantee(name, outcome, |it| why_not_kept(it, statements));
             }
-            Goal::Least(name, bound) | Goal::Most(name, bound) => (name, *bound),
+            Goal::MetricAtLeast(name, bound) | Goal::MetricAtMost(name, bound) => (name, *bound),
         };
         let Some(metric) = outcome.metrics.iter().find(|metric| metric.name == name) else {
             return Some(format!("no figure is called “{name}”"));
         };
-        let quantity = statements.quantity(name);
+        let quantity = statements.metric_statement(name);
         let Some(value) = metric.value else {
             let quoted = || format!("this run has no value for “{}”", metric.label);
-            return Some(quantity.and_then(|it| it.unmeasured()).map_or_else(quoted, String::from));
+            return Some(
+                quantity.and_then(|it| it.text_if_unmeasured()).map_or_else(quoted, String::from),
+            );
         };
         let (demand, opposite) = match self {
-            Goal::Least(..) if value < bound => ("needs at least", Goal::Most(name.clone(), bound)),
-            Goal::Most(..) if value > bound => ("allows at most", Goal::Least(name.clone(), bound)),
+            Goal::MetricAtLeast(..) if value < bound => {
+                ("needs at least", Goal::MetricAtMost(name.clone(), bound))
+            }
+            Goal::MetricAtMost(..) if value > bound => {
+                ("allows at most", Goal::MetricAtLeast(name.clone(), bound))
+            }
             _ => return None,
         };
         let demand = if all.contains(&opposite) { "needs exactly" } else { demand };
@@ -96,10 +102,10 @@ impl Goal {
             ));
         };
         let fact = quantity.describe(value);
-        Some(match quantity.zero() {
+        Some(match quantity.text_if_zero() {
             Some(zero) if value == 0.0 && bound > 0.0 => zero.to_string(),
             _ if bound == 0.0 && value > 0.0 => format!("{fact}, but the task allows none"),
-            _ => format!("{fact}, but the task {demand} {}", quantity.amount(bound)),
+            _ => format!("{fact}, but the task {demand} {}", quantity.format_value(bound)),
         })
     }
 }
@@ -131,7 +137,7 @@ fn check_guarantee(
 /// Returns why a `break` goal is not reached.
 fn why_not_broken(verdict: &Verdict, statements: Statements) -> Option<String> {
     let title = verdict.title;
-    Some(match (&verdict.status, statements.absent(verdict.name)) {
+    Some(match (&verdict.status, statements.absent_text(verdict.name)) {
         (VerdictStatus::Broken(..), _) => return None,
         (VerdictStatus::Unjudged(why), _) => format!("this run cannot be judged: {why}"),
         (VerdictStatus::Reached(_) | VerdictStatus::NeverReached, _) => {
@@ -155,15 +161,15 @@ fn why_not_kept(verdict: &Verdict, statements: Statements) -> Option<String> {
     };
     match &verdict.status {
         VerdictStatus::Broken(_, why) => {
-            Some(format!("{}: {why}", statements.violation(name, title)))
+            Some(format!("{}: {why}", statements.violation_text(name, title)))
         }
         VerdictStatus::Unjudged(why) => Some(format!("this run cannot be judged: {why}")),
-        VerdictStatus::NeverReached => Some(match statements.absent(name) {
+        VerdictStatus::NeverReached => Some(match statements.absent_text(name) {
             Some(absent) => format!("{absent} yet"),
             None => format!("the goal has not been reached yet (“{title}”)"),
         }),
-        VerdictStatus::Reached(_) => by_chance(statements.happened(name)),
-        VerdictStatus::Held => by_chance(statements.absent(name)),
+        VerdictStatus::Reached(_) => by_chance(statements.happened_text(name)),
+        VerdictStatus::Held => by_chance(statements.absent_text(name)),
     }
 }
 
@@ -172,8 +178,8 @@ impl fmt::Display for Goal {
         match self {
             Goal::Break(name) => write!(f, "break.{name}"),
             Goal::Keep(name) => write!(f, "keep.{name}"),
-            Goal::Least(name, amount) => write!(f, "least.{name}.{amount}"),
-            Goal::Most(name, amount) => write!(f, "most.{name}.{amount}"),
+            Goal::MetricAtLeast(name, amount) => write!(f, "least.{name}.{amount}"),
+            Goal::MetricAtMost(name, amount) => write!(f, "most.{name}.{amount}"),
         }
     }
 }
@@ -185,15 +191,19 @@ pub fn describe_goals(goals: &[Goal], trace: &Trace) -> Vec<String> {
     let describe = |goal: &Goal| match goal {
         Goal::Break(name) => {
             let verdict = verdict(trace, name)?;
-            Some(trace.statements().violation(verdict.name, verdict.title))
+            Some(trace.statements().violation_text(verdict.name, verdict.title))
         }
         Goal::Keep(name) => Some(describe_keep(trace, verdict(trace, name)?)),
-        Goal::Least(name, bound) => {
-            let is_exact = goals.contains(&Goal::Most(name.clone(), *bound));
+        Goal::MetricAtLeast(name, bound) => {
+            let is_exact = goals.contains(&Goal::MetricAtMost(name.clone(), *bound));
             describe_bound(trace, name, if is_exact { "exactly" } else { "at least" }, *bound)
         }
-        Goal::Most(name, bound) if goals.contains(&Goal::Least(name.clone(), *bound)) => None,
-        Goal::Most(name, bound) => describe_bound(trace, name, "at most", *bound),
+        Goal::MetricAtMost(name, bound)
+            if goals.contains(&Goal::MetricAtLeast(name.clone(), *bound)) =>
+        {
+            None
+        }
+        Goal::MetricAtMost(name, bound) => describe_bound(trace, name, "at most", *bound),
     };
     goals.iter().filter_map(describe).collect()
 }
@@ -206,8 +216,8 @@ pub fn verdict<'t>(trace: &'t Trace, name: &str) -> Option<&'t Verdict> {
 fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
     let statements = trace.statements();
     let fact = match verdict.when {
-        "sometimes" => statements.happened(verdict.name),
-        _ => statements.absent(verdict.name),
+        "sometimes" => statements.happened_text(verdict.name),
+        _ => statements.absent_text(verdict.name),
     };
     let fact = fact.map_or_else(|| format!("“{}” holds", verdict.title), String::from);
     format!("{fact}, and the settings guarantee that")
@@ -215,7 +225,7 @@ fn describe_keep(trace: &Trace, verdict: &Verdict) -> String {
 
 fn describe_bound(trace: &Trace, name: &str, qualifier: &str, bound: f64) -> Option<String> {
     let metric = trace.metrics.iter().find(|metric| metric.name == name)?;
-    Some(match trace.statements().quantity(name) {
+    Some(match trace.statements().metric_statement(name) {
         Some(quantity) => quantity.describe_bound(qualifier, bound),
         None => {
             format!("the figure “{}” is {qualifier} {}", metric.label, format_number(Some(bound)))

@@ -51,7 +51,7 @@ use list::List;
 
 pub(crate) use judge::{Judge, Judgment};
 pub use list::HandIn;
-pub use result_row::{HEAD, Row, cell, csv};
+pub use result_row::{CSV_HEADER, Row, csv, escape_csv_field};
 
 /// Maximum number of hand-ins that are graded.
 pub const LINES_MAX: usize = 10_000;

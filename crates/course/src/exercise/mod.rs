@@ -31,11 +31,11 @@ pub mod solver;
 use condition::Condition;
 use lesson::link::Link;
 
-pub use altered::Altered;
+pub use altered::AlteredParts;
 pub use attempt::{Attempt, Outcome};
 pub use budget::is_repair;
-pub use budget::{Allowed, Spent, Vocabulary, noun, plural_noun};
-pub use exercises_txt::{declared, has_practice_variants, named};
+pub use budget::{BudgetEntry, BudgetUsed, Vocabulary, counted_noun, plural_noun};
+pub use exercises_txt::{has_practice_variants, named, parse_all};
 pub use goal::{Goal, describe_goals};
 
 /// The name in links of the page that lists the exercises.
@@ -62,19 +62,19 @@ pub struct Exercise {
     /// Hints, the vaguest first.
     pub hints: Vec<String>,
     /// An explanation of why the solution works. May be empty.
-    pub solved: String,
+    pub solution_explanation: String,
     /// The standard term for what the solution demonstrates, such as "stale read".
-    pub known: String,
+    pub standard_term: String,
     /// The fewest interventions that solve the exercise, if known.
-    pub least: Option<Par>,
+    pub par: Option<Par>,
     /// The run before the learner intervenes.
     pub start: Link,
     /// The goals, all of which must be reached.
     pub goals: Vec<Goal>,
     /// The budget of allowed interventions.
-    pub may: Vec<Allowed>,
+    pub budget: Vec<BudgetEntry>,
     /// Errors in the exercise's definition.
-    pub wrong: Vec<String>,
+    pub definition_errors: Vec<String>,
     /// A candidate solution (settings and interventions), for the solver and for tests.
     solution: Option<Link>,
     /// Conditions on how the goals are reached.

@@ -12,26 +12,26 @@ mod settings;
 use super::Exercise;
 use interleavings::Interleavings;
 use lesson::AnyLesson;
-use lesson::check::{Check, CheckResult, Checked, Checking};
+use lesson::check::{AnyRunningCheck, Check, CheckResult, Checked};
 
 /// The kind of search that a proof makes.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Method {
     /// Grades the run for every allowed change of settings. [`Checked::states`] counts the runs. If
     /// the search finds a counterexample, it is a solution of the exercise.
-    Settings,
+    EnumerateSettings,
     /// Model checks every choice of commands. The checks allow more than a student may do, so a
     /// counterexample proves nothing.
-    Orders,
+    ModelCheck,
 }
 
 /// Returns the proof method for `exercise`, or `None` if no search covers all hand-ins. For
 /// example, no search covers a goal on a metric if faults are allowed at any time.
 pub fn method(lesson: &dyn AnyLesson, exercise: &Exercise) -> Option<Method> {
     if settings::applies(lesson, exercise) {
-        Some(Method::Settings)
+        Some(Method::EnumerateSettings)
     } else {
-        Interleavings::new(lesson, exercise).map(|_| Method::Orders)
+        Interleavings::new(lesson, exercise).map(|_| Method::ModelCheck)
     }
 }
 
@@ -41,14 +41,14 @@ pub fn begin(
     lesson: &'static dyn AnyLesson,
     exercise: &Exercise,
     count: u32,
-) -> Option<Box<dyn Checking>> {
+) -> Option<Box<dyn AnyRunningCheck>> {
     Some(match method(lesson, exercise)? {
-        Method::Settings => {
+        Method::EnumerateSettings => {
             let exercise = exercise.clone();
             let links = settings::links(lesson, &exercise, count);
             Cases::boxed(links, move |link| settings::grade(lesson, &exercise, link))
         }
-        Method::Orders => {
+        Method::ModelCheck => {
             let checks = Interleavings::new(lesson, exercise)?.checks(count);
             Cases::boxed(checks, move |check| lesson.check(&check))
         }
@@ -70,8 +70,8 @@ const STATES_MAX: u32 = 20_000_000;
 
 /// A proof by cases, each of which must hold.
 struct Cases {
-    pending: Box<dyn Iterator<Item = Box<dyn Checking>>>,
-    current: Option<Box<dyn Checking>>,
+    pending: Box<dyn Iterator<Item = Box<dyn AnyRunningCheck>>>,
+    current: Option<Box<dyn AnyRunningCheck>>,
     /// The totals of the finished cases, and the result.
     done: Checked,
 }
@@ -80,17 +80,17 @@ impl Cases {
     /// Creates a proof in which `begin` starts each case. `cases` is `None` if there are too many.
     fn boxed<T: 'static>(
         cases: Option<Vec<T>>,
-        begin: impl FnMut(T) -> Box<dyn Checking> + 'static,
-    ) -> Box<dyn Checking> {
+        begin: impl FnMut(T) -> Box<dyn AnyRunningCheck> + 'static,
+    ) -> Box<dyn AnyRunningCheck> {
         let found = cases.is_none().then_some(CheckResult::TooMany);
         let pending = Box::new(cases.into_iter().flatten().map(begin));
         Box::new(Cases { pending, current: None, done: Checked { states: 0, depth: 0, found } })
     }
 }
 
-impl Checking for Cases {
+impl AnyRunningCheck for Cases {
     /// Advances at most one case per call, because even a case with few states can be slow.
-    fn go(&mut self, more: u32) -> Checked {
+    fn advance(&mut self, more: u32) -> Checked {
         if self.done.found.is_some() {
             return self.done.clone();
         }
@@ -98,7 +98,7 @@ impl Checking for Cases {
             self.done.found = Some(CheckResult::Holds);
             return self.done.clone();
         };
-        let checked = case.go(more);
+        let checked = case.advance(more);
         let (states, depth) =
             (self.done.states + checked.states, self.done.depth.max(checked.depth));
         let found = match checked.found {

@@ -7,15 +7,15 @@
 //! rarely matters where exactly an intervention falls between two consecutive events, so the search
 //! tries at most one moment in each such gap.
 
-use super::{Allowed, Exercise, Outcome, Vocabulary, attempt};
+use super::{BudgetEntry, Exercise, Outcome, Vocabulary, attempt};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::{ArgKind, CommandSpec};
 use lesson::link::params::{Kind, Param, Params, Value, Values};
-use lesson::metric::Measured;
+use lesson::metric::RunMeasurements;
 use lesson::run::trace::{NodeInfo, Trace};
 use rand_pcg::Pcg32;
-use sim::random::below;
+use sim::random::uniform_below;
 use sim::time::{Span, Time};
 
 /// Total number of tries after which the search gives up. Every single candidate is still tried, so
@@ -51,7 +51,7 @@ pub struct Solver {
     random: Pcg32,
     tried: u32,
     /// The shortest solution so far: its number of interventions, and its link.
-    pub found: Option<(u32, Link)>,
+    pub best_solution: Option<(u32, Link)>,
 }
 
 impl Solver {
@@ -68,11 +68,21 @@ impl Solver {
             interventions: solution.interventions.clone(),
             settings: solution.params.clone(),
         });
-        let candidates =
-            solution.chain(exercise.may.iter().flat_map(|one| generator.candidates(one))).collect();
+        let candidates = solution
+            .chain(exercise.budget.iter().flat_map(|one| generator.candidates(one)))
+            .collect();
         let random = Pcg32::new(1, 1);
         let cast = trace.cast;
-        Solver { exercise, params, commands, cast, candidates, random, tried: 0, found: None }
+        Solver {
+            exercise,
+            params,
+            commands,
+            cast,
+            candidates,
+            random,
+            tried: 0,
+            best_solution: None,
+        }
     }
 
     /// Whether the exercise is solved without any intervention.
@@ -84,7 +94,7 @@ impl Solver {
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let count = self.candidates.len() as u32;
         let at = self.tried;
-        let found = self.found.as_ref().map(|(count, _)| *count);
+        let found = self.best_solution.as_ref().map(|(count, _)| *count);
         if found.is_some_and(|count| count < 2 || at > SHORTER_MAX) {
             return false;
         }
@@ -96,7 +106,7 @@ impl Solver {
         }
         // All single candidates have been tried. Go on with pairs only while there is no solution
         // at all.
-        if self.found.is_some() || at >= RUNS_MAX {
+        if self.best_solution.is_some() || at >= RUNS_MAX {
             return false;
         }
         // Try every pair if there are few, and a random sample otherwise.
@@ -115,7 +125,7 @@ impl Solver {
 
     /// Returns the index of a random candidate.
     fn random_index(&mut self) -> u32 {
-        below(&mut self.random, self.candidates.len() as u64) as u32
+        uniform_below(&mut self.random, self.candidates.len() as u64) as u32
     }
 
     /// Returns the progress of the search, from 0 to 1.
@@ -124,9 +134,9 @@ impl Solver {
     }
 
     fn keep_if_shorter(&mut self, found: Option<(u32, Link)>) {
-        let least = self.found.as_ref().map_or(u32::MAX, |(count, _)| *count);
+        let least = self.best_solution.as_ref().map_or(u32::MAX, |(count, _)| *count);
         if let Some(found) = found.filter(|(count, _)| *count < least) {
-            self.found = Some(found);
+            self.best_solution = Some(found);
         }
     }
 
@@ -141,11 +151,11 @@ impl Solver {
         }
         let vocabulary =
             Vocabulary { params: &self.params, commands: &self.commands, cast: &self.cast };
-        let spent = self.exercise.spent(&link, &vocabulary);
-        if !spent.refused.is_empty() {
+        let spent = self.exercise.budget_used(&link, &vocabulary);
+        if !spent.violations.is_empty() {
             return None;
         }
-        let Measured { metrics, verdicts, end } = lesson.measure(&link);
+        let RunMeasurements { metrics, verdicts, end } = lesson.measure(&link);
         let outcome = Outcome { metrics: &metrics, verdicts: &verdicts, end };
         let attempt = attempt::attempt(&self.exercise, spent, None, &outcome, lesson.statements());
         if !attempt.is_solved() {
@@ -154,7 +164,7 @@ impl Solver {
         // The cheap run above records no trace, so it cannot detect forbidden repairs or check the
         // exercise's extra conditions. Confirm the solution with a full trace.
         let attempt = self.exercise.judge(&link, &lesson.run(&link), &vocabulary);
-        attempt.is_solved().then_some((attempt.spent.count, link))
+        attempt.is_solved().then_some((attempt.budget_used.count, link))
     }
 }
 
@@ -167,7 +177,7 @@ struct Generator<'t> {
 }
 
 impl Generator<'_> {
-    fn candidates(&self, allowed: &Allowed) -> Vec<Candidate> {
+    fn candidates(&self, allowed: &BudgetEntry) -> Vec<Candidate> {
         let single = |text: String| Candidate { interventions: vec![text], ..Candidate::default() };
         let at = |time: Time, what: &str| format!("{}.{what}", time.exact());
         let verb = allowed.verb.as_str();
@@ -299,7 +309,7 @@ fn sample_values(param: &Param, values: &Values) -> Vec<String> {
     let (least, most) = param.range_for(values);
     let amounts = |all: &[i64]| -> Vec<String> {
         let within = all.iter().filter(|it| (least..=most).contains(it));
-        within.map(|amount| param.text(param.of(*amount))).collect()
+        within.map(|amount| param.text(param.value_from_amount(*amount))).collect()
     };
     match param.kind {
         Kind::Choice(words) => {
@@ -307,7 +317,7 @@ fn sample_values(param: &Param, values: &Values) -> Vec<String> {
                 words.iter().filter(|(word, _)| param.offers(values, Value::Choice(word)));
             offered.map(|(word, _)| (*word).to_string()).collect()
         }
-        Kind::Several(words) => words.iter().map(|(word, _)| (*word).to_string()).collect(),
+        Kind::Subset(words) => words.iter().map(|(word, _)| (*word).to_string()).collect(),
         Kind::Number { .. } if most - least <= 20 => amounts(&(least..=most).collect::<Vec<_>>()),
         Kind::Number { .. } => amounts(&[least, (least + most) / 2, most]),
         Kind::Span => {

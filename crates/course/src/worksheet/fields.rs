@@ -55,7 +55,7 @@ pub(super) fn check_version(text: &str) -> Result<(), String> {
 
 /// Formats a link to the lab, without its leading slash, for use as a field's value.
 pub(super) fn link_text(link: &Link) -> String {
-    link.address().trim_start_matches('/').to_string()
+    link.to_url_safe().trim_start_matches('/').to_string()
 }
 
 /// Returns the fields of `sheet` in groups: first its own, then one group for each item.

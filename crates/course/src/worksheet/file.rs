@@ -18,7 +18,7 @@
 //! ```
 
 use super::fields::{NAMES, apply, check_version, groups};
-use super::{NAME, VERSION, Worksheet};
+use super::{PAGE_NAME, VERSION, Worksheet};
 
 /// Returns the lines that are neither blank nor comments, each with its 1-based line number. A
 /// line ends with LF, CRLF or CR.
@@ -36,16 +36,19 @@ fn split(line: &str) -> (String, &str) {
 
 pub(super) fn has_header(text: &str) -> bool {
     let mut lines = lines(text).map(|(_, line)| line);
-    let Some(first) = lines.next().filter(|line| split(line).0 == NAME) else { return false };
+    let Some(first) = lines.next().filter(|line| split(line).0 == PAGE_NAME) else { return false };
     // "Worksheet 3" may also be the title of a class list.
-    first.starts_with(NAME) || lines.next().is_some_and(|line| NAMES.contains(&&*split(line).0))
+    first.starts_with(PAGE_NAME)
+        || lines.next().is_some_and(|line| NAMES.contains(&&*split(line).0))
 }
 
 pub(super) fn read(text: &str) -> Result<Worksheet, String> {
     let mut lines = lines(text).peekable();
     let header = lines.next().map(|(_, line)| split(line));
-    let Some((_, version)) = header.filter(|(name, _)| name == NAME) else {
-        return Err(format!("this is not a worksheet file, which starts with “{NAME} {VERSION}”"));
+    let Some((_, version)) = header.filter(|(name, _)| name == PAGE_NAME) else {
+        return Err(format!(
+            "this is not a worksheet file, which starts with “{PAGE_NAME} {VERSION}”"
+        ));
     };
     check_version(version)?;
     let mut sheet = Worksheet::default();
@@ -68,7 +71,7 @@ pub(super) fn read(text: &str) -> Result<Worksheet, String> {
 }
 
 pub(super) fn write(sheet: &Worksheet) -> String {
-    let mut out = format!("{NAME} {VERSION}\n");
+    let mut out = format!("{PAGE_NAME} {VERSION}\n");
     for (at, group) in groups(sheet).into_iter().enumerate() {
         if at > 0 {
             out.push('\n');

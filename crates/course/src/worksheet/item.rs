@@ -3,7 +3,7 @@
 //! Also removes answer keys and solutions from the students' copy, and decides which edits
 //! invalidate existing answers.
 
-use super::NAME;
+use super::PAGE_NAME;
 use super::fields::{clean, excerpt};
 use crate::catalog::Catalog;
 use crate::challenge;
@@ -92,13 +92,13 @@ impl Item {
     pub fn from_link(catalog: &Catalog, link: Link) -> Result<Item, String> {
         let link = catalog.resolve_alias(link);
         let lesson = catalog.get(&link.pattern).ok_or_else(|| match link.pattern.as_str() {
-            NAME => "a worksheet cannot be an item of another one".to_string(),
+            PAGE_NAME => "a worksheet cannot be an item of another one".to_string(),
             _ => "this is not the link of a run or an exercise".to_string(),
         })?;
         let chapter = lesson.storyboard().and_then(|it| Some(it.chapters[it.chapter_of(&link)?]));
         let mut item = match (Kind::of_link(link), chapter) {
             (Kind::Run(link), Some(chapter))
-                if !link.has_notes_or_origin() && link.at.is_none() =>
+                if !link.has_notes_or_origin() && link.cursor_event.is_none() =>
             {
                 Item::new(chapter.title, Kind::Chapter(chapter.link(&link.pattern)))
             }
@@ -112,7 +112,7 @@ impl Item {
                 let exercise = catalog.exercise(&link).ok_or_else(unknown)?;
                 let mut item = Item::new(&exercise.title, Kind::Exercise(link));
                 if item.is_per_student() && !is_assignment(&exercise.id) {
-                    item.assign_to_all();
+                    item.assign_same_to_all();
                 }
                 item
             }
@@ -166,18 +166,18 @@ impl Item {
         if let Some(name) = challenge::name(&own) {
             return challenge::name(solution) == Some(name);
         }
-        (&own.pattern, &own.exercise, &own.goal, &own.may, &own.given)
+        (&own.pattern, &own.exercise, &own.goal, &own.budget, &own.given)
             == (
                 &solution.pattern,
                 &solution.exercise,
                 &solution.goal,
-                &solution.may,
+                &solution.budget,
                 &solution.given,
             )
     }
 
     /// Whether this is a multiple-choice question that has points but no right option.
-    pub fn lacks_key(&self) -> bool {
+    pub fn lacks_answer_key(&self) -> bool {
         matches!(self.kind, Kind::Choice { key: None, .. }) && self.points > 0
     }
 
@@ -194,7 +194,7 @@ impl Item {
     }
 
     /// Gives all students the same version of this built-in exercise.
-    pub fn assign_to_all(&mut self) {
+    pub fn assign_same_to_all(&mut self) {
         if let Kind::Exercise(Link { exercise: Some(id), .. }) = &mut self.kind {
             *id = base_name(id).to_string();
         }
@@ -212,8 +212,8 @@ impl Item {
     }
 
     /// Whether this is a challenge with the test of 0.4.0.
-    pub fn has_first_test(&self) -> bool {
-        matches!(&self.kind, Kind::Exercise(link) if challenge::has_first_test(link))
+    pub fn uses_legacy_test(&self) -> bool {
+        matches!(&self.kind, Kind::Exercise(link) if challenge::uses_legacy_test(link))
     }
 
     pub(super) fn without_key(&self) -> Item {
@@ -235,8 +235,8 @@ impl Item {
                 let asked =
                     Link { task: None, notes: Vec::new(), origin: None, ..unsolved(link.clone()) };
                 let asked =
-                    if self.has_first_test() { challenge::without_test(asked) } else { asked };
-                vec!["solve".into(), asked.address()]
+                    if self.uses_legacy_test() { challenge::without_test(asked) } else { asked };
+                vec!["solve".into(), asked.to_url_safe()]
             }
             Kind::Choice { options, .. } => {
                 let texts = std::iter::once(&self.title).chain(options).map(|text| clean(text));
@@ -257,7 +257,7 @@ pub(super) fn unsolved(link: Link) -> Link {
         let start = Exercise::from_link(&link).start;
         return Link {
             goal: link.goal,
-            may: link.may,
+            budget: link.budget,
             task: link.task,
             notes: link.notes,
             origin: link.origin,

@@ -14,26 +14,26 @@ pub const OPTIONS_MAX: usize = 8;
 /// Maximum points of an item.
 pub const POINTS_MAX: u32 = 100;
 /// Maximum number of characters in a title, in the ID field's label, or in a student's name.
-pub const TITLE_MAX: usize = 120;
+pub const TITLE_CHARS_MAX: usize = 120;
 /// Maximum number of characters in an option.
-pub const OPTION_MAX: usize = 300;
+pub const OPTION_CHARS_MAX: usize = 300;
 /// Maximum number of characters in a question, instructions or a free-text answer.
-pub const TEXT_MAX: usize = 2_000;
+pub const TEXT_CHARS_MAX: usize = 2_000;
 /// Maximum size of a worksheet's link in bytes, as [`length`] counts it.
-pub const LINK_MAX: usize = 64 * 1_024;
+pub const LINK_BYTES_MAX: usize = 64 * 1_024;
 /// Maximum size of a hand-in in bytes, as [`length`] counts it.
-pub const HAND_IN_MAX: usize = 100 * 1_024;
+pub const HAND_IN_BYTES_MAX: usize = 100 * 1_024;
 /// Maximum size of a file in bytes. It leaves room for model answers and comments.
-pub const FILE_MAX: usize = 512 * 1_024;
+pub const FILE_BYTES_MAX: usize = 512 * 1_024;
 /// Maximum size in bytes of a pasted text that is searched for a link. It is larger than the limits
 /// on links, because percent-encoding can triple a link's size.
-pub(super) const PASTED_MAX: usize = 4 * HAND_IN_MAX;
+pub(super) const PASTED_MAX: usize = 4 * HAND_IN_BYTES_MAX;
 
 /// Returns an error if `bytes` is over the size limit for worksheet files. Callers can check this
 /// before they read the file.
 pub fn check_file_size(bytes: usize) -> Result<(), String> {
-    if bytes > FILE_MAX {
-        return Err(format!("a worksheet file can have {} KB", FILE_MAX / 1_024));
+    if bytes > FILE_BYTES_MAX {
+        return Err(format!("a worksheet file can have {} KB", FILE_BYTES_MAX / 1_024));
     }
     Ok(())
 }

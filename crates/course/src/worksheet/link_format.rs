@@ -21,7 +21,7 @@
 
 use super::fields::{Field, apply, check_version, groups};
 use super::limits::PASTED_MAX;
-use super::{NAME, VERSION, Worksheet, short_hash};
+use super::{PAGE_NAME, VERSION, Worksheet, short_hash};
 use lesson::link::pasted::extract_link;
 use lesson::link::{decode, encode};
 
@@ -38,7 +38,7 @@ pub(super) struct Query {
 }
 
 pub(super) fn write(first: &str, fields: &[Field], end: &str) -> String {
-    let mut out = format!("/{NAME}?{first}={VERSION}");
+    let mut out = format!("/{PAGE_NAME}?{first}={VERSION}");
     for (name, value) in fields {
         out.push_str(&format!("&{name}={}", encode(value, "-.").replace("%20", "+")));
     }
@@ -48,7 +48,7 @@ pub(super) fn write(first: &str, fields: &[Field], end: &str) -> String {
 /// Finds a link in `text` whose first field is named `first`, and returns its query, starting at
 /// the version number.
 fn find(text: &str, first: &str) -> Option<String> {
-    let start = format!("{NAME}?{first}=");
+    let start = format!("{PAGE_NAME}?{first}=");
     let after_start = |text: &str| Some(extract_link(text).split_once(&start)?.1.to_string());
     // A mail client may have wrapped the link and quoted its lines with `>`. These links contain
     // neither whitespace nor `>`, so removing both restores the link.

@@ -35,14 +35,14 @@ mod link_format;
 mod submission;
 mod validation;
 
-use lesson::run::digest::{CHAIN_START, chain};
+use lesson::run::digest::{HASH_START, extend_hash};
 
 pub use item::{Item, Kind};
 pub use limits::Problem;
 pub use submission::{Answer, Submission};
 
 /// The name of the worksheet page in links.
-pub const NAME: &str = "worksheet";
+pub const PAGE_NAME: &str = "worksheet";
 
 /// The version of the file and link formats.
 const VERSION: u32 = 1;
@@ -128,6 +128,6 @@ impl Worksheet {
 
 /// Hashes `texts` to 8 hexadecimal digits. This detects accidents, not forgeries.
 fn short_hash(texts: impl Iterator<Item = String>) -> String {
-    let hash = texts.fold(CHAIN_START, |hash, text| chain(hash, &text));
+    let hash = texts.fold(HASH_START, |hash, text| extend_hash(hash, &text));
     format!("{:08x}", (hash ^ hash >> 32) & 0xffff_ffff)
 }

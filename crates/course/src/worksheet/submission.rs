@@ -7,7 +7,7 @@
 
 use super::fields::{Field, clean, excerpt, link_text};
 use super::limits::{
-    HAND_IN_MAX, ITEMS_MAX, OPTIONS_MAX, TEXT_MAX, TITLE_MAX, too_large, too_long,
+    HAND_IN_BYTES_MAX, ITEMS_MAX, OPTIONS_MAX, TEXT_CHARS_MAX, TITLE_CHARS_MAX, too_large, too_long,
 };
 use super::link_format::{self, HAND_IN, Query};
 use super::{Problem, Worksheet};
@@ -47,12 +47,12 @@ impl Answer {
 
     /// Creates the answer for a run that does not solve its exercise.
     pub fn attempt(link: Link) -> Answer {
-        Answer::Solution(Box::new(Link { at: Some(ATTEMPT_AT.to_string()), ..link }))
+        Answer::Solution(Box::new(Link { cursor_event: Some(ATTEMPT_AT.to_string()), ..link }))
     }
 
     /// Whether this answer was made by [`Answer::attempt`].
     pub fn is_attempt(&self) -> bool {
-        matches!(self, Answer::Solution(link) if link.at.as_deref() == Some(ATTEMPT_AT))
+        matches!(self, Answer::Solution(link) if link.cursor_event.as_deref() == Some(ATTEMPT_AT))
     }
 
     fn field(&self) -> Field {
@@ -88,7 +88,7 @@ pub struct Submission {
     pub worksheet: String,
     /// The student ID, as the student entered it. Use
     /// [`normalize_id`](crate::exercise::assignment::normalize_id) before comparing it.
-    pub student: String,
+    pub student_id: String,
     /// The student's name. May be empty.
     pub name: String,
     /// One answer for each item, in the worksheet's order.
@@ -125,7 +125,7 @@ impl Submission {
         for (name, value) in &fields {
             match name.as_str() {
                 "sheet" => submission.worksheet = clean(value),
-                "id" => submission.student = clean(value),
+                "id" => submission.student_id = clean(value),
                 "name" => submission.name = clean(value),
                 _ if submission.answers.len() == ITEMS_MAX => {
                     return Err(format!("a hand-in can have {ITEMS_MAX} answers"));
@@ -141,7 +141,7 @@ impl Submission {
 
     /// Returns the hand-in, `/worksheet?hand-in=1&…`.
     pub fn to_link(&self) -> String {
-        let about = [("sheet", &self.worksheet), ("id", &self.student), ("name", &self.name)];
+        let about = [("sheet", &self.worksheet), ("id", &self.student_id), ("name", &self.name)];
         let about = about.into_iter().map(|(name, text)| (name, clean(text)));
         let fields: Vec<Field> = about.chain(self.answers.iter().map(Answer::field)).collect();
         link_format::write(HAND_IN, &fields, &self.end())
@@ -172,7 +172,7 @@ impl Submission {
     fn own_answer(&self, sheet: &Worksheet, at: usize) -> Option<&Answer> {
         let item = sheet.items.get(at)?;
         self.answers.get(at).filter(|answer| match answer {
-            Answer::Solution(link) => item.is_attempted_by(link, &self.student),
+            Answer::Solution(link) => item.is_attempted_by(link, &self.student_id),
             answer => !answer.is_blank(),
         })
     }
@@ -192,17 +192,17 @@ impl Submission {
 
     /// Like [`Submission::problems`], but refers to the student ID as `label`.
     pub fn problems_with_id_label(&self, label: &str) -> Vec<Problem> {
-        let id_error = normalize_labeled_id(&self.student, label).err();
-        let about = [id_error, too_long("the name", &self.name, TITLE_MAX)];
+        let id_error = normalize_labeled_id(&self.student_id, label).err();
+        let about = [id_error, too_long("the name", &self.name, TITLE_CHARS_MAX)];
         let mut all: Vec<Problem> = about.into_iter().flatten().map(Problem::new).collect();
         for (at, answer) in self.answers.iter().enumerate() {
             if let Answer::Text(text) = answer {
-                let why = too_long("the answer", text, TEXT_MAX);
+                let why = too_long("the answer", text, TEXT_CHARS_MAX);
                 all.extend(why.map(|why| Problem::new(why).in_item(at)));
             }
         }
         if all.is_empty() {
-            let why = too_large("the hand-in", &self.to_link(), HAND_IN_MAX);
+            let why = too_large("the hand-in", &self.to_link(), HAND_IN_BYTES_MAX);
             all.extend(why.map(Problem::new));
         }
         all

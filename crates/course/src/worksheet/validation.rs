@@ -4,14 +4,15 @@
 
 use super::fields::{clean, excerpt, link_text};
 use super::limits::{
-    self, ITEMS_MAX, LINK_MAX, OPTION_MAX, OPTIONS_MAX, POINTS_MAX, TEXT_MAX, TITLE_MAX, too_large,
+    self, ITEMS_MAX, LINK_BYTES_MAX, OPTION_CHARS_MAX, OPTIONS_MAX, POINTS_MAX, TEXT_CHARS_MAX,
+    TITLE_CHARS_MAX, too_large,
 };
 use super::{Item, Kind, Worksheet};
 use crate::catalog::Catalog;
 use crate::challenge;
 use crate::exercise::assignment::DEFAULT_ID_LABEL;
 use crate::exercise::{Exercise, named};
-use lesson::link::{Link, TOO_LONG};
+use lesson::link::{Link, TOO_LONG_PARAM};
 use std::fmt;
 
 /// A reason why a worksheet cannot be handed out, or why a hand-in cannot be made.
@@ -74,9 +75,9 @@ impl Worksheet {
         let count = self.items.len();
         let whole = [
             missing("the title", &self.title),
-            too_long("the title", &self.title, TITLE_MAX),
-            too_long("the introduction", &self.intro, TEXT_MAX),
-            too_long("the label of the ID field", &self.id_label, TITLE_MAX),
+            too_long("the title", &self.title, TITLE_CHARS_MAX),
+            too_long("the introduction", &self.intro, TEXT_CHARS_MAX),
+            too_long("the label of the ID field", &self.id_label, TITLE_CHARS_MAX),
             (count == 0).then(|| Problem::new("the worksheet has no items".to_string())),
             (count > ITEMS_MAX)
                 .then(|| Problem::new(format!("a worksheet can have {ITEMS_MAX} items"))),
@@ -86,7 +87,7 @@ impl Worksheet {
             all.extend(item.problems().into_iter().map(|problem| problem.in_item(at)));
         }
         if all.is_empty() {
-            let why = too_large("the students' link", &self.to_link(), LINK_MAX);
+            let why = too_large("the students' link", &self.to_link(), LINK_BYTES_MAX);
             all.extend(why.map(Problem::new));
         }
         all
@@ -96,32 +97,32 @@ impl Worksheet {
 impl Item {
     fn problems(&self) -> Vec<Problem> {
         let (heading, max) = match self.link() {
-            Some(_) => ("the title", TITLE_MAX),
-            None => ("the question", TEXT_MAX),
+            Some(_) => ("the title", TITLE_CHARS_MAX),
+            None => ("the question", TEXT_CHARS_MAX),
         };
         let mut all = vec![
             missing(heading, &self.title),
             too_long(heading, &self.title, max),
-            too_long("the text of the instructions", &self.text, TEXT_MAX),
+            too_long("the text of the instructions", &self.text, TEXT_CHARS_MAX),
             (self.points > POINTS_MAX)
                 .then(|| Problem::new(format!("an item can have {POINTS_MAX} points"))),
             self.link().and_then(|link| self.link_problem(link)),
         ];
         match &self.kind {
             Kind::Choice { options, .. } => all.extend(option_problems(options)),
-            Kind::Text { key } => all.push(too_long("the model answer", key, TEXT_MAX)),
+            Kind::Text { key } => all.push(too_long("the model answer", key, TEXT_CHARS_MAX)),
             _ => {}
         }
         all.into_iter().flatten().collect()
     }
 
     pub(super) fn link_problem(&self, link: &Link) -> Option<Problem> {
-        if link.param(TOO_LONG).is_some() {
+        if link.param(TOO_LONG_PARAM).is_some() {
             return Some(Problem::new("the link is too long".to_string()));
         }
         missing("the link", &link_text(link)).or_else(|| match &self.kind {
             Kind::Exercise(_) if link.exercise.is_none() && challenge::name(link).is_none() => {
-                let why = Exercise::from_link(link).wrong.into_iter().next();
+                let why = Exercise::from_link(link).definition_errors.into_iter().next();
                 why.map(|why| Problem::new(format!("the exercise cannot be graded: {why}")))
             }
             Kind::Exercise(_) => challenge::check_test(link).err().map(Problem::new),
@@ -132,7 +133,7 @@ impl Item {
     /// Returns an error if the item's pattern or built-in exercise does not exist. This does not
     /// load the pattern's engine, so `catalog` must list the exercises of all
     /// patterns (`patterns::catalog_with_exercises`).
-    pub fn unknown_target(&self, catalog: &Catalog) -> Option<String> {
+    pub fn unknown_target_error(&self, catalog: &Catalog) -> Option<String> {
         let link = catalog.resolve_alias(self.link()?.clone());
         if challenge::name(&link).is_some() {
             return None;
@@ -158,7 +159,7 @@ fn option_problems(options: &[String]) -> Vec<Option<Problem>> {
             let first = options[..at].iter().position(|other| clean(other) == clean(option))?;
             Some(Problem::new(format!("{name} is the same as option {}", first + 1)))
         };
-        let problem = missing(&name, option).or_else(|| too_long(&name, option, OPTION_MAX));
+        let problem = missing(&name, option).or_else(|| too_long(&name, option, OPTION_CHARS_MAX));
         all.push(problem.or_else(repeated));
     }
     all

@@ -5,11 +5,11 @@ use super::ending::ending;
 use super::faults::LOSS;
 use super::outcomes::{outcome_of, report};
 use super::unrepaired::UNREPAIRED;
-use super::{faults, part};
+use super::{part, untold_fault_parts};
 use lesson::kit::words::capitalize;
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::{RecordKind, StoryPart, Trace, Verdict, VerdictStatus};
-use lesson::telling::label;
+use lesson::telling::intern_label;
 use sim::sorted::sort_by_key;
 
 /// The most parts about faults and requests. Playback's subtitles tell any further ones.
@@ -43,7 +43,7 @@ pub fn counterexample(
     let last = match &verdict.status {
         VerdictStatus::Broken(event, why) => failure(trace, *event, why, causes),
         _ => {
-            let own = trace.parts.iter().find(|it| it.name == ENDING && it.at.is_some());
+            let own = trace.parts.iter().find(|it| it.name == ENDING_PART_ID && it.at.is_some());
             own.cloned().unwrap_or_else(|| ending(trace))
         }
     };
@@ -68,7 +68,10 @@ pub fn counterexample(
     parts.push(last);
     parts.extend(harm.and_then(|harm| tell_harm(trace, harm)));
     sort_by_key(&mut parts, |part| part.at);
-    (0..).zip(parts).map(|(place, part)| StoryPart { place, question: None, ..part }).collect()
+    (0..)
+        .zip(parts)
+        .map(|(declared_index, part)| StoryPart { declared_index, question: None, ..part })
+        .collect()
 }
 
 fn is_request(trace: &Trace, event: u32) -> bool {
@@ -78,7 +81,7 @@ fn is_request(trace: &Trace, event: u32) -> bool {
 /// Tells the last faults and repairs up to the event `end`. It uses the general words, because a
 /// pattern's own often say why a fault does no harm.
 fn fault_parts(trace: &Trace, end: u32) -> Vec<StoryPart> {
-    let mut parts = faults(trace, &[]);
+    let mut parts = untold_fault_parts(trace, &[]);
     parts.retain(|fault| fault.at <= Some(end) && fault.name != UNREPAIRED);
     let is_loss = |part: &StoryPart| part.name == LOSS;
     let rows = parts.chunk_by(|one, next| is_loss(one) && is_loss(next));
@@ -115,7 +118,7 @@ fn request_title(trace: &Trace, request: u32) -> (&'static str, &str) {
     let caption = &trace.record(request).text;
     let (first, rest) = caption.split_once(". ").unwrap_or((caption, ""));
     let title = first.split_once(", because ").map_or(first, |(action, _)| action);
-    (label(title.trim_end_matches('.')), rest)
+    (intern_label(title.trim_end_matches('.')), rest)
 }
 
 /// Tells a request, together with its outcome if that comes before the event of the `next` part.
@@ -141,6 +144,6 @@ fn failure(trace: &Trace, event: u32, why: &str, causes: &[Cause]) -> StoryPart 
 
 fn tell_harm(trace: &Trace, harm: &Verdict) -> Option<StoryPart> {
     let VerdictStatus::Broken(event, why) = &harm.status else { return None };
-    let text = format!("{}. {}.", trace.statements().headline(harm), capitalize(why));
+    let text = format!("{}. {}.", trace.statements().violation_headline(harm), capitalize(why));
     Some(part("found-harm", "The harm that follows", text, *event))
 }

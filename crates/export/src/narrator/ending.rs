@@ -3,7 +3,7 @@
 
 use super::part;
 use lesson::kit::words::pluralize;
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::{RecordKind, StoryPart, Trace, VerdictStatus};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
@@ -11,18 +11,18 @@ use sim::sorted::sort_by_key;
 pub(super) fn ending(trace: &Trace) -> StoryPart {
     let mut title = "How it ended";
     let mut sentences = Vec::new();
-    if !trace.end.is_final() {
+    if !trace.end_reason.is_final() {
         title = "Where the run stops";
         sentences.push("The run reached a limit before it was over.".to_string());
     }
     sentences.extend(failures(trace));
     sentences.extend(verdicts(trace));
-    part(ENDING, title, sentences.join(" "), trace.last())
+    part(ENDING_PART_ID, title, sentences.join(" "), trace.last())
 }
 
 /// Returns sentences about the requests that were not served, earliest first.
 fn failures(trace: &Trace) -> Vec<String> {
-    let mut all = trace.stage().failed_outcomes(trace);
+    let mut all = trace.state_queries().failed_outcomes(trace);
     let nodes = (0..).map(NodeId).take(trace.cast.len());
     all.extend(nodes.filter_map(|node| missed_requests(trace, node)));
     sort_by_key(&mut all, |(event, _)| *event);
@@ -41,13 +41,13 @@ fn missed_requests(trace: &Trace, node: NodeId) -> Option<(u32, String)> {
         no_effect.filter_map(|intervention| intervention.event).filter(is_request).collect();
     let last = *missed.iter().max()?;
     let requests = pluralize(missed.len() as u64, "request");
-    Some((last, format!("{} missed {requests} while down.", trace.machine(node))))
+    Some((last, format!("{} missed {requests} while down.", trace.machine_name(node))))
 }
 
 /// Tells the requests that are queued at a paused node. No other intervention can be due and still
 /// have no event.
 fn deferred_requests(trace: &Trace) -> Option<String> {
-    let is_over = trace.end.is_final();
+    let is_over = trace.end_reason.is_final();
     let end = trace.record(trace.last()).time;
     let open = trace
         .interventions
@@ -64,8 +64,9 @@ fn deferred_requests(trace: &Trace) -> Option<String> {
 fn verdicts(trace: &Trace) -> Vec<String> {
     let all = trace.verdicts.iter();
     let broken = all.filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
-    let mut sentences: Vec<String> =
-        broken.map(|verdict| format!("{}.", trace.statements().headline(verdict))).collect();
+    let mut sentences: Vec<String> = broken
+        .map(|verdict| format!("{}.", trace.statements().violation_headline(verdict)))
+        .collect();
     if sentences.is_empty() {
         sentences.push("No guarantee was broken in this run.".to_string());
     }

@@ -2,12 +2,12 @@
 
 use super::unrepaired::{isolated_nodes, unrepaired};
 use super::{is_narrated, part};
-use lesson::kit::words::listed;
-use lesson::narration::ENDING;
+use lesson::kit::words::english_list;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, StoryPart, Trace};
-use lesson::text::in_sentence;
-use sim::simulation::Loss;
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome, StoryPart, Trace};
+use lesson::text::quote_title_if_needed;
+use sim::simulation::LossReason;
 use sim::sorted::sort_by_key;
 
 /// The id of the narrator's own part about a crash.
@@ -24,7 +24,7 @@ struct Fault {
 
 /// Returns the parts about the faults that `shown` leaves out, and one about those that remain at
 /// the end. A part counts as telling the fault at its own event.
-pub fn faults(trace: &Trace, shown: &[StoryPart]) -> Vec<StoryPart> {
+pub fn untold_fault_parts(trace: &Trace, shown: &[StoryPart]) -> Vec<StoryPart> {
     if !is_narrated(trace) {
         return Vec::new();
     }
@@ -54,26 +54,27 @@ fn injected(trace: &Trace) -> Vec<Fault> {
 fn crashes(trace: &Trace) -> impl Iterator<Item = Fault> {
     let down =
         trace.fault_intervals.iter().filter(|it| matches!(it.kind, FaultIntervalKind::Down(_)));
-    down.map(|interval| Fault { kind: FaultKind::Crash, event: interval.from })
+    down.map(|interval| Fault { kind: FaultKind::Crash, event: interval.start_event })
 }
 
 /// Returns each message that an intervention dropped, and the first that was lost at random.
 fn losses(trace: &Trace, shown: &[StoryPart]) -> Vec<Fault> {
-    let events = |wanted: Loss| {
-        trace.messages.iter().filter_map(move |message| match message.ending {
-            Ending::Lost(event, loss) if loss == wanted => Some(event),
+    let events = |wanted: LossReason| {
+        trace.messages.iter().filter_map(move |message| match message.outcome {
+            MessageOutcome::Lost(event, loss) if loss == wanted => Some(event),
             _ => None,
         })
     };
-    let is_any_told = events(Loss::Weather).any(|event| parts_at(shown, event).next().is_some());
-    let first_random = events(Loss::Weather).min().filter(|_| !is_any_told);
-    let all = events(Loss::Dropped).chain(first_random);
+    let is_any_told =
+        events(LossReason::Random).any(|event| parts_at(shown, event).next().is_some());
+    let first_random = events(LossReason::Random).min().filter(|_| !is_any_told);
+    let all = events(LossReason::Dropped).chain(first_random);
     all.map(|event| Fault { kind: FaultKind::Loss, event }).collect()
 }
 
 /// Returns the parts at `event`, without the ending, which is about the whole run.
 fn parts_at(shown: &[StoryPart], event: u32) -> impl Iterator<Item = &StoryPart> {
-    shown.iter().filter(move |part| part.at == Some(event) && part.name != ENDING)
+    shown.iter().filter(move |part| part.at == Some(event) && part.name != ENDING_PART_ID)
 }
 
 fn is_told(trace: &Trace, shown: &[StoryPart], fault: Fault) -> bool {
@@ -128,8 +129,8 @@ fn heading(trace: &Trace, kind: FaultKind, event: u32) -> (&'static str, &'stati
 
 fn text(trace: &Trace, kind: FaultKind, burst: &[Fault]) -> String {
     let nodes = burst.iter().filter_map(|fault| trace.record(fault.event).node);
-    let names: Vec<String> = nodes.map(|node| trace.machine(node)).collect();
-    let (who, count) = (listed(&names), burst.len());
+    let names: Vec<String> = nodes.map(|node| trace.machine_name(node)).collect();
+    let (who, count) = (english_list(&names), burst.len());
     match (kind, count) {
         (FaultKind::Crash, 1) => {
             format!("{who} crashes, so it misses every message that arrives while it is down.")
@@ -161,15 +162,15 @@ fn sentence(trace: &Trace, Fault { kind, event }: Fault) -> String {
 
 fn loss(trace: &Trace, message: &Message) -> String {
     let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
-    let title = in_sentence(trace.message_title(message));
-    let is_random = matches!(message.ending, Ending::Lost(_, Loss::Weather));
+    let title = quote_title_if_needed(trace.message_title(message));
+    let is_random = matches!(message.outcome, MessageOutcome::Lost(_, LossReason::Random));
     let remark = if is_random { " In this run, the network loses messages at random." } else { "" };
     format!("A message from {from} to {to} is lost: {title}.{remark}")
 }
 
 fn cut(trace: &Trace, event: u32) -> String {
     let pairs = trace.fault_intervals.iter().find_map(|interval| match &interval.kind {
-        FaultIntervalKind::Cut(pairs) if interval.from == event => Some(pairs.as_slice()),
+        FaultIntervalKind::Cut(pairs) if interval.start_event == event => Some(pairs.as_slice()),
         _ => None,
     });
     if let Some([(from, to)]) = pairs {
@@ -179,7 +180,7 @@ fn cut(trace: &Trace, event: u32) -> String {
     match isolated_nodes(trace, pairs.unwrap_or_default())[..] {
         [node] => format!(
             "{} is cut off from the rest of the network, so messages to it and from it are lost.",
-            trace.machine(node)
+            trace.machine_name(node)
         ),
         _ => format!("{} Messages that cross the cut are lost.", trace.record(event).text),
     }

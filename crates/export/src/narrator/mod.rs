@@ -7,22 +7,22 @@ mod faults;
 mod outcomes;
 mod unrepaired;
 
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::{StoryPart, Trace};
 use sim::sorted::sort_by_key;
 use unrepaired::UNREPAIRED;
 
 pub use counterexample::{Cause, counterexample};
-pub use faults::faults;
-pub use outcomes::outcomes;
+pub use faults::untold_fault_parts;
+pub use outcomes::untold_outcome_parts;
 
 /// The start of the id of every part about faults.
 const FAULT_PREFIX: &str = "fault-";
 
 /// Returns every part that the narrator adds to the story of `trace`, in event order.
 pub(crate) fn parts(trace: &Trace) -> Vec<StoryPart> {
-    let mut all = faults(trace, &trace.parts);
-    all.extend(outcomes(trace));
+    let mut all = untold_fault_parts(trace, &trace.parts);
+    all.extend(untold_outcome_parts(trace));
     sort_by_key(&mut all, |part| part.at);
     all
 }
@@ -35,21 +35,26 @@ pub fn is_about_faults(part: &StoryPart) -> bool {
 /// Inserts `parts` into `story`, each after the parts that its event has already. Only the ending
 /// stays behind them, because they may be its cause.
 pub fn insert(story: &mut Vec<StoryPart>, mut parts: Vec<StoryPart>) {
-    let first_place = story.iter().map(|part| part.place + 1).max().unwrap_or(0);
+    let first_place = story.iter().map(|part| part.declared_index + 1).max().unwrap_or(0);
     let rank = |part: &StoryPart| match part.name {
-        ENDING => 1,
+        ENDING_PART_ID => 1,
         UNREPAIRED => 2,
         _ => 0,
     };
     let is_early_ending = |told: &StoryPart| {
-        told.name == ENDING && parts.iter().any(|part| part.at == told.at && rank(part) == 0)
+        told.name == ENDING_PART_ID
+            && parts.iter().any(|part| part.at == told.at && rank(part) == 0)
     };
     if let Some(index) = story.iter().position(is_early_ending) {
         parts.push(story.remove(index));
     }
     sort_by_key(&mut parts, rank);
-    story.extend((first_place..).zip(parts).map(|(place, part)| StoryPart { place, ..part }));
-    sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.place));
+    story.extend(
+        (first_place..)
+            .zip(parts)
+            .map(|(declared_index, part)| StoryPart { declared_index, ..part }),
+    );
+    sort_by_key(story, |part| (part.at.unwrap_or(u32::MAX), part.declared_index));
 }
 
 /// Whether the run has a story. Free play and imported logs have none.
@@ -58,5 +63,5 @@ fn is_narrated(trace: &Trace) -> bool {
 }
 
 fn part(name: &'static str, title: &'static str, text: String, event: u32) -> StoryPart {
-    StoryPart { name, title, text, at: Some(event), place: 0, question: None }
+    StoryPart { name, title, text, at: Some(event), declared_index: 0, question: None }
 }

@@ -5,17 +5,17 @@ use super::ending::ending;
 use super::{is_narrated, part};
 use lesson::inspect::Tone;
 use lesson::kit::words::capitalize;
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::trace::{EventNote, Record, RecordKind, StoryPart, Trace, VerdictStatus};
 
 const GOES_WRONG: &str = "Something goes wrong";
 
 /// Returns the parts about outcomes that the pattern's own story in `trace` leaves out.
-pub fn outcomes(trace: &Trace) -> Vec<StoryPart> {
+pub fn untold_outcome_parts(trace: &Trace) -> Vec<StoryPart> {
     if !is_narrated(trace) {
         return Vec::new();
     }
-    if trace.parts.iter().any(|part| part.name != ENDING) {
+    if trace.parts.iter().any(|part| part.name != ENDING_PART_ID) {
         return last_request(trace).into_iter().collect();
     }
     let mut parts = flagged_notes(trace);
@@ -40,10 +40,10 @@ pub(super) fn report(caption: &str, record: &Record) -> String {
 fn flagged_notes(trace: &Trace) -> Vec<StoryPart> {
     let (mut parts, mut told) = (Vec::new(), Vec::new());
     for (event, record) in (0..).zip(&trace.records) {
-        let Some(note) = flagged(record).find(|it| !told.contains(&(it.fact, it.tone))) else {
+        let Some(note) = flagged(record).find(|it| !told.contains(&(it.fact_id, it.tone))) else {
             continue;
         };
-        let declared = trace.statements().facts.iter().find(|it| it.id == note.fact);
+        let declared = trace.statements().facts.iter().find(|it| it.id == note.fact_id);
         let title = match (declared, note.tone) {
             (Some(phrase), _) => phrase.title,
             (None, Tone::Bad) => GOES_WRONG,
@@ -55,7 +55,7 @@ fn flagged_notes(trace: &Trace) -> Vec<StoryPart> {
             text = format!("{text} {}", phrase.text);
         }
         parts.push(part("flagged-note", title, text, event));
-        told.extend(flagged(record).map(|it| (it.fact, it.tone)));
+        told.extend(flagged(record).map(|it| (it.fact_id, it.tone)));
     }
     parts
 }
@@ -71,7 +71,7 @@ fn add_violations(trace: &Trace, parts: &mut Vec<StoryPart>) {
 }
 
 fn add_deciding_events(trace: &Trace, parts: &mut Vec<StoryPart>) {
-    for (event, phrase) in trace.stage().deciding_events(trace) {
+    for (event, phrase) in trace.state_queries().deciding_events(trace) {
         let told = part_at(trace, parts, event, phrase.id, phrase.title);
         told.text += &format!(" {}", phrase.text);
     }
@@ -98,7 +98,7 @@ fn part_at<'p>(
 fn last_request(trace: &Trace) -> Option<StoryPart> {
     let request = (0..=trace.last()).rfind(|at| trace.record(*at).kind == RecordKind::Command)?;
     let follows = consequences(trace, request);
-    let own_parts = trace.parts.iter().filter(|part| part.name != ENDING);
+    let own_parts = trace.parts.iter().filter(|part| part.name != ENDING_PART_ID);
     if own_parts.filter_map(|part| part.at).any(|event| follows[event as usize]) {
         return None;
     }

@@ -1,8 +1,8 @@
 //! Tells what is still down, paused, cut off or held back when the run ends.
 
 use super::part;
-use lesson::kit::words::{listed, pluralize};
-use lesson::run::trace::{Ending, FaultIntervalKind, StoryPart, Trace};
+use lesson::kit::words::{english_list, pluralize};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome, StoryPart, Trace};
 use sim::SortedSet;
 use sim::time::NodeId;
 
@@ -14,12 +14,12 @@ type Connection = (NodeId, NodeId);
 /// Returns the part about the faults that last to the end of the run, if there are any.
 pub(super) fn unrepaired(trace: &Trace) -> Option<StoryPart> {
     let (mut down, mut paused, mut cut) = (Vec::new(), Vec::new(), Vec::new());
-    for interval in trace.fault_intervals.iter().filter(|interval| interval.to.is_none()) {
+    for interval in trace.fault_intervals.iter().filter(|interval| interval.end_event.is_none()) {
         match &interval.kind {
             FaultIntervalKind::Down(node) => down.push(*node),
             FaultIntervalKind::Paused(node) => paused.push(*node),
             FaultIntervalKind::Cut(pairs) => cut.extend(pairs),
-            FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => {}
+            FaultIntervalKind::ClockSkewed(_) | FaultIntervalKind::SlowDisk(_) => {}
         }
     }
     let isolated = isolated_nodes(trace, &cut);
@@ -69,8 +69,10 @@ fn cut_connections(trace: &Trace, cut: &[Connection]) -> Option<String> {
 }
 
 fn held_messages(trace: &Trace) -> Option<String> {
-    let held =
-        trace.messages.iter().filter(|it| it.held.is_some() && it.ending == Ending::Open(None));
+    let held = trace
+        .messages
+        .iter()
+        .filter(|it| it.held_at.is_some() && it.outcome == MessageOutcome::InFlight(None));
     let count = held.count() as u64;
     let verb = if count == 1 { "is" } else { "are" };
     (count > 0).then(|| format!("{} {verb} still held back.", pluralize(count, "message")))
@@ -78,5 +80,5 @@ fn held_messages(trace: &Trace) -> Option<String> {
 
 fn names(trace: &Trace, nodes: &[NodeId]) -> String {
     let nodes: SortedSet<NodeId> = nodes.iter().copied().collect();
-    listed(&nodes.iter().map(|node| trace.machine(*node)).collect::<Vec<_>>())
+    english_list(&nodes.iter().map(|node| trace.machine_name(*node)).collect::<Vec<_>>())
 }

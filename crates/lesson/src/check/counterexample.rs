@@ -185,7 +185,7 @@ pub(crate) fn build_link(
     };
     let postponed = attempts(EarlyPolicy::Postpone).filter(|_| !is_timed);
     postponed.chain(attempts(EarlyPolicy::Allow)).find_map(|(early, seed, step_us)| {
-        let mut base = Link { skips: vec!["all".to_string()], ..base.clone() };
+        let mut base = Link { skipped_script_lines: vec!["all".to_string()], ..base.clone() };
         if seed != *SEEDS.start() {
             base.params.push(("seed".to_string(), seed.to_string()));
         }
@@ -346,10 +346,10 @@ impl LinkBuilder<'_> {
     ) -> Option<(Name, Time)> {
         let matching = messages.iter().filter(|message| {
             let ends = (self.code(message.name.from), self.code(message.name.to));
-            ends == (from, to) && message.label == label && message.sent <= self.now
+            ends == (from, to) && message.label == label && message.sent_at <= self.now
         });
         let names: Vec<(Name, Time)> = matching
-            .map(|message| (self.name(message), message.sent))
+            .map(|message| (self.name(message), message.sent_at))
             .filter(|(name, _)| !self.dropped.contains(name))
             .collect();
         let arrival_count =
@@ -376,7 +376,7 @@ impl LinkBuilder<'_> {
             let link = self.link(&held);
             let mut keep_going = |event: ProbeEvent| event.time <= self.now;
             let messages = self.runner.probe(&link, OtherMessages::Delivered, &mut keep_going);
-            let sent = messages.into_iter().filter(|message| message.sent <= self.now);
+            let sent = messages.into_iter().filter(|message| message.sent_at <= self.now);
             let names = sent.map(|message| self.name(&message));
             let known = |name: &Name| {
                 held.contains(name)

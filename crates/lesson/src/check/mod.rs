@@ -21,15 +21,15 @@ pub use parallel::run_on_threads;
 pub use plan::describe_commands;
 pub use result::{CheckResult, Checked, Counterexample};
 pub use sim::checker::DeliveryMode;
-pub use spec::{Bounds, Check, Expected, Pace, Timers};
+pub use spec::{Bounds, Check, Expected, TimedBounds, Timers};
 pub use start::{begin, begin_timed};
 
 /// A running check.
-pub trait Checking {
+pub trait AnyRunningCheck {
     /// Continues the search for about `more` new states.
-    fn go(&mut self, more: u32) -> Checked;
+    fn advance(&mut self, more: u32) -> Checked;
     /// Sets the state limit, which defaults to [`STATES_MAX`].
-    fn allow(&mut self, _states: u32) {}
+    fn set_states_max(&mut self, _states: u32) {}
     /// Converts a check that has not run yet into one thread's share of a parallel search.
     #[cfg(not(target_arch = "wasm32"))]
     fn into_worker(self: Box<Self>) -> Option<Box<dyn parallel::AnyWorker>> {

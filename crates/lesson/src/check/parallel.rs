@@ -12,7 +12,7 @@ use super::{Check, Checked};
 use crate::lesson::{AnyLesson, Lesson};
 use round::Round;
 use sim::search::Space;
-use sim::search::tree::{Batch, Ending, Tree};
+use sim::search::tree::{Batch, SearchEndReason, VisitedTree};
 use sim::search::worker::Worker;
 use std::num::NonZeroUsize;
 use std::sync::RwLock;
@@ -30,30 +30,30 @@ const NO_PANIC: &str = "no thread of the check has panicked";
 /// A type-erased [`Worker`].
 pub trait AnyWorker {
     /// Returns a tree of the initial states.
-    fn tree(&mut self) -> Tree;
+    fn initial_tree(&mut self) -> VisitedTree;
     /// Starts a round and empties `batch`, which holds the states found in this worker's last
     /// round. The worker first records the ids that `tree` gave them.
-    fn begin_round(&mut self, tree: &Tree, batch: &mut Batch);
+    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch);
     /// Expands state `id` into `batch`.
-    fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch);
+    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch);
     /// Returns the result of the check.
-    fn conclude(&mut self, tree: &Tree, ending: Ending) -> Checked;
+    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> Checked;
 }
 
 impl<L: Lesson, S: Space<Protocol = L>> AnyWorker for (Plan<L>, Worker<S>) {
-    fn tree(&mut self) -> Tree {
-        self.1.tree()
+    fn initial_tree(&mut self) -> VisitedTree {
+        self.1.initial_tree()
     }
 
-    fn begin_round(&mut self, tree: &Tree, batch: &mut Batch) {
+    fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch) {
         self.1.begin_round(tree, batch);
     }
 
-    fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch) {
+    fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch) {
         self.1.expand(tree, id, batch);
     }
 
-    fn conclude(&mut self, tree: &Tree, ending: Ending) -> Checked {
+    fn conclude(&mut self, tree: &VisitedTree, ending: SearchEndReason) -> Checked {
         let explored = self.1.conclude(tree, ending);
         let found = Some(self.0.result(&explored));
         Checked { states: explored.states, depth: explored.depth, found }
@@ -70,19 +70,19 @@ pub fn run_on_threads(
 ) -> Checked {
     match threads.get() - 1 {
         0 => run_single_threaded(lesson, check, states_max),
-        spare => run_with_spare(lesson, check, states_max, &AtomicUsize::new(spare)),
+        spare => run_on_idle_cores(lesson, check, states_max, &AtomicUsize::new(spare)),
     }
 }
 
 fn run_single_threaded(lesson: &dyn AnyLesson, check: &Check, states_max: u32) -> Checked {
     let mut checking = lesson.check(check);
-    checking.allow(states_max);
-    checking.go(u32::MAX)
+    checking.set_states_max(states_max);
+    checking.advance(u32::MAX)
 }
 
 /// Runs `check` to completion on this thread. Whenever there is enough work and a core is idle, it
 /// starts a helper thread. `spare` counts the idle cores, and concurrent checks may share it.
-pub fn run_with_spare(
+pub fn run_on_idle_cores(
     lesson: &dyn AnyLesson,
     check: &Check,
     states_max: u32,
@@ -91,7 +91,7 @@ pub fn run_with_spare(
     let Some(mut worker) = lesson.check(check).into_worker() else {
         return run_single_threaded(lesson, check, states_max);
     };
-    let shared = RwLock::new(Round::new(worker.tree(), states_max));
+    let shared = RwLock::new(Round::new(worker.initial_tree(), states_max));
     let claim_core = || spare.fetch_update(Relaxed, Relaxed, |it| it.checked_sub(1)).is_ok();
     thread::scope(|scope| {
         let (mut helpers, mut batches) = (Vec::new(), vec![Batch::default()]);

@@ -9,7 +9,7 @@ use crate::link::Link;
 use crate::run::recorder::{OtherMessages, ProbeEvent, ProbeMessage, measure, run_probe};
 use crate::run::trace::{NodeInfo, Verdict};
 use serde::{Deserialize, Serialize};
-use sim::search::{Explored, Move};
+use sim::search::{Move, SearchOutcome};
 
 /// The progress of a check.
 #[derive(Clone, Debug, Deserialize, Serialize)]
@@ -47,7 +47,7 @@ pub struct Counterexample {
 }
 
 impl<L: Lesson> Plan<L> {
-    pub(super) fn result(&self, explored: &Explored<L>) -> CheckResult {
+    pub(super) fn result(&self, explored: &SearchOutcome<L>) -> CheckResult {
         let Some(violation) = &explored.violation else {
             return if explored.complete { CheckResult::Holds } else { CheckResult::TooMany };
         };

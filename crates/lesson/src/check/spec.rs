@@ -30,7 +30,7 @@ pub struct Check {
 pub struct Bounds {
     /// Moves to make before the search begins, given by their [code](sim::Move::code).
     /// Faults among them do not count against the limits below. Not supported in timed checks.
-    pub opening: &'static [&'static str],
+    pub opening_moves: &'static [&'static str],
     /// Maximum number of crashes.
     pub crashes: u8,
     /// Maximum number of restarts.
@@ -40,7 +40,7 @@ pub struct Bounds {
     /// Maximum number of duplicated messages. Ignored in timed checks.
     pub duplicates: u8,
     /// Whether a delivered message stays in the network. Ignored in timed checks.
-    pub mail: DeliveryMode,
+    pub delivery_mode: DeliveryMode,
     /// The timer model.
     pub timers: Timers,
 }
@@ -56,35 +56,35 @@ pub enum Timers {
     Never,
     /// Timers fire when they are due, in discrete time. The lesson must override
     /// [`begin_check`](crate::lesson::Lesson::begin_check) to support this.
-    Counted(&'static Pace),
+    DiscreteTime(&'static TimedBounds),
 }
 
 /// The discrete-time model of a timed check.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Pace {
+pub struct TimedBounds {
     /// The length of a tick in simulated time, regardless of any node's clock.
     pub tick: Span,
     /// The last tick to explore.
     pub ticks: u32,
     /// The maximum duration of a message delivery or an fsync, in ticks.
-    pub longest: u32,
+    pub max_delay_ticks: u32,
     /// Pairs of a node's code and the rates that its clock may have, in parts per million.
-    pub rates: &'static [(&'static str, &'static [u32])],
+    pub clock_rates: &'static [(&'static str, &'static [u32])],
     /// The codes of the nodes that may crash or pause. Empty means all nodes.
-    pub failing: &'static [&'static str],
+    pub fallible_nodes: &'static [&'static str],
     /// Maximum number of pauses.
     pub pauses: u8,
 }
 
 impl Bounds {
     /// No faults and no timers.
-    pub const CALM: Bounds = Bounds {
-        opening: &[],
+    pub const NO_FAULTS_OR_TIMERS: Bounds = Bounds {
+        opening_moves: &[],
         crashes: 0,
         restarts: 0,
         drops: 0,
         duplicates: 0,
-        mail: DeliveryMode::Taken,
+        delivery_mode: DeliveryMode::Consumed,
         timers: Timers::Never,
     };
 }

@@ -2,7 +2,7 @@
 //! untimed checker tries every order of events, and the timed checker also models clocks.
 
 use super::plan::{Plan, plan};
-use super::{Bounds, Check, CheckResult, Checked, Checking, STATES_MAX, Timers};
+use super::{AnyRunningCheck, Bounds, Check, CheckResult, Checked, STATES_MAX, Timers};
 use crate::lesson::Lesson;
 use sim::checker::Checker;
 use sim::search::{Memoized, Search, Space};
@@ -16,20 +16,21 @@ use sim::timed_checker::TimedChecker;
 ///
 /// If the check is timed, or its settings, commands or guarantee are invalid. To get an invalid
 /// command's error without a panic, use [`describe_commands`](super::describe_commands).
-pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
+pub fn begin<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
     let plan = plan::<L>(check);
-    let Bounds { opening, crashes, restarts, drops, duplicates, mail, timers } = check.bounds;
-    let is_timed = matches!(timers, Timers::Counted(_));
+    let Bounds { opening_moves, crashes, restarts, drops, duplicates, delivery_mode, timers } =
+        check.bounds;
+    let is_timed = matches!(timers, Timers::DiscreteTime(_));
     assert!(!is_timed, "{}: a timed check needs `begin_timed`", check.title);
     let checker = Checker {
-        opening,
+        opening_moves,
         crashes,
         restarts,
         drops,
         duplicates,
-        mail,
-        timers: timers != Timers::Never,
-        timeouts: match timers {
+        delivery_mode,
+        timers_enabled: timers != Timers::Never,
+        max_timer_firings: match timers {
             Timers::AtMost(most) => most,
             _ => u8::MAX,
         },
@@ -42,22 +43,26 @@ pub fn begin<L: Lesson>(check: &Check) -> Box<dyn Checking> {
 /// Starts `check` on `L`, with the timed checker if the check's bounds ask for it. A lesson that
 /// depends on timing overrides [`Lesson::begin_check`] with this function. Other lessons keep the
 /// default, so their WebAssembly does not include the timed checker.
-pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn Checking> {
-    let Timers::Counted(pace) = check.bounds.timers else { return begin::<L>(check) };
+pub fn begin_timed<L: Lesson>(check: &Check) -> Box<dyn AnyRunningCheck> {
+    let Timers::DiscreteTime(pace) = check.bounds.timers else { return begin::<L>(check) };
     let plan = plan::<L>(check);
     let node = |code: &str| {
         let at = plan.cast.iter().position(|info| info.code == code);
         let at = at.unwrap_or_else(|| panic!("{}: {code} is not a node", check.title));
         NodeId(u16::try_from(at).expect("at most 65,535 nodes"))
     };
-    let rates = pace.rates.iter().map(|(code, rates)| (node(code), rates.to_vec())).collect();
+    let clock_rates = pace
+        .clock_rates
+        .iter()
+        .map(|(code, clock_rates)| (node(code), clock_rates.to_vec()))
+        .collect();
     let Bounds { crashes, restarts, drops, .. } = check.bounds;
     let checker = TimedChecker {
         tick: pace.tick,
         ticks: pace.ticks,
-        longest: pace.longest,
-        rates,
-        failing: pace.failing.iter().map(|code| node(code)).collect(),
+        max_delay_ticks: pace.max_delay_ticks,
+        clock_rates,
+        fallible_nodes: pace.fallible_nodes.iter().map(|code| node(code)).collect(),
         crashes,
         restarts,
         drops,
@@ -74,17 +79,17 @@ struct RunningCheck<L: Lesson, S: Space<Protocol = L>> {
     found: Option<CheckResult>,
 }
 
-impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S> {
-    fn go(&mut self, more: u32) -> Checked {
-        if self.found.is_none() && self.search.go(more) {
+impl<L: Lesson, S: Space<Protocol = L> + 'static> AnyRunningCheck for RunningCheck<L, S> {
+    fn advance(&mut self, more: u32) -> Checked {
+        if self.found.is_none() && self.search.advance(more) {
             self.found = Some(self.plan.result(&self.search.explored));
         }
         let explored = &self.search.explored;
         Checked { states: explored.states, depth: explored.depth, found: self.found.clone() }
     }
 
-    fn allow(&mut self, states: u32) {
-        self.search.allow(states);
+    fn set_states_max(&mut self, states: u32) {
+        self.search.set_states_max(states);
     }
 
     #[cfg(not(target_arch = "wasm32"))]
@@ -94,7 +99,10 @@ impl<L: Lesson, S: Space<Protocol = L> + 'static> Checking for RunningCheck<L, S
 }
 
 impl<L: Lesson> Plan<L> {
-    fn begin<S: Space<Protocol = L> + 'static>(self, search: Search<S>) -> Box<dyn Checking> {
+    fn begin<S: Space<Protocol = L> + 'static>(
+        self,
+        search: Search<S>,
+    ) -> Box<dyn AnyRunningCheck> {
         Box::new(RunningCheck { plan: self, search, found: None })
     }
 }

@@ -27,13 +27,13 @@ const SEARCH_STEPS: u32 = 24;
 
 /// The delivery status of a message.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub enum Progress {
+pub enum DeliveryProgress {
     /// In flight, with the elapsed fraction of its travel time.
     Moving(f64),
     /// Held by the user.
     Held,
     /// Queued at a paused receiver.
-    Waiting,
+    QueuedAtPausedNode,
     /// Delivered by the current event.
     Arrived,
     /// Lost.
@@ -43,19 +43,19 @@ pub enum Progress {
 /// The id and delivery status of a message that is drawn in a scene. `CapsuleContent` has its
 /// content.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Flight {
+pub struct SceneMessage {
     /// Its index in the trace.
     pub id: u32,
     /// Whether it answers a request. Requests are filled and replies are outlined.
     pub is_reply: bool,
     /// Its delivery status.
-    pub progress: Progress,
+    pub progress: DeliveryProgress,
 }
 
-impl Flight {
+impl SceneMessage {
     /// Returns whether the message has neither arrived nor been lost.
     pub fn is_in_transit(&self) -> bool {
-        !matches!(self.progress, Progress::Arrived | Progress::Lost)
+        !matches!(self.progress, DeliveryProgress::Arrived | DeliveryProgress::Lost)
     }
 }
 
@@ -65,7 +65,7 @@ pub struct CapsuleContent {
     /// The full label. Routine traffic has none and is drawn as a dot.
     pub label: String,
     /// The label to use when the full one does not fit.
-    pub short: String,
+    pub short_label: String,
     /// A sign before the label.
     pub sign: Option<Sign>,
     /// A key that the message carries, such as an idempotency key. It follows the full or short
@@ -80,7 +80,11 @@ pub struct CapsuleContent {
 impl CapsuleContent {
     /// Creates content with a full and a short label.
     pub fn new(label: impl Into<String>, short: impl Into<String>) -> CapsuleContent {
-        CapsuleContent { label: label.into(), short: short.into(), ..CapsuleContent::default() }
+        CapsuleContent {
+            label: label.into(),
+            short_label: short.into(),
+            ..CapsuleContent::default()
+        }
     }
 
     /// Sets the color.
@@ -91,7 +95,7 @@ impl CapsuleContent {
 
 /// A capsule's level of detail, which depends on the available space.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Form {
+pub enum CapsuleDetail {
     /// The full label and the cells.
     Full,
     /// The short label.
@@ -104,13 +108,13 @@ pub enum Form {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Capsule {
     /// The message.
-    pub flight: Flight,
+    pub message: SceneMessage,
     /// Its path from the sender to the receiver.
     pub track: Track,
     /// Its content.
     pub content: CapsuleContent,
     /// Its level of detail.
-    pub form: Form,
+    pub detail: CapsuleDetail,
     /// Its position, as a fraction of the track's length.
     pub fraction: f64,
     /// From 0 (invisible) to 1.
@@ -123,15 +127,18 @@ impl Capsule {
     ///
     /// If the track has a fixed position for messages (`Track::fixed_position`), moving, held and
     /// arrived messages are placed there instead.
-    pub(super) fn new(flight: Flight, track: Track, content: CapsuleContent) -> Capsule {
-        let fraction = match flight.progress {
-            Progress::Moving(elapsed) => track.fixed_position().unwrap_or(0.45 + 0.35 * elapsed),
-            Progress::Held => track.fixed_position().unwrap_or(0.5),
-            Progress::Arrived => track.fixed_position().unwrap_or(1.0),
-            Progress::Waiting | Progress::Lost => 1.0,
+    pub(super) fn new(message: SceneMessage, track: Track, content: CapsuleContent) -> Capsule {
+        let fraction = match message.progress {
+            DeliveryProgress::Moving(elapsed) => {
+                track.fixed_position().unwrap_or(0.45 + 0.35 * elapsed)
+            }
+            DeliveryProgress::Held => track.fixed_position().unwrap_or(0.5),
+            DeliveryProgress::Arrived => track.fixed_position().unwrap_or(1.0),
+            DeliveryProgress::QueuedAtPausedNode | DeliveryProgress::Lost => 1.0,
         };
-        let form = if content.label.is_empty() { Form::Dot } else { Form::Full };
-        Capsule { flight, track, content, form, fraction, opacity: 1.0 }
+        let detail =
+            if content.label.is_empty() { CapsuleDetail::Dot } else { CapsuleDetail::Full };
+        Capsule { message, track, content, detail, fraction, opacity: 1.0 }
     }
 
     /// Returns whether the message has disappeared into its receiver. It is then visible only
@@ -145,7 +152,7 @@ impl Capsule {
     /// preferred position and returns false.
     pub(super) fn move_to_free_spot(
         &mut self,
-        forms: &[Form],
+        forms: &[CapsuleDetail],
         is_free: impl Fn(Rect) -> bool,
     ) -> bool {
         let preferred = self.fraction;
@@ -153,8 +160,8 @@ impl Capsule {
         let fractions = steps.flat_map(|step| [preferred + step, preferred - step]);
         let fractions = fractions.filter(|fraction| (0.0..=1.0).contains(fraction));
         for &form in forms {
-            self.form = form;
-            let size = self.body();
+            self.detail = form;
+            let size = self.body_bounds();
             for fraction in fractions.clone() {
                 self.fraction = fraction;
                 let body = Rect::around(self.track.at(fraction), size.width, size.height);
@@ -163,18 +170,18 @@ impl Capsule {
                 }
             }
         }
-        (self.form, self.fraction) = (Form::Dot, preferred.min(0.9));
+        (self.detail, self.fraction) = (CapsuleDetail::Dot, preferred.min(0.9));
         false
     }
 
     /// Returns the bounding box of the capsule, including its tip: the arrowhead or sign in front
     /// of it. The arrowhead of a message that has arrived is part of its [trail](Capsule::trail).
     pub fn bounds(&self) -> Rect {
-        self.with_tip(self.body())
+        self.with_tip(self.body_bounds())
     }
 
     fn with_tip(&self, body: Rect) -> Rect {
-        if self.form == Form::Dot || self.has_arrived() {
+        if self.detail == CapsuleDetail::Dot || self.has_arrived() {
             return body;
         }
         body.union(Rect::around(self.tip(body).0, TIP, TIP))
@@ -182,7 +189,8 @@ impl Capsule {
 
     /// Returns the box around the tip. A dot has none.
     pub fn tip_bounds(&self) -> Option<Rect> {
-        (self.form != Form::Dot).then(|| Rect::around(self.tip(self.body()).0, TIP, TIP))
+        (self.detail != CapsuleDetail::Dot)
+            .then(|| Rect::around(self.tip(self.body_bounds()).0, TIP, TIP))
     }
 
     /// Returns whether `body` would cover the arrowhead at the end of the track.
@@ -191,25 +199,25 @@ impl Capsule {
     }
 
     fn has_arrived(&self) -> bool {
-        self.flight.progress == Progress::Arrived
+        self.message.progress == DeliveryProgress::Arrived
     }
 
     /// Returns the part of the track that the message has traveled.
     pub fn trail(&self) -> Item {
-        let key = format!("trail-{}", self.flight.id);
-        let is_arrow = self.has_arrived() && self.form != Form::Dot;
+        let key = format!("trail-{}", self.message.id);
+        let is_arrow = self.has_arrived() && self.detail != CapsuleDetail::Dot;
         let end = if is_arrow { 1.0 - TIP / 2.0 / self.track.length() } else { self.fraction };
-        let trail = Item::new(key, self.body())
+        let trail = Item::new(key, self.body_bounds())
             .shape(self.track.trail(end, self.color()))
             .shapes(is_arrow.then(|| self.tip_shape()));
-        let strength = if self.form == Form::Dot { 0.3 } else { 1.0 };
+        let strength = if self.detail == CapsuleDetail::Dot { 0.3 } else { 1.0 };
         Item { opacity: self.opacity * strength, ..trail.backdrop() }
     }
 
     /// Returns the capsule as an item.
     pub fn item(&self) -> Item {
-        let (body, color) = (self.body(), self.color());
-        let is_filled = !self.flight.is_reply && !self.is_stopped();
+        let (body, color) = (self.body_bounds(), self.color());
+        let is_filled = !self.message.is_reply && !self.is_stopped();
         let mut outline = Shape::rect(body, body.height / 2.0).tinted(color).stroke(color, 1.8);
         if is_filled {
             outline = outline.fill(color);
@@ -217,56 +225,64 @@ impl Capsule {
             outline = outline.dash(Dash::Dashed);
         }
         let mut item =
-            Item::new(format!("message-{}", self.flight.id), self.bounds()).shape(outline);
-        if self.form != Form::Dot {
-            let ink = if is_filled { Color::On } else { color };
+            Item::new(format!("message-{}", self.message.id), self.bounds()).shape(outline);
+        if self.detail != CapsuleDetail::Dot {
+            let ink = if is_filled { Color::TextOnFill } else { color };
             let tip = (!self.has_arrived() && !self.says_lost()).then(|| self.tip_shape());
             item = item.shapes(tip).shapes(self.content_shapes(body, ink));
         }
-        Item { subject: Some(Subject::Message(self.flight.id)), opacity: self.opacity, ..item }
+        Item { subject: Some(Subject::Message(self.message.id)), opacity: self.opacity, ..item }
     }
 
     /// Whether even the short label reports the message's loss, so that it needs no cross.
     fn says_lost(&self) -> bool {
-        self.flight.progress == Progress::Lost && self.content.short.ends_with(" lost")
+        self.message.progress == DeliveryProgress::Lost
+            && self.content.short_label.ends_with(" lost")
     }
 
     fn is_stopped(&self) -> bool {
-        matches!(self.flight.progress, Progress::Held | Progress::Waiting | Progress::Lost)
+        matches!(
+            self.message.progress,
+            DeliveryProgress::Held | DeliveryProgress::QueuedAtPausedNode | DeliveryProgress::Lost
+        )
     }
 
     fn color(&self) -> Color {
-        let usual = if self.flight.is_reply { Color::Answer } else { Color::Request };
-        match self.flight.progress {
-            Progress::Lost => Color::Bad,
-            Progress::Held | Progress::Waiting => Color::Warn,
-            Progress::Moving(_) | Progress::Arrived => self.content.color.unwrap_or(usual),
+        let usual = if self.message.is_reply { Color::Answer } else { Color::Request };
+        match self.message.progress {
+            DeliveryProgress::Lost => Color::Bad,
+            DeliveryProgress::Held | DeliveryProgress::QueuedAtPausedNode => Color::Warn,
+            DeliveryProgress::Moving(_) | DeliveryProgress::Arrived => {
+                self.content.color.unwrap_or(usual)
+            }
         }
     }
 
     fn label(&self) -> String {
-        match (self.form, self.flight.progress) {
-            (Form::Full, Progress::Held) => format!("{} (held)", self.content.label),
-            (Form::Full, _) => self.content.label.clone(),
-            _ => self.content.short.clone(),
+        match (self.detail, self.message.progress) {
+            (CapsuleDetail::Full, DeliveryProgress::Held) => {
+                format!("{} (held)", self.content.label)
+            }
+            (CapsuleDetail::Full, _) => self.content.label.clone(),
+            _ => self.content.short_label.clone(),
         }
     }
 
     fn cells(&self) -> impl Iterator<Item = (&str, Color, f64)> {
-        let cells = self.content.cells.iter().filter(|_| self.form == Form::Full);
+        let cells = self.content.cells.iter().filter(|_| self.detail == CapsuleDetail::Full);
         cells.map(|(value, color)| {
             (value.as_str(), *color, (text::width(value, MIN_SIZE) + 6.0).max(CELL))
         })
     }
 
     fn padding(&self) -> f64 {
-        if self.form == Form::Full { 12.0 } else { 8.0 }
+        if self.detail == CapsuleDetail::Full { 12.0 } else { 8.0 }
     }
 
     /// Returns the box around the label or the dot, without the tip.
-    pub fn body(&self) -> Rect {
+    pub fn body_bounds(&self) -> Rect {
         let center = self.track.at(self.fraction);
-        if self.form == Form::Dot {
+        if self.detail == CapsuleDetail::Dot {
             return Rect::around(center, DOT, DOT);
         }
         let sign = if self.content.sign.is_some() { 19.0 } else { 0.0 };
@@ -332,19 +348,19 @@ impl Capsule {
     }
 
     fn tip_shape(&self) -> Shape {
-        let ((tip, along), color) = (self.tip(self.body()), self.color());
+        let ((tip, along), color) = (self.tip(self.body_bounds()), self.color());
         let corner = |ahead: f64, aside: f64| {
             tip.offset(along.x * ahead - along.y * aside, along.y * ahead + along.x * aside)
         };
-        match self.flight.progress {
-            Progress::Lost => Sign::Cross.shape(tip.offset(along.x, along.y), color, 0.9),
-            Progress::Held => Sign::Pause.shape(tip, color, 0.8),
-            Progress::Waiting => Sign::Wait.shape(tip, color, 0.8),
-            Progress::Arrived => {
+        match self.message.progress {
+            DeliveryProgress::Lost => Sign::Cross.shape(tip.offset(along.x, along.y), color, 0.9),
+            DeliveryProgress::Held => Sign::Pause.shape(tip, color, 0.8),
+            DeliveryProgress::QueuedAtPausedNode => Sign::Wait.shape(tip, color, 0.8),
+            DeliveryProgress::Arrived => {
                 let corners = [corner(5.0, 0.0), corner(-6.0, 7.0), corner(-6.0, -7.0)];
                 Shape::polygon(&corners).solid(color)
             }
-            Progress::Moving(_) => {
+            DeliveryProgress::Moving(_) => {
                 let corners = [corner(5.0, 0.0), corner(-4.0, 6.0), corner(-4.0, -6.0)];
                 Shape::polygon(&corners).solid(color)
             }

@@ -14,7 +14,7 @@ pub enum Color {
     /// The background of a box or other object.
     Panel,
     /// Text on a filled shape.
-    On,
+    TextOnFill,
     /// Requests, and highlighted items.
     Request,
     /// Replies, and good outcomes.
@@ -64,7 +64,7 @@ impl Color {
             Color::Soft => "--soft",
             Color::Edge => "--edge",
             Color::Panel => "--panel",
-            Color::On => "--on",
+            Color::TextOnFill => "--on",
             Color::Request => "--request",
             Color::Answer => "--answer",
             Color::Warn => "--warn",

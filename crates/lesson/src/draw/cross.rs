@@ -19,7 +19,7 @@ pub fn cross_bounds(shape: &Shape) -> Option<Rect> {
 }
 
 /// Returns the fraction at which `track` first meets the cross of a cut among `items`.
-pub fn cross_position(track: &Track, items: &[Item]) -> Option<f64> {
+pub fn cut_cross_fraction(track: &Track, items: &[Item]) -> Option<f64> {
     let mut crosses = Vec::new();
     for cut in items.iter().filter(|item| item.key.starts_with("cut-")) {
         crosses.extend(cut.shapes.iter().find_map(cross_bounds));

@@ -101,13 +101,13 @@ impl Rect {
     }
 
     /// Returns a rectangle of this size at this offset from the top left corner.
-    pub const fn part(self, dx: f64, dy: f64, width: f64, height: f64) -> Rect {
+    pub const fn sub_rect(self, dx: f64, dy: f64, width: f64, height: f64) -> Rect {
         Rect::new(self.x + dx, self.y + dy, width, height)
     }
 
     /// Returns this rectangle with every edge moved outward by `margin`.
     pub const fn grown(self, margin: f64) -> Rect {
-        self.part(-margin, -margin, self.width + 2.0 * margin, self.height + 2.0 * margin)
+        self.sub_rect(-margin, -margin, self.width + 2.0 * margin, self.height + 2.0 * margin)
     }
 
     /// Returns the smallest rectangle that contains both.
@@ -117,7 +117,7 @@ impl Rect {
     }
 
     /// Returns the area of the intersection with `other`, or 0 if the two merely touch.
-    pub fn overlap(self, other: Rect) -> f64 {
+    pub fn overlap_area(self, other: Rect) -> f64 {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         if width > TOLERANCE && height > TOLERANCE { width * height } else { 0.0 }
@@ -125,7 +125,7 @@ impl Rect {
 
     /// Returns whether this rectangle intersects `other` by more than merely touching it.
     pub fn overlaps(self, other: Rect) -> bool {
-        self.overlap(other) > 0.0
+        self.overlap_area(other) > 0.0
     }
 
     /// Returns whether `other` lies entirely inside.

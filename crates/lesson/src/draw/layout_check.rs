@@ -1,7 +1,7 @@
 //! Finds layout problems in a scene, for tests: overlapping or clipped items, duplicate keys, text
 //! that is too small, and message tracks that are too short.
 
-use super::capsule::{Capsule, Form};
+use super::capsule::{Capsule, CapsuleDetail};
 use super::geometry::Rect;
 use super::item::Item;
 use super::scene::{Room, Scene};
@@ -10,7 +10,8 @@ use super::text::MIN_SIZE;
 impl Scene {
     /// Returns a sentence for every layout rule that the scene breaks.
     pub fn layout_problems(&self) -> Vec<String> {
-        let labeled = self.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+        let labeled =
+            self.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
         let items: Vec<Item> =
             self.items.iter().cloned().chain(labeled.map(Capsule::item)).collect();
         let mut problems = layout_problems(&items, self.room.area());
@@ -69,7 +70,8 @@ fn check_siblings(items: &[Item], parent: &str, frame: Rect, problems: &mut Vec<
 #[cfg(test)]
 mod tests {
     use crate::draw::{
-        CapsuleContent, Flight, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Track,
+        CapsuleContent, CapsuleDetail, DeliveryProgress, Item, Point, Rect, Room, Scene,
+        SceneMessage, Shape, Track,
     };
 
     fn scene(items: Vec<Item>) -> Scene {
@@ -102,13 +104,14 @@ mod tests {
         let track = Track::from(Point::new(100.0, 50.0)).line_to(Point::new(400.0, 50.0));
         let mut forms = Vec::new();
         for id in 0..8 {
-            let flight = Flight { id, is_reply: false, progress: Progress::Moving(0.0) };
+            let flight =
+                SceneMessage { id, is_reply: false, progress: DeliveryProgress::Moving(0.0) };
             scene.send(flight, track.clone(), CapsuleContent::new("Write: Penicillin", "Write"));
             let mut placed = scene.clone();
             placed.place_capsules();
             assert_eq!(placed.layout_problems(), [""; 0]);
-            forms.push(placed.capsules[0].form);
+            forms.push(placed.capsules[0].detail);
         }
-        assert_eq!((forms[0], forms[7]), (Form::Full, Form::Dot));
+        assert_eq!((forms[0], forms[7]), (CapsuleDetail::Full, CapsuleDetail::Dot));
     }
 }

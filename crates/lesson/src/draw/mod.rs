@@ -35,7 +35,7 @@ pub mod text;
 pub mod things;
 mod track;
 
-pub use capsule::{Capsule, CapsuleContent, Flight, Form, Progress};
+pub use capsule::{Capsule, CapsuleContent, CapsuleDetail, DeliveryProgress, SceneMessage};
 pub use color::Color;
 pub use geometry::{Anchor, Point, Rect};
 pub use item::{Item, Subject};

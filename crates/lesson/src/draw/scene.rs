@@ -3,9 +3,9 @@
 //! labels, and draws highlight halos and the cross on a cut connection.
 //!
 //! A scene holds items (groups of shapes) and messages. It is laid out for one canvas size, called
-//! a room. `Room::fitting` says which rooms are legible in a given window.
+//! a room. `Room::legible_in` says which rooms are legible in a given window.
 
-use super::capsule::{Capsule, CapsuleContent, Flight, Form, Progress};
+use super::capsule::{Capsule, CapsuleContent, CapsuleDetail, DeliveryProgress, SceneMessage};
 use super::color::Color;
 use super::geometry::Rect;
 use super::item::{Item, Subject};
@@ -68,7 +68,7 @@ impl Room {
     /// The best rooms are those whose smallest text is at least `text_px` high after scaling. They
     /// are listed from largest to smallest. The other rooms follow, by descending text size, with a
     /// penalty for the narrow room.
-    pub fn fitting(width: f64, height: f64, text_px: f64) -> Vec<Room> {
+    pub fn legible_in(width: f64, height: f64, text_px: f64) -> Vec<Room> {
         let size = |room: &Room| room.scale_in(width, height) * MIN_SIZE;
         let mut rooms = Room::ALL.to_vec();
         rooms.retain(|room| *room == Room::Narrow || size(room) >= LEGIBLE_PX);
@@ -112,7 +112,7 @@ impl Scene {
 
     /// Adds a track that the network has cut: red and dashed, with a cross.
     pub fn add_cut(&mut self, key: &str, track: &Track) {
-        let mut item = track.used(format!("cut-{key}"), Color::Bad);
+        let mut item = track.solid_item(format!("cut-{key}"), Color::Bad);
         item.shapes[0] = item.shapes[0].clone().stroke(Color::Bad, 1.5).dash(Dash::Dashed);
         let middle = track.at(0.5);
         let ring = Shape::circle(middle, 10.0).tinted(Color::Bad);
@@ -120,15 +120,20 @@ impl Scene {
     }
 
     /// Puts a message on `track`, which leads from its sender to its receiver.
-    pub fn send(&mut self, flight: Flight, track: Track, content: CapsuleContent) {
+    pub fn send(&mut self, flight: SceneMessage, track: Track, content: CapsuleContent) {
         self.capsules.push(Capsule::new(flight, track, content));
     }
 
     /// Like [`send`](Scene::send), but a message that has arrived disappears into its receiver. Use
     /// this where the receiver shows the arrival.
-    pub fn deliver(&mut self, flight: Flight, track: Track, content: CapsuleContent) {
+    pub fn add_absorbed_message(
+        &mut self,
+        flight: SceneMessage,
+        track: Track,
+        content: CapsuleContent,
+    ) {
         let capsule = Capsule::new(flight, track, content);
-        let has_arrived = flight.progress == Progress::Arrived;
+        let has_arrived = flight.progress == DeliveryProgress::Arrived;
         self.capsules.push(if has_arrived {
             Capsule { fraction: 1.0, opacity: 0.0, ..capsule }
         } else {
@@ -180,7 +185,7 @@ impl Scene {
             gaps[side] = gaps[side].min(to_other[side]);
         }
         let [left, top, right, bottom] = gaps.map(|gap| (0.4 * gap).clamp(0.0, HALO));
-        own.part(-left, -top, own.width + left + right, own.height + top + bottom)
+        own.sub_rect(-left, -top, own.width + left + right, own.height + top + bottom)
     }
 
     /// Moves every message to a place on its track where it covers no item and no other message. If
@@ -188,36 +193,39 @@ impl Scene {
     /// `CAPSULES_MAX` are removed.
     pub fn place_capsules(&mut self) {
         // Sort by importance, because earlier messages get the first choice of place and label.
-        sort_by_key(&mut self.capsules, |capsule| match capsule.flight.progress {
-            _ if capsule.form == Form::Dot => (3, 0),
-            Progress::Arrived => (0, 0),
-            Progress::Held | Progress::Waiting => (1, 0),
-            _ => (2, u32::MAX - capsule.flight.id),
+        sort_by_key(&mut self.capsules, |capsule| match capsule.message.progress {
+            _ if capsule.detail == CapsuleDetail::Dot => (3, 0),
+            DeliveryProgress::Arrived => (0, 0),
+            DeliveryProgress::Held | DeliveryProgress::QueuedAtPausedNode => (1, 0),
+            _ => (2, u32::MAX - capsule.message.id),
         });
         self.capsules.truncate(CAPSULES_MAX);
         // Short labels on all messages are more useful than full labels on some and dots for the
         // rest.
-        let full = self.placed(&[Form::Full, Form::Short, Form::Dot]);
-        let dots = |all: &[Capsule]| all.iter().filter(|one| one.form == Form::Dot).count();
+        let full = self.placed(&[CapsuleDetail::Full, CapsuleDetail::Short, CapsuleDetail::Dot]);
+        let dots =
+            |all: &[Capsule]| all.iter().filter(|one| one.detail == CapsuleDetail::Dot).count();
         self.capsules = if dots(&full) > dots(&self.capsules) {
-            let short = self.placed(&[Form::Short, Form::Dot]);
+            let short = self.placed(&[CapsuleDetail::Short, CapsuleDetail::Dot]);
             if dots(&short) < dots(&full) { short } else { full }
         } else {
             full
         };
-        sort_by_key(&mut self.capsules, |capsule| capsule.flight.id);
+        sort_by_key(&mut self.capsules, |capsule| capsule.message.id);
     }
 
-    fn placed(&self, forms: &[Form]) -> Vec<Capsule> {
+    fn placed(&self, forms: &[CapsuleDetail]) -> Vec<Capsule> {
         let solid = self.items.iter().filter(|item| !item.is_backdrop);
         let mut taken: Vec<Rect> = solid.map(|item| item.bounds.grown(1.0)).collect();
         let mut capsules = self.capsules.clone();
         for (rank, capsule) in capsules.iter_mut().filter(|it| !it.is_hidden()).enumerate() {
-            let is_dot = capsule.form == Form::Dot || rank >= LABELED_MAX;
+            let is_dot = capsule.detail == CapsuleDetail::Dot || rank >= LABELED_MAX;
             let is_free = |bounds: Rect| {
                 self.room.area().contains(bounds) && !taken.iter().any(|it| it.overlaps(bounds))
             };
-            if capsule.move_to_free_spot(if is_dot { &[Form::Dot] } else { forms }, is_free) {
+            if capsule
+                .move_to_free_spot(if is_dot { &[CapsuleDetail::Dot] } else { forms }, is_free)
+            {
                 taken.push(capsule.bounds().grown(1.0));
             }
         }
@@ -251,8 +259,8 @@ mod tests {
             (1920.0, 800.0, 20.0, Room::Wide),
             (800.0, 300.0, 13.0, Room::Presenting),
         ] {
-            assert_eq!(Room::fitting(width, height, text_px)[0], best, "{width} × {height}");
+            assert_eq!(Room::legible_in(width, height, text_px)[0], best, "{width} × {height}");
         }
-        assert_eq!(Room::fitting(390.0, 320.0, 13.0), [Room::Narrow]);
+        assert_eq!(Room::legible_in(390.0, 320.0, 13.0), [Room::Narrow]);
     }
 }

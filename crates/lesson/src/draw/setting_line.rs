@@ -12,11 +12,11 @@ pub struct SettingLine {
     /// The key of the item that draws it, as its first dashed shape. The knob follows that shape.
     pub key: &'static str,
     /// The line's lower end.
-    pub foot: Point,
+    pub lower_end: Point,
     pub height: f64,
-    /// The height above `foot` at which the page draws the knob. Lines that can meet need
+    /// The height above `lower_end` at which the page draws the knob. Lines that can meet need
     /// different ones.
-    pub knob: f64,
+    pub knob_height: f64,
     pub color: Color,
     /// Returns the value that puts the line at this x, in units of the setting's last decimal
     /// place. It may lie outside the setting's range.

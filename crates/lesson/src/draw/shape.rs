@@ -48,7 +48,7 @@ pub struct Text {
     /// Its alignment.
     pub anchor: Anchor,
     /// Whether a change of the number in the text is animated by counting up or down.
-    pub counts: bool,
+    pub animates_number: bool,
 }
 
 impl Text {
@@ -124,7 +124,8 @@ impl Shape {
     /// Creates regular, left-aligned ink text on the baseline through `at`.
     pub fn text(at: Point, content: impl Into<String>, size: f64) -> Shape {
         let content = content.into();
-        let text = Text { at, content, size, bold: false, anchor: Anchor::Start, counts: false };
+        let text =
+            Text { at, content, size, bold: false, anchor: Anchor::Start, animates_number: false };
         Shape::new(Geometry::Text(text), Some(Color::Ink), None)
     }
 
@@ -190,8 +191,8 @@ impl Shape {
     }
 
     /// Animates changes of the number in a text by counting up or down.
-    pub fn counting(self) -> Shape {
-        self.with_text(|text| text.counts = true)
+    pub fn animate_number(self) -> Shape {
+        self.with_text(|text| text.animates_number = true)
     }
 
     /// Shrinks a text until it is at most `max_width` wide, but not below [`text::MIN_SIZE`].

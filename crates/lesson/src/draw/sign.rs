@@ -28,7 +28,7 @@ pub enum Sign {
     /// A heart.
     Heart,
     /// A medical cross.
-    Plus,
+    MedicalCross,
     /// A gold key, 26 units wide. The color applies to its outline.
     Key,
 }
@@ -49,7 +49,7 @@ impl Sign {
             Sign::Alert => line("M0-8L9 7H-9zM0-2v4M0 4.6v.1", 1.8),
             Sign::Bolt => filled("M3-10L-6 2h5l-2 8 9-12H1z"),
             Sign::Heart => filled("M0 8C-13-1-7-11 0-4 7-11 13-1 0 8z"),
-            Sign::Plus => line("M0-5v10M-5 0h10", 3.4),
+            Sign::MedicalCross => line("M0-5v10M-5 0h10", 3.4),
             Sign::Key => Shape::path(at, KEY).fill(Color::GOLD).stroke(color, 1.2),
         };
         shape.scaled(scale)

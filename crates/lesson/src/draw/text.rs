@@ -1,7 +1,7 @@
 //! Measures and wraps the text of a scene without a browser, and sets the smallest font size.
 
 /// The smallest font size in a scene, in scene units. Its size on screen depends on how the page
-/// scales the scene (see `Room::fitting`).
+/// scales the scene (see `Room::legible_in`).
 pub const MIN_SIZE: f64 = 13.5;
 
 /// Advance widths of printable ASCII in Noto Sans Bold, in hundredths of the font size. The other

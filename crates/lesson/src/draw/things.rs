@@ -17,11 +17,11 @@ pub use bubble::{Tail, bubble};
 pub use chip_and_record::{CHIP_HEIGHT, Storage, chip, chip_width, record, record_width};
 pub use person::is_person;
 pub use person::{Mood, Outfit, person};
-pub use server::{TITLE_HEIGHT, outage, server};
+pub use server::{TITLE_HEIGHT, outage_label, server};
 
 /// Returns an empty panel with a title, for an explanation or a worked example. The border is thin
 /// if `border` is [`Color::Edge`], and thick otherwise.
-pub fn inset(key: &str, frame: Rect, title: &str, border: Color) -> Item {
+pub fn titled_panel(key: &str, frame: Rect, title: &str, border: Color) -> Item {
     let width = if border == Color::Edge { 1.0 } else { 2.0 };
     Item::new(key, frame)
         .shape(Shape::rect(frame, 12.0).stroke(border, width))

@@ -48,7 +48,7 @@ impl Track {
 
     /// Draws messages at this fixed distance from the end of the track, however far they have
     /// traveled. On tracks that fan out from one sender, the messages then line up side by side.
-    pub fn resting_before_end(mut self, distance: f64) -> Track {
+    pub fn pin_messages_before_end(mut self, distance: f64) -> Track {
         self.fixed_position = Some(1.0 - distance / self.length());
         self
     }
@@ -91,12 +91,12 @@ impl Track {
     }
 
     /// Returns the track as a dotted line.
-    pub fn idle(&self, key: impl Into<String>) -> Item {
+    pub fn dotted_item(&self, key: impl Into<String>) -> Item {
         self.item(key, Shape::line(&self.points).stroke(Color::Edge, 2.0).dash(Dash::Dotted))
     }
 
     /// Returns the track as a solid line, to show that it was used.
-    pub fn used(&self, key: impl Into<String>, color: Color) -> Item {
+    pub fn solid_item(&self, key: impl Into<String>, color: Color) -> Item {
         self.item(key, Shape::line(&self.points).stroke(color, 2.5))
     }
 

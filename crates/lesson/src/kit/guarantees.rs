@@ -12,14 +12,14 @@
 //! A guarantee about the end of a run starts with `final_guarantee!` instead. Its check has three
 //! outcomes, so that a case that the run leaves open is never reported as success.
 
-use sim::protocol::{judged, promised};
-use sim::{GuaranteeCheck, Protocol, Scope, When, World};
+use sim::protocol::{always_promised, no_check_limit};
+use sim::{GuaranteeCheck, GuaranteeScope, Protocol, When, World};
 
 /// `Ok`, or the reason that a guarantee is broken or not promised.
-pub type Finding = Result<(), String>;
+pub type GuaranteeResult = Result<(), String>;
 
 /// Returns `Ok` if `condition` holds, and otherwise `reason` as the error.
-pub fn require(condition: bool, reason: &str) -> Finding {
+pub fn require(condition: bool, reason: &str) -> GuaranteeResult {
     if condition { Ok(()) } else { Err(reason.to_string()) }
 }
 
@@ -34,19 +34,19 @@ pub enum Unmet {
 }
 
 /// The result of checking a guarantee at the end of a run. `Ok` means that it was really met.
-pub type FinalFinding = Result<(), Unmet>;
+pub type FinalGuaranteeResult = Result<(), Unmet>;
 
 impl Unmet {
     /// Converts `finding` to the result of `GuaranteeCheck::holds`.
-    pub fn holds(finding: FinalFinding) -> Result<(), String> {
+    pub fn to_holds_result(finding: FinalGuaranteeResult) -> Result<(), String> {
         match finding {
             Err(Unmet::Broken(why)) => Err(why),
             Ok(()) | Err(Unmet::NotJudged(_)) => Ok(()),
         }
     }
 
-    /// Converts `finding` to the result of `GuaranteeCheck::judged`.
-    pub fn judged(finding: FinalFinding) -> Result<(), String> {
+    /// Converts `finding` to the result of `GuaranteeCheck::check_limit`.
+    pub fn to_limit_result(finding: FinalGuaranteeResult) -> Result<(), String> {
         match finding {
             Err(Unmet::NotJudged(why)) => Err(why),
             Ok(()) | Err(Unmet::Broken(_)) => Ok(()),
@@ -55,7 +55,7 @@ impl Unmet {
 }
 
 /// Creates a guarantee that is checked at the end of a run, from its id and a function that takes
-/// the protocol and the world and returns a [`FinalFinding`].
+/// the protocol and the world and returns a [`FinalGuaranteeResult`].
 ///
 /// This is a macro because `GuaranteeCheck` holds function pointers, which cannot capture the
 /// function.
@@ -63,8 +63,10 @@ impl Unmet {
 macro_rules! final_guarantee {
     ($id:expr, $check:path) => {{
         use $crate::kit::guarantees::{Unmet, guarantee};
-        guarantee($id, $crate::sim::When::Finally, |it, world| Unmet::holds($check(it, world)))
-            .within(|it, world| Unmet::judged($check(it, world)))
+        guarantee($id, $crate::sim::When::Finally, |it, world| {
+            Unmet::to_holds_result($check(it, world))
+        })
+        .with_limit_check(|it, world| Unmet::to_limit_result($check(it, world)))
     }};
 }
 
@@ -78,5 +80,13 @@ pub fn guarantee<P: Protocol>(
     when: When,
     holds: fn(&P, &World<P>) -> Result<(), String>,
 ) -> GuaranteeCheck<P> {
-    GuaranteeCheck { name: id, about: "", when, scope: Scope::World, promised, holds, judged }
+    GuaranteeCheck {
+        name: id,
+        about: "",
+        when,
+        scope: GuaranteeScope::World,
+        check_promised: always_promised,
+        holds,
+        check_limit: no_check_limit,
+    }
 }

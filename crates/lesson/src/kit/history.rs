@@ -2,7 +2,9 @@
 //! `DisplayOnly` keeps data out of comparisons between histories. The linearizability check is
 //! re-exported from `linearizability.rs`.
 
-pub use super::linearizability::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
+pub use super::linearizability::{
+    ALWAYS_CHECKABLE_OPS, MAX_CHECKED_OPS, check_step_limit, non_linearizable_ops,
+};
 use std::hash::{Hash, Hasher};
 
 /// A wrapper for display-only data. `Eq` and `Hash` ignore it, so the model checker treats states

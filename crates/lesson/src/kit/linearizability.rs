@@ -11,24 +11,24 @@ const MAX_STEPS: u32 = 5_000;
 /// A history of up to this many operations never reaches `MAX_STEPS`. The search visits each
 /// ordering of each subset of the operations at most once, and six operations have only 1,957 of
 /// those.
-pub const SHORT: usize = 6;
+pub const ALWAYS_CHECKABLE_OPS: usize = 6;
 /// Maximum number of operations in a history that is checked for linearizability.
 pub const MAX_CHECKED_OPS: usize = 150;
 
 /// Returns the indices of a minimal set of operations that is not linearizable. The result is empty
 /// if the history is linearizable. It is also empty if the check reached its step limit; call
-/// [`judged`] to tell the two cases apart.
+/// [`check_step_limit`] to tell the two cases apart.
 pub fn non_linearizable_ops<M: Model>(model: &M, history: &History<M>) -> Vec<usize> {
     match check_linearizable(model, history, MAX_STEPS) {
         Verdict::Linearizable | Verdict::Unknown => Vec::new(),
-        Verdict::Not(ops) => ops,
+        Verdict::NotLinearizable(ops) => ops,
     }
 }
 
 /// Returns an error if the check of `history` reaches its step limit.
-pub fn judged<M: Model>(model: &M, history: &History<M>) -> Result<(), String> {
+pub fn check_step_limit<M: Model>(model: &M, history: &History<M>) -> Result<(), String> {
     match check_linearizable(model, history, MAX_STEPS) {
-        Verdict::Unknown => Err(text::TOO_MANY_AT_ONCE.to_string()),
-        Verdict::Linearizable | Verdict::Not(_) => Ok(()),
+        Verdict::Unknown => Err(text::TOO_CONCURRENT_REASON.to_string()),
+        Verdict::Linearizable | Verdict::NotLinearizable(_) => Ok(()),
     }
 }

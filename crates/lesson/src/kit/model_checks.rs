@@ -5,18 +5,18 @@
 use crate::lesson::{Bounds, Check, Expected};
 
 /// One message may be lost.
-pub const LOSS: Bounds = Bounds { drops: 1, ..Bounds::CALM };
+pub const ONE_LOST_MESSAGE: Bounds = Bounds { drops: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// One message may arrive twice.
-pub const TWICE: Bounds = Bounds { duplicates: 1, ..Bounds::CALM };
+pub const ONE_DUPLICATE: Bounds = Bounds { duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// One node may crash and restart.
-pub const CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::CALM };
+pub const ONE_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// The user commands of a check. Each is issued once, in this order, at any moment.
 pub type Commands = &'static [&'static str];
 
 /// Creates a model check that expects the guarantee `guarantee` to hold in every interleaving, and
 /// expects the search to visit `states` distinct states.
-pub const fn holds(
+pub const fn expect_holds(
     title: &'static str,
     params: &'static str,
     commands: Commands,
@@ -30,7 +30,7 @@ pub const fn holds(
 
 /// Creates a model check that expects the guarantee `guarantee` to be violated, and expects the
 /// shortest counterexample to have `moves` steps.
-pub const fn breaks(
+pub const fn expect_violation(
     title: &'static str,
     params: &'static str,
     commands: Commands,
@@ -43,12 +43,19 @@ pub const fn breaks(
 }
 
 /// Creates the check that finds the shortest counterexample when a rule is switched off.
-pub const fn shortest(
+pub const fn shortest_violation(
     params: &'static str,
     commands: Commands,
     bounds: Bounds,
     guarantee: &'static str,
     moves: usize,
 ) -> Option<Check> {
-    Some(breaks("The shortest run that breaks it", params, commands, bounds, guarantee, moves))
+    Some(expect_violation(
+        "The shortest run that breaks it",
+        params,
+        commands,
+        bounds,
+        guarantee,
+        moves,
+    ))
 }

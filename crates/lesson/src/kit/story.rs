@@ -9,7 +9,7 @@ use sim::{Intervention, NodeId, Protocol, Span, Time};
 
 /// Creates the story part `id`. It occurs at the first moment for which `when` returns a caption.
 pub fn part<P: Protocol>(id: &'static str, when: fn(&Moment<'_, P>) -> Option<String>) -> Beat<P> {
-    Beat { title: id, when, absent: "" }
+    Beat { title: id, when, text_if_absent: "" }
 }
 
 /// Calls `find` with each note of this step and the node that announced the note. Returns the first

@@ -8,26 +8,33 @@
 
 use crate::lesson::{AlternateAnswer, Citation, TradeOff};
 
-pub use super::model_checks::{CRASH, Commands, LOSS, TWICE, breaks, holds, shortest};
+pub use super::model_checks::{
+    Commands, ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
+    shortest_violation,
+};
 
 /// Creates an advantage of a pattern, with the number of the claim that demonstrates it.
-pub const fn good(claim: u8, text: &'static str) -> TradeOff {
-    TradeOff { text, good: true, claim }
+pub const fn advantage(claim_number: u8, text: &'static str) -> TradeOff {
+    TradeOff { text, is_advantage: true, claim_number }
 }
 
 /// Creates a disadvantage of a pattern, with the number of the claim that demonstrates it.
-pub const fn bad(claim: u8, text: &'static str) -> TradeOff {
-    TradeOff { text, good: false, claim }
+pub const fn disadvantage(claim_number: u8, text: &'static str) -> TradeOff {
+    TradeOff { text, is_advantage: false, claim_number }
 }
 
 /// Creates a citation.
-pub const fn cited(authors: &'static str, title: &'static str, year: u16) -> Citation {
+pub const fn citation(authors: &'static str, title: &'static str, year: u16) -> Citation {
     Citation { authors, title, year }
 }
 
 /// Declares a run in which the question of story part `part` has a particular correct answer.
 /// `answer` is the index of the correct option, and `run` is the run's link query. The link must
 /// open at the event where the question is asked.
-pub const fn when(part: &'static str, answer: usize, run: &'static str) -> AlternateAnswer {
+pub const fn alternate_answer(
+    part: &'static str,
+    answer: usize,
+    run: &'static str,
+) -> AlternateAnswer {
     AlternateAnswer { part, answer, run }
 }

@@ -5,7 +5,7 @@ use crate::lesson::group_digits;
 pub use crate::lesson::text::{capitalize, pluralize};
 
 /// Joins names as an English list: `A`, `A and B`, `A, B and C`.
-pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
+pub fn english_list<S: AsRef<str>>(names: &[S]) -> String {
     match names {
         [] => "nothing".to_string(),
         [one] => one.as_ref().to_string(),
@@ -17,7 +17,7 @@ pub fn listed<S: AsRef<str>>(names: &[S]) -> String {
 }
 
 /// Spells out a count up to twelve, as in `three`. Larger counts are written in digits.
-pub fn spelled(count: usize) -> String {
+pub fn number_in_words(count: usize) -> String {
     const WORDS: [&str; 13] = [
         "zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten",
         "eleven", "twelve",
@@ -26,9 +26,9 @@ pub fn spelled(count: usize) -> String {
 }
 
 /// Spells out a count with a regular plural: `one row`, `two rows`.
-pub fn counted(count: usize, noun: &str) -> String {
+pub fn count_in_words(count: usize, noun: &str) -> String {
     let ending = if count == 1 { "" } else { "s" };
-    format!("{} {noun}{ending}", spelled(count))
+    format!("{} {noun}{ending}", number_in_words(count))
 }
 
 /// Formats whole dollars: `$1,250`, `−$40`.
@@ -48,9 +48,9 @@ mod tests {
             [0_u8, 1, 2].map(|count| pluralize(count, "row")),
             ["0 rows", "1 row", "2 rows"]
         );
-        assert_eq!(listed(&["A"; 0]), "nothing");
-        assert_eq!(listed(&["A"]), "A");
-        assert_eq!(listed(&["A", "B", "C"]), "A, B and C");
+        assert_eq!(english_list(&["A"; 0]), "nothing");
+        assert_eq!(english_list(&["A"]), "A");
+        assert_eq!(english_list(&["A", "B", "C"]), "A, B and C");
         assert_eq!(capitalize("élan vital"), "Élan vital");
         assert_eq!(["φ is 3", "÷ 2", "ß"].map(capitalize), ["φ is 3", "÷ 2", "ß"]);
         let sums = [0, 999, -40, 1_250, 1_234_567].map(dollars);

@@ -26,10 +26,10 @@ pub struct TradeOff {
     /// A one-sentence description.
     pub text: &'static str,
     /// Whether this is an advantage.
-    pub good: bool,
+    pub is_advantage: bool,
     /// The number of the claim that demonstrates this trade-off. A claim is a numbered statement
     /// about the pattern, which its experiments and tests show.
-    pub claim: u8,
+    pub claim_number: u8,
 }
 
 /// A reference to a publication.

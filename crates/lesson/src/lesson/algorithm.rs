@@ -52,7 +52,7 @@ const NEVER_HIGHLIGHTED: Lines = Lines::at(62);
 const REPLACEMENT_COMMENT: &str = "  // instead";
 
 /// An enum of a listing's lines, from top to bottom. Declare it with [`lines!`].
-pub trait Named: Copy + Into<Lines> + 'static {
+pub trait LineEnum: Copy + Into<Lines> + 'static {
     /// Every line, with its id in links and exports.
     const ALL: &'static [(Self, &'static str)];
 
@@ -79,7 +79,7 @@ macro_rules! lines {
             }
         }
 
-        impl $crate::lesson::algorithm::Named for $name {
+        impl $crate::lesson::algorithm::LineEnum for $name {
             const ALL: &'static [($name, &'static str)] = &[$(($name::$line, $id)),+];
         }
     };
@@ -96,7 +96,7 @@ pub struct Algorithm {
     pub off: Lines,
     /// Minor lines, such as sending a reply. A minor line becomes a step's current line only if the
     /// step ran nothing but minor lines.
-    pub asides: Lines,
+    pub minor_lines: Lines,
 }
 
 /// A row of the listing.
@@ -112,8 +112,9 @@ pub enum Row {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
     /// The bit by which the protocol refers to the line. A line without an id can share the bit of
-    /// its [owner](Algorithm::owner). `SECOND_OCCURRENCE` or `NEVER_HIGHLIGHTED` may be set too.
-    pub line: Lines,
+    /// its [owner](Algorithm::owning_line). `SECOND_OCCURRENCE` or `NEVER_HIGHLIGHTED` may be set
+    /// too.
+    pub bit: Lines,
     /// The stable id used in links and exports. Empty if the line has none.
     pub id: &'static str,
     /// The displayed line number, such as "10a".
@@ -142,11 +143,11 @@ impl Algorithm {
     ///
     /// If `text` does not follow the format in the module documentation. That is a bug in the
     /// pattern, and any test that builds the listing reveals it.
-    pub fn read<L: Named>(
+    pub fn read<L: LineEnum>(
         text: &str,
         rules: &'static [Rule],
         off: Lines,
-        asides: Lines,
+        minor_lines: Lines,
     ) -> Algorithm {
         let mut lines = L::ALL.iter();
         let mut row = |text: &str| {
@@ -164,7 +165,7 @@ impl Algorithm {
             let rule = rules.iter().find(|rule| rule.line == id);
             assert_eq!(rule.is_some(), text.contains(['●', '○']), "{text}");
             Row::Line(Line {
-                line: line.into(),
+                bit: line.into(),
                 id,
                 number: number.to_string(),
                 depth: (code_column.saturating_sub(CODE_COLUMN) / 2) as u8,
@@ -174,13 +175,13 @@ impl Algorithm {
         };
         let rows = text.lines().map(&mut row).collect();
         assert!(lines.next().is_none(), "every id must have a line");
-        Algorithm { rows, off, asides }
+        Algorithm { rows, off, minor_lines }
     }
 
     /// Removes `lines`, which do not apply under the current settings, and any role that becomes
     /// empty.
     pub fn without(mut self, lines: Lines) -> Algorithm {
-        self.rows.retain(|row| !matches!(row, Row::Line(line) if lines.meets(line.line)));
+        self.rows.retain(|row| !matches!(row, Row::Line(line) if lines.intersects(line.bit)));
         let is_role_or_end = |row: Option<&Row>| row.is_none_or(|row| matches!(row, Row::Role(..)));
         let mut at = 0;
         while at < self.rows.len() {
@@ -205,9 +206,9 @@ impl Algorithm {
     /// from `read`, that is top to bottom. For the freer pseudocode format, it is the order of the
     /// enum's variants, so that rearranging the pseudocode changes no export.
     pub fn lines(&self) -> impl Iterator<Item = &Line> {
-        let mut lines: Vec<&Line> = self.all_lines().filter(|line| line.is_named()).collect();
+        let mut lines: Vec<&Line> = self.all_lines().filter(|line| line.has_id()).collect();
         if self.is_pseudocode() {
-            sort_by_key(&mut lines, |line| line.line);
+            sort_by_key(&mut lines, |line| line.bit);
         }
         lines.into_iter()
     }
@@ -215,40 +216,40 @@ impl Algorithm {
     /// Returns whether the listing uses the freer pseudocode format, in which some lines have no
     /// id.
     pub fn is_pseudocode(&self) -> bool {
-        self.all_lines().any(|line| !line.is_named())
+        self.all_lines().any(|line| !line.has_id())
     }
 
     /// Returns the line with this id.
     pub fn line(&self, id: &str) -> Option<&Line> {
-        self.all_lines().find(|line| line.is_named() && line.id == id)
+        self.all_lines().find(|line| line.has_id() && line.id == id)
     }
 
     /// Returns `line` if it has an id, or else the line whose id it is tagged with. Returns `None`
     /// for an untagged line, for a second occurrence (`^id`), and if the owner is not listed.
-    pub fn owner(&self, line: &Line) -> Option<&Line> {
-        let owns =
-            |it: &&Line| it.line == line.line || it.line.with(NEVER_HIGHLIGHTED) == line.line;
-        self.all_lines().filter(|it| it.is_named()).find(owns)
+    pub fn owning_line(&self, line: &Line) -> Option<&Line> {
+        let owns = |it: &&Line| it.bit == line.bit || it.bit.with(NEVER_HIGHLIGHTED) == line.bit;
+        self.all_lines().filter(|it| it.has_id()).find(owns)
     }
 
     /// Returns whether `line` is switched off, either directly or because its
-    /// [owner](Algorithm::owner) is. A replacement line (`-id`) and a second occurrence (`^id`) are
-    /// never off.
+    /// [owner](Algorithm::owning_line) is. A replacement line (`-id`) and a second occurrence
+    /// (`^id`) are never off.
     pub fn is_off(&self, line: &Line) -> bool {
-        let is_switchable = line.is_named() || !line.line.meets(SECOND_OCCURRENCE);
-        is_switchable && !line.is_replacement() && self.off.meets(line.line)
+        let is_switchable = line.has_id() || !line.bit.intersects(SECOND_OCCURRENCE);
+        is_switchable && !line.is_replacement() && self.off.intersects(line.bit)
     }
 
     /// Returns the lines to highlight for several steps. Each item of `steps` is the set of lines
     /// that one step reached.
     pub fn highlights(&self, steps: impl IntoIterator<Item = Lines>) -> Highlights {
         let twice =
-            self.all_lines().filter(|it| !it.is_named() && it.line.meets(SECOND_OCCURRENCE));
-        let twice = twice.fold(Lines::NONE, |all, line| all.with(line.line));
+            self.all_lines().filter(|it| !it.has_id() && it.bit.intersects(SECOND_OCCURRENCE));
+        let twice = twice.fold(Lines::NONE, |all, line| all.with(line.bit));
         let mut highlights = Highlights { first: Lines::NONE, second: Lines::NONE };
         for reached in steps {
             let ran = reached.without(self.off);
-            let first = if reached.meets(SECOND_OCCURRENCE) { ran.without(twice) } else { ran };
+            let first =
+                if reached.intersects(SECOND_OCCURRENCE) { ran.without(twice) } else { ran };
             highlights.first = highlights.first.with(first);
             highlights.second = highlights.second.with(ran.without(first));
         }
@@ -257,19 +258,22 @@ impl Algorithm {
 
     /// Like [`current_line`](Algorithm::current_line), but returns the line's second occurrence if
     /// it has one and `reached` contains `SECOND_OCCURRENCE`.
-    pub fn current(&self, reached: Lines) -> Option<&Line> {
+    pub fn current_occurrence(&self, reached: Lines) -> Option<&Line> {
         let line = self.current_line(reached)?;
-        let is_second = |it: &&Line| it.line == line.line.with(SECOND_OCCURRENCE);
-        self.all_lines().find(is_second).filter(|_| reached.meets(SECOND_OCCURRENCE)).or(Some(line))
+        let is_second = |it: &&Line| it.bit == line.bit.with(SECOND_OCCURRENCE);
+        self.all_lines()
+            .find(is_second)
+            .filter(|_| reached.intersects(SECOND_OCCURRENCE))
+            .or(Some(line))
     }
 
     /// Returns a step's current line: the last one in `reached`, in the order of `Self::lines`.
     /// Lines that are switched off are ignored. Minor lines count only if no other line ran.
     pub fn current_line(&self, reached: Lines) -> Option<&Line> {
         let ran = reached.without(self.off);
-        let major = ran.without(self.asides);
+        let major = ran.without(self.minor_lines);
         let ran = if major.is_empty() { ran } else { major };
-        self.lines().filter(|line| ran.meets(line.line)).last()
+        self.lines().filter(|line| ran.intersects(line.bit)).last()
     }
 
     /// Formats the listing as plain text, with parameter values and line ids.
@@ -281,7 +285,7 @@ impl Algorithm {
                 Row::Role(role, who) if who.is_empty() => writeln!(out, "{role}"),
                 Row::Role(role, who) => writeln!(out, "{role}: {who}"),
                 Row::Line(line) => {
-                    let is_on = !self.off.meets(line.line);
+                    let is_on = !self.off.intersects(line.bit);
                     let marker = match line.rule {
                         None => ' ',
                         Some(_) if is_on => '●',
@@ -311,12 +315,12 @@ pub struct Highlights {
 impl Highlights {
     /// Returns whether `line` is highlighted.
     pub fn contains(self, line: &Line) -> bool {
-        if line.is_named() {
-            self.first.meets(line.line)
-        } else if line.line.meets(SECOND_OCCURRENCE) {
-            self.second.meets(line.line.without(SECOND_OCCURRENCE))
+        if line.has_id() {
+            self.first.intersects(line.bit)
+        } else if line.bit.intersects(SECOND_OCCURRENCE) {
+            self.second.intersects(line.bit.without(SECOND_OCCURRENCE))
         } else {
-            !line.line.meets(NEVER_HIGHLIGHTED) && self.first.meets(line.line)
+            !line.bit.intersects(NEVER_HIGHLIGHTED) && self.first.intersects(line.bit)
         }
     }
 }
@@ -329,7 +333,7 @@ const ID_OFFSET: usize = 48;
 
 impl Line {
     /// Returns whether the line has an id.
-    pub fn is_named(&self) -> bool {
+    pub fn has_id(&self) -> bool {
         !self.id.is_empty()
     }
 
@@ -353,7 +357,7 @@ impl Line {
 
 fn find_line(rows: &mut [Row], line: Lines) -> &mut Line {
     let found = rows.iter_mut().find_map(|row| match row {
-        Row::Line(it) if it.is_named() && it.line == line => Some(it),
+        Row::Line(it) if it.has_id() && it.bit == line => Some(it),
         _ => None,
     });
     found.expect("a variant must name a line that is listed")

@@ -23,37 +23,37 @@ pub struct Chart {
     pub unit: &'static str,
     /// The maximum of the y-axis, which starts at 0. Larger values are clamped. `None` fits the
     /// axis to the run.
-    pub top: Option<f64>,
+    pub y_max: Option<f64>,
     /// The data series. There must be at least one.
-    pub lines: Vec<Line>,
+    pub series: Vec<ChartSeries>,
     /// Thresholds, drawn as horizontal lines.
-    pub levels: Vec<Level>,
+    pub thresholds: Vec<ChartThreshold>,
 }
 
 /// One data series of a chart.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Line {
+pub struct ChartSeries {
     /// A short label at the end of the line, such as "API".
     pub name: String,
     /// The node that the line describes. The line is emphasized while that node is selected.
     pub node: Option<NodeId>,
     /// The intervals that are shaded below the line.
-    pub shades: Vec<Shade>,
+    pub shaded_states: Vec<ShadedState>,
 }
 
 /// Selects the time intervals to shade: those in which a node is in a given state, as reported by
 /// [`Lesson::node_states`](super::Lesson::node_states).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Shade {
+pub struct ShadedState {
     /// The node that has the state, such as the monitor that suspects a server.
     pub node: NodeId,
     /// The exact label of the state.
-    pub words: String,
+    pub state_label: String,
 }
 
 /// A threshold on a chart.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Level {
+pub struct ChartThreshold {
     /// The label, such as "failover".
     pub label: &'static str,
     /// The value, in the chart's unit.
@@ -74,49 +74,49 @@ pub struct Distribution {
     pub unit: &'static str,
     /// The range of the x-axis. Use the same range throughout a run, so that the picture does not
     /// jump.
-    pub axis: (f64, f64),
+    pub x_range: (f64, f64),
     /// The observed values.
     pub samples: Vec<f64>,
     /// The fitted probability density, as (x, density) points from left to right.
-    pub fit: Vec<(f64, f64)>,
+    pub fitted_density: Vec<(f64, f64)>,
     /// The x value from which the area under the density is shaded, such as the time since the last
     /// heartbeat.
-    pub tail: Option<f64>,
+    pub tail_start: Option<f64>,
     /// A caption for the tail: "P(gap > 1.4 s) = 0.0000316, so φ = 4.5".
-    pub words: String,
+    pub tail_caption: String,
 }
 
 /// The samples of one line over a time range.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Curve {
     /// The samples in time order, to be joined by straight segments.
-    pub dots: Vec<Dot>,
+    pub samples: Vec<CurveSample>,
     /// The numbers of the events that are marked as ticks.
-    pub ticks: Vec<u32>,
+    pub tick_events: Vec<u32>,
 }
 
 /// A sample of a line.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Dot {
+pub struct CurveSample {
     /// The time of the sample.
     pub time: Time,
     /// The number of the last event before the sample was taken.
-    pub after: u32,
+    pub after_event: u32,
     /// The value, which is always finite. `None` leaves a gap in the line.
     pub value: Option<f64>,
 }
 
 /// A cursor that replays a run forward, for sampling its state.
-pub trait Walk {
+pub trait ReplayCursor {
     /// Applies the next event, and returns whether it took effect. Does nothing after the last
     /// event.
     fn step(&mut self) -> bool;
     /// See [`Lesson::sample`](super::Lesson::sample).
     fn sample(&self, chart: &str, line: usize, now: Time) -> Option<f64>;
     /// Whether the next event may cause a discontinuity in the line with index `line`.
-    fn jumps(&self, chart: &str, line: usize) -> bool;
+    fn may_jump_next(&self, chart: &str, line: usize) -> bool;
     /// Returns the index of the line on which the next event is marked as a tick, if any.
-    fn tick(&self, chart: &str) -> Option<usize>;
+    fn next_tick_line(&self, chart: &str) -> Option<usize>;
 }
 
 impl Chart {
@@ -126,7 +126,7 @@ impl Chart {
         let amount = (value * self.unit_factor(param)).round();
         let (min, max) = param.range_for(values);
         // A float-to-integer cast saturates, and turns NaN into 0.
-        param.text(param.of((amount as i64).clamp(min, max)))
+        param.text(param.value_from_amount((amount as i64).clamp(min, max)))
     }
 
     /// Returns the conversion factor from this chart's unit to the integer unit of `param`, such as
@@ -136,17 +136,17 @@ impl Chart {
             (Kind::Number { decimals, .. }, _) => 10_i64.pow(u32::from(decimals)) as f64,
             (Kind::Span, "s") => 1e6,
             (Kind::Span, "ms") => 1e3,
-            (Kind::Span | Kind::Choice(_) | Kind::Several(_), _) => 1.0,
+            (Kind::Span | Kind::Choice(_) | Kind::Subset(_), _) => 1.0,
         }
     }
 
     /// Converts a `value` of `param` to this chart's unit. Returns `None` if it is off or not
     /// numeric.
-    pub fn level(&self, param: &Param, value: Value) -> Option<f64> {
+    pub fn to_chart_unit(&self, param: &Param, value: Value) -> Option<f64> {
         match value {
             Value::Number(amount) => Some(amount as f64 / self.unit_factor(param)),
             Value::Span(Span(us)) => Some(us as f64 / self.unit_factor(param)),
-            Value::Choice(_) | Value::Off | Value::Several(_) => None,
+            Value::Choice(_) | Value::Off | Value::Subset(_) => None,
         }
     }
 }
@@ -173,9 +173,10 @@ mod tests {
             let typed = ms.param_text(param, &Values::default(), value);
             assert_eq!(typed, text, "{value}");
             let read = param.parse(&typed, &Values::default()).expect("it is a value");
-            let again = ms.param_text(param, &Values::default(), ms.level(param, read).unwrap());
+            let again =
+                ms.param_text(param, &Values::default(), ms.to_chart_unit(param, read).unwrap());
             assert_eq!(again, text, "it is found again");
         }
-        assert_eq!(ms.level(&number, Value::Off), None);
+        assert_eq!(ms.to_chart_unit(&number, Value::Off), None);
     }
 }

@@ -1,11 +1,11 @@
-//! Defines `Direction`, the display options that the story passes to a scene, such as the items to
-//! highlight.
+//! Defines `SceneOptions`, the display options that the story passes to a scene, such as the items
+//! to highlight.
 //!
 //! The name comes from stage directions in a play.
 
 /// The display options that the current story part passes to a scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Direction {
+pub struct SceneOptions {
     /// The cues of the chapter and of its current part. A cue is a named flag that changes what the
     /// scene draws.
     pub cues: Vec<&'static str>,
@@ -20,7 +20,7 @@ pub struct Direction {
     pub losses_after: Option<u32>,
 }
 
-impl Direction {
+impl SceneOptions {
     /// The cue of a scene that shows only a part of the network, and so offers no split.
     pub const CLOSE_UP: &'static str = "close-up";
 }

@@ -1,29 +1,29 @@
 //! Defines [`AnyLesson`], through which other code uses a [`Lesson`] without knowing the pattern's
 //! types.
 //!
-//! This file also has `Entry`, the adapter that implements `AnyLesson` for any lesson.
+//! This file also has `LessonAdapter`, the adapter that implements `AnyLesson` for any lesson.
 
 use super::about::About;
 use super::algorithm::Algorithm;
 use super::experiment::Experiment;
 use super::interface::Lesson;
-use super::metric::{Measured, Theory};
+use super::metric::{RunMeasurements, TheoreticalMean};
 use super::phrase::{Phrase, Phrases, find};
-use super::setting_change::Scope;
+use super::setting_change::LinkScope;
 use super::statement::Statements;
 use super::storyboard::Storyboard;
-use super::study::Study;
+use super::study::StudyDefaults;
 use super::sweep::Sweep;
 use super::telling::AnyStory;
-use crate::check::{Check, Checking};
+use crate::check::{AnyRunningCheck, Check};
 use crate::lesson::telling::link_params;
 use crate::link::Link;
-use crate::link::intervention::{AnyIntervention, CommandSpec, OptionalCommand, split_time};
+use crate::link::intervention::{AnyIntervention, CommandSpec, SubstituteCommand, split_time};
 use crate::link::params::{Params, Values};
-use crate::live::{self, Button, Engine, FaultName, Plain, Setup};
+use crate::live::{self, Button, DefaultPlay, FaultName, LiveEntryPoints, Setup};
 use crate::run::IncrementalRun;
 use crate::run::limits::EVENTS_MAX;
-use crate::run::recorder::{MEASURED_S, derive, derive_with, initial_verdicts};
+use crate::run::recorder::{MEASURED_S, derive_with, initial_verdicts, start_recording};
 use crate::run::trace::{Trace, Verdict};
 use crate::run::trial::Trial;
 use sim::time::NodeId;
@@ -67,7 +67,7 @@ pub trait AnyLesson: Sync {
         &[]
     }
     /// Returns the nodes, commands and script lines that a link with these settings may name.
-    fn scope(&self, _values: &Values) -> Option<Scope> {
+    fn scope(&self, _values: &Values) -> Option<LinkScope> {
         None
     }
     /// Returns an intervention's [counterpart under other settings](Lesson::adapt_intervention).
@@ -84,7 +84,7 @@ pub trait AnyLesson: Sync {
         &[]
     }
     /// Returns the command that **Break it** draws only on request.
-    fn optional_command(&self) -> Option<OptionalCommand> {
+    fn optional_command(&self) -> Option<SubstituteCommand> {
         None
     }
     /// Returns the experiment with this id.
@@ -101,7 +101,7 @@ pub trait AnyLesson: Sync {
         find(name, self.phrases().guarantees).map_or(name, |phrase| phrase.title)
     }
     /// Returns the [defaults](Lesson::study) for comparisons and surveys.
-    fn study(&self) -> Study;
+    fn study(&self) -> StudyDefaults;
     /// Returns the [pseudocode](Lesson::algorithm) for the settings `values`.
     fn algorithm(&self, _values: &Values) -> Algorithm {
         Algorithm::default()
@@ -117,7 +117,7 @@ pub trait AnyLesson: Sync {
         None
     }
     /// Returns the [theoretical values](Lesson::theory) of the metrics for the settings `values`.
-    fn theory(&self, values: &Values) -> Vec<Theory>;
+    fn theory(&self, values: &Values) -> Vec<TheoreticalMean>;
     /// Returns the pattern's [sweeps](Lesson::sweeps).
     fn sweeps(&self) -> &'static [Sweep];
     /// Returns the pattern's [model checks](Lesson::checks).
@@ -134,7 +134,7 @@ pub trait AnyLesson: Sync {
     /// Returns a description of each command in `check`.
     fn asked(&self, check: &Check) -> Vec<String>;
     /// Starts a model check.
-    fn check(&self, check: &Check) -> Box<dyn Checking>;
+    fn check(&self, check: &Check) -> Box<dyn AnyRunningCheck>;
     /// Simulates `link` with this lesson and returns the trace. The pattern name in the link is
     /// ignored.
     fn run(&self, link: &Link) -> Trace {
@@ -142,9 +142,9 @@ pub trait AnyLesson: Sync {
     }
     /// Returns the metrics and verdicts of the run of `link`. This is several times as fast as
     /// recording a trace.
-    fn measure(&self, link: &Link) -> Measured {
-        let Trace { metrics, verdicts, end, .. } = self.run(link);
-        Measured { metrics, verdicts, end }
+    fn measure(&self, link: &Link) -> RunMeasurements {
+        let Trace { metrics, verdicts, end_reason: end, .. } = self.run(link);
+        RunMeasurements { metrics, verdicts, end }
     }
     /// Measures `link` once for each seed in the inclusive range `seeds`, and passes the seed and
     /// the result to `on_result`. Stops early if `on_result` returns false.
@@ -152,7 +152,7 @@ pub trait AnyLesson: Sync {
         &self,
         link: &Link,
         seeds: (u32, u32),
-        on_result: &mut dyn FnMut(u32, Measured) -> bool,
+        on_result: &mut dyn FnMut(u32, RunMeasurements) -> bool,
     ) {
         let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
         let _ = (seeds.0..=seeds.1).all(|seed| on_result(seed, self.measure(&run(seed))));
@@ -164,11 +164,11 @@ pub trait AnyLesson: Sync {
     fn run_within(&self, link: &Link, events: u32) -> Trace;
     /// Returns the link with which free play opens.
     fn free_play(&self) -> Link {
-        live::opening_link(self.about().name, self.play_setup().query)
+        live::opening_link(self.about().name, self.play_setup().opening_query)
     }
     /// Returns the constants of free play.
     fn play_setup(&self) -> Setup {
-        Plain::CONSTANTS
+        DefaultPlay::CONSTANTS
     }
     /// Returns the action bar of free play for `event` of a run that is not live.
     fn buttons(&self, _trace: &Trace, _event: u32) -> Vec<Button> {
@@ -191,9 +191,9 @@ type Derive = fn(&Link, u32) -> IncrementalRun;
 type FaultCommands = &'static [(&'static str, FaultName)];
 
 /// The adapter that implements [`AnyLesson`] for the lesson `L`.
-pub struct Entry<L> {
-    begin_check: fn(&Check) -> Box<dyn Checking>,
-    engine: fn() -> Engine,
+pub struct LessonAdapter<L> {
+    begin_check: fn(&Check) -> Box<dyn AnyRunningCheck>,
+    engine: fn() -> LiveEntryPoints,
     /// Returns the recorder that tells the adaptive story, once it has loaded.
     narrating: fn() -> Option<Derive>,
     faults: FaultCommands,
@@ -202,29 +202,37 @@ pub struct Entry<L> {
     lesson: PhantomData<fn() -> L>,
 }
 
-impl<L: Lesson> Entry<L> {
+impl<L: Lesson> LessonAdapter<L> {
     /// Creates the adapter for `L`.
-    pub const fn new() -> Entry<L> {
-        Entry::with_checker(L::begin_check)
+    pub const fn new() -> LessonAdapter<L> {
+        LessonAdapter::with_checker(L::begin_check)
     }
 
     /// Creates an adapter that starts checks with `begin_check`. This lets the page load the model
     /// checker on demand.
-    pub const fn with_checker(begin_check: fn(&Check) -> Box<dyn Checking>) -> Entry<L> {
-        let narrating = || Some(derive::<L> as Derive);
-        Entry::with_parts(begin_check, live::engine::<L, Plain>, narrating, Plain::CONSTANTS, &[])
+    pub const fn with_checker(
+        begin_check: fn(&Check) -> Box<dyn AnyRunningCheck>,
+    ) -> LessonAdapter<L> {
+        let narrating = || Some(start_recording::<L> as Derive);
+        LessonAdapter::with_parts(
+            begin_check,
+            live::live_entry_points::<L, DefaultPlay>,
+            narrating,
+            DefaultPlay::CONSTANTS,
+            &[],
+        )
     }
 
     /// Creates an adapter with the pattern's own free play. That and the adaptive story can also
     /// load on demand.
     pub const fn with_parts(
-        begin_check: fn(&Check) -> Box<dyn Checking>,
-        engine: fn() -> Engine,
+        begin_check: fn(&Check) -> Box<dyn AnyRunningCheck>,
+        engine: fn() -> LiveEntryPoints,
         narrating: fn() -> Option<Derive>,
         setup: Setup,
         faults: FaultCommands,
-    ) -> Entry<L> {
-        Entry { begin_check, engine, narrating, faults, setup, lesson: PhantomData }
+    ) -> LessonAdapter<L> {
+        LessonAdapter { begin_check, engine, narrating, faults, setup, lesson: PhantomData }
     }
 
     fn derive_within(&self, link: &Link, events: u32) -> IncrementalRun {
@@ -238,22 +246,23 @@ impl<L: Lesson> Entry<L> {
     }
 
     /// Measures a live run. Without a time in `link`, the run goes on well beyond its last action.
-    fn measure_live(&self, link: &Link) -> Measured {
+    fn measure_live(&self, link: &Link) -> RunMeasurements {
         let last = link.interventions.iter().filter_map(|text| Some(split_time(text)?.0)).max();
-        let end = last.unwrap_or_default().after(self.setup.screen_ms(MEASURED_S * 1_000));
-        let at = Some(live::shown_time(link).unwrap_or(end).exact().to_string());
-        let Trace { metrics, verdicts, end, .. } = self.run(&Link { at, ..link.clone() });
-        Measured { metrics, verdicts, end }
+        let end = last.unwrap_or_default().after(self.setup.span_of_screen_ms(MEASURED_S * 1_000));
+        let cursor_event = Some(live::shown_time(link).unwrap_or(end).exact().to_string());
+        let Trace { metrics, verdicts, end_reason: end, .. } =
+            self.run(&Link { cursor_event, ..link.clone() });
+        RunMeasurements { metrics, verdicts, end }
     }
 }
 
-impl<L: Lesson> Default for Entry<L> {
+impl<L: Lesson> Default for LessonAdapter<L> {
     fn default() -> Self {
-        Entry::new()
+        LessonAdapter::new()
     }
 }
 
-impl<L: Lesson> AnyLesson for Entry<L> {
+impl<L: Lesson> AnyLesson for LessonAdapter<L> {
     fn about(&self) -> About {
         L::about()
     }
@@ -294,8 +303,8 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::part_lines()
     }
 
-    fn scope(&self, values: &Values) -> Option<Scope> {
-        Some(Scope::of(L::new(values)))
+    fn scope(&self, values: &Values) -> Option<LinkScope> {
+        Some(LinkScope::of(L::new(values)))
     }
 
     fn adapt_intervention(
@@ -311,7 +320,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::bulk_commands()
     }
 
-    fn optional_command(&self) -> Option<OptionalCommand> {
+    fn optional_command(&self) -> Option<SubstituteCommand> {
         L::optional_command()
     }
 
@@ -319,7 +328,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::topics()
     }
 
-    fn study(&self) -> Study {
+    fn study(&self) -> StudyDefaults {
         L::study()
     }
 
@@ -339,7 +348,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         L::usual_word(node)
     }
 
-    fn theory(&self, values: &Values) -> Vec<Theory> {
+    fn theory(&self, values: &Values) -> Vec<TheoreticalMean> {
         L::new(values).theory()
     }
 
@@ -363,7 +372,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         crate::check::describe_commands::<L>(check)
     }
 
-    fn check(&self, check: &Check) -> Box<dyn Checking> {
+    fn check(&self, check: &Check) -> Box<dyn AnyRunningCheck> {
         (self.begin_check)(check)
     }
 
@@ -371,7 +380,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         self.derive_within(link, EVENTS_MAX)
     }
 
-    fn measure(&self, link: &Link) -> Measured {
+    fn measure(&self, link: &Link) -> RunMeasurements {
         if live::is_live(link) {
             return self.measure_live(link);
         }
@@ -382,7 +391,7 @@ impl<L: Lesson> AnyLesson for Entry<L> {
         &self,
         link: &Link,
         seeds: (u32, u32),
-        on_result: &mut dyn FnMut(u32, Measured) -> bool,
+        on_result: &mut dyn FnMut(u32, RunMeasurements) -> bool,
     ) {
         if live::is_live(link) {
             let run = |seed: u32| link.clone().with_param("seed", Some(&seed.to_string()));
@@ -421,5 +430,5 @@ impl<L: Lesson> AnyLesson for Entry<L> {
 /// instead of an id, because surveys and comparisons identify guarantees by title.
 pub fn violation_by_title(lesson: &dyn AnyLesson, title: &str) -> String {
     let phrase = lesson.phrases().guarantees.iter().find(|phrase| phrase.title == title);
-    lesson.statements().violation(phrase.map_or(title, |phrase| phrase.id), title)
+    lesson.statements().violation_text(phrase.map_or(title, |phrase| phrase.id), title)
 }

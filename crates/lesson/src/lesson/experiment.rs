@@ -7,11 +7,11 @@ use crate::link::Link;
 
 /// The `at` value (`at=setup`) that opens an experiment just before it starts to differ from the
 /// default run.
-pub const SETUP: &str = "setup";
+pub const AT_SETUP: &str = "setup";
 
 /// The purpose of an experiment.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Shows {
+pub enum ExperimentPurpose {
     /// It demonstrates the claim with this number, from 1.
     Claim(u8),
     /// It shows what fails when a rule is left out.
@@ -24,7 +24,7 @@ pub struct Experiment {
     /// The stable id, by which links, topics and tests name the experiment.
     pub id: &'static str,
     /// The experiment's purpose.
-    pub shows: Shows,
+    pub purpose: ExperimentPurpose,
     /// The title, as a question or a statement.
     pub title: &'static str,
     /// A hint about what to watch for.
@@ -36,10 +36,10 @@ pub struct Experiment {
 impl Experiment {
     /// Returns the link that opens this experiment just before it starts to differ from the default
     /// run.
-    pub fn opening(&self, pattern: &str) -> Link {
-        let at = (!self.query.is_empty()).then(|| SETUP.to_string());
+    pub fn opening_link(&self, pattern: &str) -> Link {
+        let at = (!self.query.is_empty()).then(|| AT_SETUP.to_string());
         let link = Link::parse(&format!("{pattern}?{}", self.query));
-        Link { at: link.at.clone().or(at), ..link }
+        Link { cursor_event: link.cursor_event.clone().or(at), ..link }
     }
 
     /// Declares an experiment that demonstrates the pattern's claim with the number `claim`.
@@ -50,7 +50,7 @@ impl Experiment {
         watch: &'static str,
         query: &'static str,
     ) -> Experiment {
-        Experiment { id, shows: Shows::Claim(claim), title, watch, query }
+        Experiment { id, purpose: ExperimentPurpose::Claim(claim), title, watch, query }
     }
 
     /// Declares an experiment in which a rule is switched off, so that a guarantee breaks.
@@ -60,6 +60,6 @@ impl Experiment {
         watch: &'static str,
         query: &'static str,
     ) -> Experiment {
-        Experiment { id, shows: Shows::Mistake, title, watch, query }
+        Experiment { id, purpose: ExperimentPurpose::Mistake, title, watch, query }
     }
 }

@@ -368,7 +368,7 @@ pub fn diff_cells<'c>(before: &'c [Cell], after: &'c [Cell]) -> Vec<CellDiff<'c>
 /// Returns the names of the rows in `after` that are new or differ from `before`. A row's tone is
 /// ignored, because it can change without any change to this node, as when a write at another node
 /// makes the value stale.
-pub fn changed<'c>(before: &Card, after: &'c Card) -> Vec<&'c str> {
+pub fn changed_row_names<'c>(before: &Card, after: &'c Card) -> Vec<&'c str> {
     let same = |old: &Row, new: &Row| *old == Row { tone: old.tone, ..new.clone() };
     let is_unchanged =
         |row: &Row| before.rows.iter().any(|old| old.name == row.name && same(old, row));
@@ -404,7 +404,7 @@ mod tests {
             ..Card::default()
         };
         let stale = card("1", Tone::Warn);
-        assert_eq!(changed(&card("1", Tone::Plain), &stale), [""; 0]);
-        assert_eq!(changed(&card("0", Tone::Warn), &stale), ["likes"]);
+        assert_eq!(changed_row_names(&card("1", Tone::Plain), &stale), [""; 0]);
+        assert_eq!(changed_row_names(&card("0", Tone::Warn), &stale), ["likes"]);
     }
 }

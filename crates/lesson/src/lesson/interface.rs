@@ -6,7 +6,7 @@ use super::chart::{Chart, Distribution};
 use super::experiment::Experiment;
 use super::inspect::{Card, NodeState, Symbol, Tone};
 use super::message_role::MessageRole;
-use super::metric::{Costs, Metric, Milestone, Theory};
+use super::metric::{Costs, Metric, Milestone, TheoreticalMean};
 use super::narration::Narration;
 use super::narration_table::NarrationTable;
 use super::outline::Outline;
@@ -15,14 +15,14 @@ use super::shot::Shot;
 use super::statement::Statements;
 use super::story::{Beat, Cue, Moment};
 use super::storyboard::Storyboard;
-use super::study::Study;
+use super::study::StudyDefaults;
 use super::sweep::Sweep;
 use super::telling::Story;
-use super::tree::{Detail, Tree};
-use crate::check::{Check, Checking};
+use super::tree::{OperatorDetail, Tree};
+use crate::check::{AnyRunningCheck, Check};
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::kit::trade_offs::TradeOffs;
-use crate::link::intervention::{AnyIntervention, Arg, CommandSpec, OptionalCommand};
+use crate::link::intervention::{AnyIntervention, Arg, CommandSpec, SubstituteCommand};
 use crate::link::params::{Params, Values};
 use crate::run::digest::Release;
 use sim::network::Network;
@@ -299,7 +299,7 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the command that **Break it** draws only on request.
-    fn optional_command() -> Option<OptionalCommand> {
+    fn optional_command() -> Option<SubstituteCommand> {
         None
     }
 
@@ -559,8 +559,8 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the details of the operator with index `at` in the [`tree`](Self::tree).
-    fn operator(&self, _at: usize, _world: &World<Self>, _now: Time) -> Detail {
-        Detail::default()
+    fn operator(&self, _at: usize, _world: &World<Self>, _now: Time) -> OperatorDetail {
+        OperatorDetail::default()
     }
 
     /// Returns the names of the metrics by which the tree's
@@ -580,7 +580,7 @@ pub trait Lesson: Protocol {
     /// Starts one of the [`checks`](Self::checks) with the untimed checker, which explores orders
     /// of events and ignores durations. A pattern with timed checks overrides this with
     /// [`begin_timed`](crate::check::begin_timed).
-    fn begin_check(check: &Check) -> Box<dyn Checking> {
+    fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
         crate::check::begin::<Self>(check)
     }
 
@@ -606,8 +606,8 @@ pub trait Lesson: Protocol {
     }
 
     /// Returns the defaults for **Compare settings** and **Many runs**.
-    fn study() -> Study {
-        Study::default()
+    fn study() -> StudyDefaults {
+        StudyDefaults::default()
     }
 
     /// Returns the predefined surveys, each of which runs many seeds for the values of one setting.
@@ -617,14 +617,14 @@ pub trait Lesson: Protocol {
 
     /// Returns the means that theory predicts for the metrics, computed without running the
     /// protocol.
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         Vec::new()
     }
 
     // Simulation
 
     /// Returns the time for which a run continues after the last intervention, once only
-    /// [background](Protocol::background) events remain. The run continues beyond that time if
+    /// [background](Protocol::is_background) events remain. The run continues beyond that time if
     /// those events go on to repair a guarantee that is checked at the end, or if a fault takes
     /// effect late, as a delayed message does.
     fn settle(&self) -> Span {

@@ -5,7 +5,7 @@ pub use super::number_format::{format_number, format_rounded};
 use crate::run::verdict::Verdict;
 use serde::Serialize;
 use sim::OpId;
-use sim::simulation::End;
+use sim::simulation::RunEndReason;
 
 /// One measurement of a run.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -27,18 +27,18 @@ impl Metric {
 
 /// The results of a run that was measured without recording a trace.
 #[derive(Clone, Debug)]
-pub struct Measured {
+pub struct RunMeasurements {
     /// The pattern's metrics.
     pub metrics: Vec<Metric>,
     /// One verdict for each guarantee.
     pub verdicts: Vec<Verdict>,
     /// The reason that the run ended.
-    pub end: End,
+    pub end: RunEndReason,
 }
 
 /// The theoretical mean of a metric over many seeds.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Theory {
+pub struct TheoreticalMean {
     /// The metric's name.
     pub metric: &'static str,
     /// The expected mean.

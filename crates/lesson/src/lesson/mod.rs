@@ -34,33 +34,39 @@ pub mod tree;
 
 pub use about::{About, Citation, TradeOff};
 pub use algorithm::{Algorithm, Rule, lines};
-pub use chart::{Chart, Curve, Distribution, Dot, Level, Line, Shade};
-pub use direction::Direction;
-pub use erased::{AnyLesson, Entry};
-pub use experiment::SETUP;
-pub use experiment::{Experiment, Shows};
+pub use chart::{
+    Chart, ChartSeries, ChartThreshold, Curve, CurveSample, Distribution, ShadedState,
+};
+pub use direction::SceneOptions;
+pub use erased::{AnyLesson, LessonAdapter};
+pub use experiment::AT_SETUP;
+pub use experiment::{Experiment, ExperimentPurpose};
 pub use inspect::{
     Card, Cell, Durability, Mark, NodeState, Picture, Row, Symbol, Tone, clock_cells,
 };
 pub(crate) use interface::has_scene;
 pub use interface::{Lesson, Run};
 pub use message_role::MessageRole;
-pub use metric::{Costs, Measured, Metric, Milestone, Theory, format_number, format_rounded};
+pub use metric::{
+    Costs, Metric, Milestone, RunMeasurements, TheoreticalMean, format_number, format_rounded,
+};
 pub use narration_table::NarrationTable;
 pub use number_format::{group_digits, with_thousands_separators};
 pub use outline::Outline;
 pub use phrase::{AlternateAnswer, Phrase, Phrases, phrase};
 pub use shot::{SentMessage, Shot};
 pub use story::{Beat, Cue, Moment};
-pub use study::Study;
-pub use sweep::{MetricKind, Plot, Setting, Spacing, Sweep};
+pub use study::StudyDefaults;
+pub use sweep::{AxisScale, MetricKind, Plot, Setting, Sweep};
 pub use text::pluralize;
-pub use tree::{Alternative, Detail, Operator, Progress, Reading, Table, Tree};
+pub use tree::{
+    Alternative, Operator, OperatorDetail, OperatorState, OperatorStatistic, Table, Tree,
+};
 
 // Types from other modules that appear in the signatures of `Lesson`.
 pub use crate::check::{
-    Bounds, Check, CheckResult, Checked, Checking, Counterexample, DeliveryMode, Expected, Pace,
-    Timers,
+    AnyRunningCheck, Bounds, Check, CheckResult, Checked, Counterexample, DeliveryMode, Expected,
+    TimedBounds, Timers,
 };
 pub use crate::link::choice::{self, Choice, Switch, choice};
 pub use crate::link::intervention::{Arg, ArgKind, ArgSpec, CommandSpec};

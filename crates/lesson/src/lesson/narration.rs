@@ -9,12 +9,12 @@ use sim::time::{NodeId, Time};
 use sim::world::World;
 
 /// The id of the part that tells how a run ended.
-pub const ENDING: &str = "ending";
+pub const ENDING_PART_ID: &str = "ending";
 
 type Query<P, T> = fn(&Moment<'_, P>) -> T;
 type Ask<P> = Query<P, Option<Question<P>>>;
 type StepCondition<P, T> = Box<dyn Fn(&Moment<'_, P>) -> T>;
-type EndCondition<P> = Box<dyn Fn(&Finished<'_, P>) -> Option<String>>;
+type EndCondition<P> = Box<dyn Fn(&FinishedRun<'_, P>) -> Option<String>>;
 
 /// The declarations that accompany a pattern's [parts](super::Lesson::beats). Parts are named by
 /// id. A declaration for a part that these settings lack has no effect.
@@ -22,7 +22,7 @@ pub struct Narration<P: Protocol> {
     pub(crate) parts: Vec<Beat<P>>,
     pub(crate) questions: Vec<(&'static str, Ask<P>)>,
     pub(crate) retold: Vec<(&'static str, Query<P, Option<&'static str>>)>,
-    pub(crate) ending: Option<fn(&Finished<'_, P>) -> Epilogue>,
+    pub(crate) ending: Option<fn(&FinishedRun<'_, P>) -> Epilogue>,
 }
 
 impl<P: Protocol> Default for Narration<P> {
@@ -33,7 +33,7 @@ impl<P: Protocol> Default for Narration<P> {
 
 impl<P: Protocol> Narration<P> {
     /// Creates a narration whose last part is written by `ending`.
-    pub fn ending_with(ending: fn(&Finished<'_, P>) -> Epilogue) -> Self {
+    pub fn ending_with(ending: fn(&FinishedRun<'_, P>) -> Epilogue) -> Self {
         Narration { ending: Some(ending), ..Narration::default() }
     }
 
@@ -53,7 +53,11 @@ impl<P: Protocol> Narration<P> {
 
     /// Tells `part` once for each value of `outcome`, such as "false alarm" and "real crash".
     /// `outcome` is called at every step, and the part's own trigger must hold too.
-    pub fn retold(mut self, part: &'static str, outcome: Query<P, Option<&'static str>>) -> Self {
+    pub fn once_per_outcome(
+        mut self,
+        part: &'static str,
+        outcome: Query<P, Option<&'static str>>,
+    ) -> Self {
         self.retold.push((part, outcome));
         self
     }
@@ -106,7 +110,7 @@ impl<P: Protocol> Question<P> {
     pub fn answer_at_end(
         mut self,
         option: &'static str,
-        holds: impl Fn(&Finished<'_, P>) -> Option<String> + 'static,
+        holds: impl Fn(&FinishedRun<'_, P>) -> Option<String> + 'static,
     ) -> Self {
         self.options.push(option);
         self.conditions.push(Condition::End(Box::new(holds)));
@@ -121,13 +125,13 @@ impl<P: Protocol> Question<P> {
 
     /// Marks a question about what happens first or next. It closes once time has moved on from its
     /// first true answer. Two answers at the same time are both true, so it is then not asked.
-    pub fn about_order(self) -> Self {
+    pub fn asks_what_is_first(self) -> Self {
         Question { is_about_order: true, ..self }
     }
 }
 
 /// A run that has ended.
-pub struct Finished<'r, P: Protocol> {
+pub struct FinishedRun<'r, P: Protocol> {
     /// The pattern with its settings.
     pub protocol: &'r P,
     /// The cluster at the end.
@@ -153,18 +157,18 @@ pub struct Epilogue {
 
 impl Epilogue {
     /// Adds a sentence about requests that failed or were never answered.
-    pub fn failed(&mut self, sentence: String) {
+    pub fn add_failed_requests(&mut self, sentence: String) {
         self.failures.push(sentence);
     }
 
     /// Sets the sentence for these guarantees, which is shown once if any of them is broken. A
     /// broken guarantee without a sentence gets its [statement](super::statement::statement).
-    pub fn harm(&mut self, guarantees: &[&'static str], sentence: &str) {
+    pub fn set_violation_text(&mut self, guarantees: &[&'static str], sentence: &str) {
         self.harms.extend(guarantees.iter().map(|name| (*name, sentence.to_string())));
     }
 
     /// Adds a sentence about the final state.
-    pub fn state(&mut self, sentence: String) {
+    pub fn add_final_state(&mut self, sentence: String) {
         self.states.push(sentence);
     }
 }

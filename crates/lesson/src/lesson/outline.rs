@@ -8,7 +8,7 @@ use sim::time::NodeId;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outline {
     /// A label that says what the nodes have in common, such as "3 have the write".
-    pub words: String,
+    pub label: String,
     /// The members of the group.
     pub nodes: Vec<NodeId>,
     /// The drawing style. Use the role of the messages that formed the group, so that both match.

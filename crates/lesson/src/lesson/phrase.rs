@@ -41,7 +41,7 @@ pub struct Phrases {
     pub parts: &'static [Phrase],
     /// Pairs of a guarantee's id and its stable name in exports. If `guarantees` is empty,
     /// [`GuaranteeCheck`](sim::GuaranteeCheck) values must use the exported name instead of the id.
-    pub exported: &'static [(&'static str, &'static str)],
+    pub export_names: &'static [(&'static str, &'static str)],
     /// Runs in which the prediction questions have other answers than in the story.
     pub alternate_answers: &'static [AlternateAnswer],
 }
@@ -83,7 +83,7 @@ pub const fn description_by_id(
 
 /// Pairs each keyword in `words`, the options of a parameter, with its description. `all` holds
 /// (keyword, description) pairs, and must list the same keywords in the same order.
-pub const fn described<const N: usize>(
+pub const fn with_descriptions<const N: usize>(
     words: [&'static str; N],
     all: &'static [(&'static str, &'static str)],
 ) -> [(&'static str, &'static str); N] {
@@ -115,14 +115,16 @@ pub(crate) fn find(id: &str, all: &'static [Phrase]) -> Option<&'static Phrase> 
 
 impl Phrases {
     /// Creates the phrases of a pattern that only declares the exported names of its guarantees.
-    pub const fn exported(exported: &'static [(&'static str, &'static str)]) -> Phrases {
-        Phrases { guarantees: &[], parts: &[], exported, alternate_answers: &[] }
+    pub const fn from_export_names(
+        export_names: &'static [(&'static str, &'static str)],
+    ) -> Phrases {
+        Phrases { guarantees: &[], parts: &[], export_names, alternate_answers: &[] }
     }
 
     /// Returns the id and the exported name of a guarantee. `name` may be either of the two. For a
-    /// guarantee that is not in `exported`, returns no id and `name` itself.
+    /// guarantee that is not in `from_export_names`, returns no id and `name` itself.
     pub(crate) fn export(&self, name: &'static str) -> (Option<&'static str>, &'static str) {
-        let known = self.exported.iter().find(|(id, export)| *id == name || *export == name);
+        let known = self.export_names.iter().find(|(id, export)| *id == name || *export == name);
         known.map_or((None, name), |(id, export)| (Some(id), export))
     }
 }

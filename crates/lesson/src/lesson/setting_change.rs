@@ -10,7 +10,7 @@ use crate::run::trace::NodeInfo;
 use sim::time::{NodeId, Span};
 
 /// The nodes, commands and script lines that a link may name under some settings.
-pub struct Scope {
+pub struct LinkScope {
     cast: Vec<NodeInfo>,
     commands: Vec<CommandSpec>,
     script_lines: usize,
@@ -18,9 +18,9 @@ pub struct Scope {
     duration_of: fn(&AnyIntervention) -> Option<Span>,
 }
 
-impl Scope {
-    pub(super) fn of<L: Lesson>(lesson: L) -> Scope {
-        Scope {
+impl LinkScope {
+    pub(super) fn of<L: Lesson>(lesson: L) -> LinkScope {
+        LinkScope {
             cast: cast(&lesson),
             commands: lesson.commands(),
             duration_of: L::duration_of,
@@ -38,7 +38,8 @@ impl Scope {
             AnyIntervention::parse(&self.commands, &self.cast, text)
                 .is_ok_and(|(_, intervention)| (self.accepts)(&intervention))
         });
-        link.skips.retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
+        link.skipped_script_lines
+            .retain(|text| skipped_line(text).is_none_or(|line| line <= self.script_lines));
     }
 
     /// Spells the interventions of `link` as an opened link does.
@@ -57,30 +58,32 @@ fn skipped_line(text: &str) -> Option<usize> {
 /// The result of a change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Applied {
+pub struct AppliedChange {
     /// The new link.
     pub link: Link,
     /// The settings as the learner asked for them. A further change that starts from these lets the
     /// settings that moved return.
-    pub wanted: Link,
+    pub requested_settings: Link,
     /// The indexes in the old link of the interventions that were removed.
-    pub removed: Vec<usize>,
+    pub removed_indexes: Vec<usize>,
     /// Number of interventions that were replaced by their counterparts.
-    pub adapted: usize,
+    pub adapted_count: usize,
 }
 
 /// Gives each of the named settings of `link` the valid value nearest to its text, or its default
 /// for `None`. Moves the settings that depend on them, and adapts or removes the interventions that
-/// no longer apply. `wanted` is [`Applied::wanted`] of the previous change, or else `link`.
+/// no longer apply. `requested_settings` is [`AppliedChange::requested_settings`] of the previous
+/// change, or else `link`.
 ///
 /// The error says why a text is not a value.
 pub fn apply(
     lesson: &dyn AnyLesson,
-    (link, wanted): (&Link, &Link),
+    (link, requested_settings): (&Link, &Link),
     changes: &[(&str, Option<&str>)],
-) -> Result<Applied, String> {
+) -> Result<AppliedChange, String> {
     let params = lesson.params();
-    let (before, mut wanted) = (params.resolve(&link.params).0, wanted.clone());
+    let (before, mut requested_settings) =
+        (params.resolve(&link.params).0, requested_settings.clone());
     let mut link = link.clone();
     for (name, text) in changes {
         match (params.get(name), text) {
@@ -89,18 +92,21 @@ pub fn apply(
             // Free text, such as a program, is no setting.
             (None, _) => link = link.with_param(name, *text),
         }
-        wanted = wanted.with_param(name, *text);
+        requested_settings = requested_settings.with_param(name, *text);
     }
     let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
-    let link = params.fit(&link, &wanted, &names);
+    let link = params.fit(&link, &requested_settings, &names);
     let now = params.resolve(&link.params).0;
     // A value beyond the range is not remembered, or it would follow the range as that grows.
     for param in changes.iter().filter_map(|(name, text)| text.and(params.get(name))) {
-        wanted = wanted.with_param(param.name, Some(&param.text(now.get(param.name))));
+        requested_settings =
+            requested_settings.with_param(param.name, Some(&param.text(now.get(param.name))));
     }
-    let mut applied = Applied { link, wanted, removed: Vec::new(), adapted: 0 };
-    let Link { interventions, skips, .. } = &applied.link;
-    let names_anything = !interventions.is_empty() || skips.iter().any(|text| text != "all");
+    let mut applied =
+        AppliedChange { link, requested_settings, removed_indexes: Vec::new(), adapted_count: 0 };
+    let Link { interventions, skipped_script_lines, .. } = &applied.link;
+    let names_anything =
+        !interventions.is_empty() || skipped_script_lines.iter().any(|text| text != "all");
     if names_anything && let Some((old, new)) = lesson.scope(&before).zip(lesson.scope(&now)) {
         applied.adapt_interventions(lesson, [&old, &new], [&before, &now]);
         applied.adapt_skips(old.script_lines, new.script_lines);
@@ -108,11 +114,11 @@ pub fn apply(
     Ok(applied)
 }
 
-impl Applied {
+impl AppliedChange {
     fn adapt_interventions(
         &mut self,
         lesson: &dyn AnyLesson,
-        [old, new]: [&Scope; 2],
+        [old, new]: [&LinkScope; 2],
         values: [&Values; 2],
     ) {
         let namesake = |target: &Target| {
@@ -136,13 +142,13 @@ impl Applied {
             match counterpart
                 .filter(|it| it.is_valid(&new.commands, &new.cast) && (new.accepts)(it))
             {
-                None => self.removed.push(index),
+                None => self.removed_indexes.push(index),
                 Some(it) if it.text(&new.cast) == intervention.text(&old.cast) => {
                     self.link.interventions.push(text)
                 }
                 Some(it) => {
                     self.link.interventions.push(it.text_at(time, &new.cast));
-                    self.adapted += 1;
+                    self.adapted_count += 1;
                     let lasts = (old.duration_of)(&intervention)
                         .filter(|_| (new.duration_of)(&it).is_none());
                     if let Some(end) = lasts.map(|span| time.after(span)) {
@@ -158,12 +164,14 @@ impl Applied {
     /// Removes the skips of lines that the script has lost. A live run that has left the story
     /// before its last line also skips the lines that the script has gained.
     fn adapt_skips(&mut self, old_lines: usize, new_lines: usize) {
-        let has_left =
-            live::is_live(&self.link) && self.link.skips.contains(&old_lines.to_string());
+        let has_left = live::is_live(&self.link)
+            && self.link.skipped_script_lines.contains(&old_lines.to_string());
         let is_lost = |line: usize| (new_lines + 1..=old_lines).contains(&line);
-        self.link.skips.retain(|text| !skipped_line(text).is_some_and(is_lost));
+        self.link.skipped_script_lines.retain(|text| !skipped_line(text).is_some_and(is_lost));
         if has_left {
-            self.link.skips.extend((old_lines + 1..=new_lines).map(|line| line.to_string()));
+            self.link
+                .skipped_script_lines
+                .extend((old_lines + 1..=new_lines).map(|line| line.to_string()));
         }
     }
 }

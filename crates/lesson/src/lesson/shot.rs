@@ -2,12 +2,12 @@
 //! in the pattern's own types. It also lists the messages to show: moving, held, waiting at a
 //! paused node, arrived or lost.
 
-use super::direction::Direction;
+use super::direction::SceneOptions;
 use super::message_role::MessageRole;
-use crate::draw::{Flight, Progress};
-use crate::run::trace::{Ending, Message, Trace};
+use crate::draw::{DeliveryProgress, SceneMessage};
+use crate::run::trace::{Message, MessageOutcome, Trace};
 use sim::protocol::Protocol;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::time::{NodeId, Time};
 use sim::world::{Status, World};
 
@@ -22,7 +22,7 @@ pub struct Shot<'s, P: Protocol> {
     /// The whole run. A scene must not give away what happens after the current event.
     pub trace: &'s Trace,
     pub(crate) now: Time,
-    pub(crate) direction: &'s Direction,
+    pub(crate) direction: &'s SceneOptions,
     pub(crate) notes: &'s [(u32, NodeId, P::Note)],
     pub payloads: &'s [P::Message],
 }
@@ -36,7 +36,7 @@ pub struct SentMessage<'s, P: Protocol> {
     /// The content.
     pub message: &'s P::Message,
     /// The event that sent it.
-    pub sent_by: u32,
+    pub send_event: u32,
 }
 
 impl<'s, P: Protocol> Shot<'s, P> {
@@ -54,7 +54,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
     /// Returns the nodes that the story's text names at this moment, in the order of the text. A
     /// panel that shows one of several nodes should show one of these.
     pub fn named(&self) -> impl Iterator<Item = NodeId> + '_ {
-        self.direction.named.iter().filter_map(|code| self.trace.node(code))
+        self.direction.named.iter().filter_map(|code| self.trace.node_by_code(code))
     }
 
     /// Returns whether `node` is up, paused or down.
@@ -64,7 +64,7 @@ impl<'s, P: Protocol> Shot<'s, P> {
 
     /// Returns whether the connection between two nodes is cut in at least one direction.
     pub fn is_cut(&self, a: NodeId, b: NodeId) -> bool {
-        !self.world.reaches(a, b) || !self.world.reaches(b, a)
+        !self.world.is_link_intact(a, b) || !self.world.is_link_intact(b, a)
     }
 
     /// Returns every note that a node has announced so far, oldest first, as (event number, node,
@@ -94,14 +94,15 @@ impl<'s, P: Protocol> Shot<'s, P> {
     pub fn deliveries(&self) -> impl DoubleEndedIterator<Item = (u32, SentMessage<'s, P>)> + '_ {
         (0..=self.event).filter_map(|event| {
             let id = self.trace.record(event).message?;
-            let has_arrived = self.trace.messages[id as usize].ending == Ending::Arrived(event);
+            let has_arrived =
+                self.trace.messages[id as usize].outcome == MessageOutcome::Arrived(event);
             has_arrived.then(|| (event, self.sent(id)))
         })
     }
 
     /// Returns the messages to draw: those in flight, and those that have just arrived or been
     /// lost.
-    pub fn flights(&self) -> Vec<(Flight, SentMessage<'s, P>)> {
+    pub fn visible_messages(&self) -> Vec<(SceneMessage, SentMessage<'s, P>)> {
         let visible =
             visible_flights(self.trace, (self.event, self.now), self.direction).into_iter();
         // A message that was lost because its receiver was down is shown only while the receiver is
@@ -109,14 +110,15 @@ impl<'s, P: Protocol> Shot<'s, P> {
         let visible = visible.filter(|flight| {
             let message = &self.trace.messages[flight.id as usize];
             flight.is_in_transit()
-                || !matches!(message.ending, Ending::Lost(_, Loss::Down))
+                || !matches!(message.outcome, MessageOutcome::Lost(_, LossReason::Down))
                 || self.status(message.name.to) == Status::Down
         });
         let with_content = visible.map(|mut flight| {
             let sent = self.sent(flight.id);
-            let is_under_way = matches!(flight.progress, Progress::Moving(share) if share > 0.0);
+            let is_under_way =
+                matches!(flight.progress, DeliveryProgress::Moving(share) if share > 0.0);
             if is_under_way && self.status(sent.to) == Status::Paused {
-                flight.progress = Progress::Waiting;
+                flight.progress = DeliveryProgress::QueuedAtPausedNode;
             }
             (flight, sent)
         });
@@ -125,33 +127,48 @@ impl<'s, P: Protocol> Shot<'s, P> {
 
     fn sent(&self, id: u32) -> SentMessage<'s, P> {
         let Message { name, sent_by, .. } = self.trace.messages[id as usize];
-        SentMessage { from: name.from, to: name.to, message: &self.payloads[id as usize], sent_by }
+        SentMessage {
+            from: name.from,
+            to: name.to,
+            message: &self.payloads[id as usize],
+            send_event: sent_by,
+        }
     }
 }
 
-fn visible_flights(trace: &Trace, (event, now): (u32, Time), direction: &Direction) -> Vec<Flight> {
+fn visible_flights(
+    trace: &Trace,
+    (event, now): (u32, Time),
+    direction: &SceneOptions,
+) -> Vec<SceneMessage> {
     let losses_after = direction.losses_after.unwrap_or(event.saturating_sub(1));
     let blocks = trace.message_blocks().iter();
-    let open = blocks.filter(|it| it.last.is_none_or(|last| last >= event || last > losses_after));
+    let open =
+        blocks.filter(|it| it.last_event.is_none_or(|last| last >= event || last > losses_after));
     let all = open.flat_map(|block| block.ids.clone()).map(|id| (id, &trace.messages[id as usize]));
     let sent = all.take_while(|(_, message)| message.sent_by <= event);
     let envelopes = sent.filter_map(|(id, message)| {
-        let progress = match message.ending {
-            Ending::Arrived(end) if end == event => Progress::Arrived,
-            Ending::Lost(end, _) if end <= event && end > losses_after => Progress::Lost,
-            Ending::Arrived(end) | Ending::Lost(end, _) if end <= event => return None,
+        let progress = match message.outcome {
+            MessageOutcome::Arrived(end) if end == event => DeliveryProgress::Arrived,
+            MessageOutcome::Lost(end, _) if end <= event && end > losses_after => {
+                DeliveryProgress::Lost
+            }
+            MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _) if end <= event => {
+                return None;
+            }
             _ => flight_progress(trace, message, now),
         };
-        Some(Flight { id, is_reply: message.role == MessageRole::Answer, progress })
+        Some(SceneMessage { id, is_reply: message.role == MessageRole::Answer, progress })
     });
     envelopes.collect()
 }
 
-fn flight_progress(trace: &Trace, message: &Message, now: Time) -> Progress {
-    if message.held.is_some_and(|held| held <= now) {
-        return Progress::Held;
+fn flight_progress(trace: &Trace, message: &Message, now: Time) -> DeliveryProgress {
+    if message.held_at.is_some_and(|held| held <= now) {
+        return DeliveryProgress::Held;
     }
-    let elapsed = now.since(message.sent).0;
-    let duration = trace.end_time(message).map_or(u64::MAX, |end| end.since(message.sent).0);
-    Progress::Moving((elapsed as f64 / duration.max(1) as f64).min(1.0))
+    let elapsed = now.since(message.sent_at).0;
+    let duration =
+        trace.message_end_time(message).map_or(u64::MAX, |end| end.since(message.sent_at).0);
+    DeliveryProgress::Moving((elapsed as f64 / duration.max(1) as f64).min(1.0))
 }

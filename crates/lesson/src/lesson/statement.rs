@@ -20,7 +20,7 @@ use crate::run::verdict::Verdict;
 #[derive(Copy, Clone, Debug, Default)]
 pub struct Statements {
     pub guarantees: &'static [Statement],
-    metrics: &'static [Quantity],
+    metrics: &'static [MetricStatement],
     /// The shared narrator's title for each fact, and a sentence that it adds, which may be empty.
     pub facts: &'static [Phrase],
     /// The ids of the adaptive story's parts that tell a crash.
@@ -52,7 +52,7 @@ pub const fn statement(
 
 /// The sentence template that states a metric's value, for feedback on the goals of exercises.
 #[derive(Copy, Clone, Debug)]
-pub struct Quantity {
+pub struct MetricStatement {
     pub metric: &'static str,
     pub unit: Unit,
     pub template: &'static str,
@@ -73,28 +73,32 @@ pub enum Unit {
 }
 
 /// Declares the statement for a metric. The value and its unit replace `{}` in `template`.
-pub const fn quantity(metric: &'static str, unit: Unit, template: &'static str) -> Quantity {
-    Quantity { metric, unit, template, zero: None, unmeasured: None }
+pub const fn metric_statement(
+    metric: &'static str,
+    unit: Unit,
+    template: &'static str,
+) -> MetricStatement {
+    MetricStatement { metric, unit, template, zero: None, unmeasured: None }
 }
 
-impl Quantity {
+impl MetricStatement {
     /// Sets the feedback that is shown instead of the template if the metric is 0 and the
     /// exercise's goal requires more.
-    pub const fn if_zero(self, text: &'static str) -> Quantity {
-        Quantity { zero: Some(text), ..self }
+    pub const fn if_zero(self, text: &'static str) -> MetricStatement {
+        MetricStatement { zero: Some(text), ..self }
     }
 
     /// Sets the feedback that is shown instead of the template if the run has no value for the
     /// metric.
-    pub const fn if_unmeasured(self, text: &'static str) -> Quantity {
-        Quantity { unmeasured: Some(text), ..self }
+    pub const fn if_unmeasured(self, text: &'static str) -> MetricStatement {
+        MetricStatement { unmeasured: Some(text), ..self }
     }
 
-    pub fn zero(&self) -> Option<&'static str> {
+    pub fn text_if_zero(&self) -> Option<&'static str> {
         self.zero
     }
 
-    pub fn unmeasured(&self) -> Option<&'static str> {
+    pub fn text_if_unmeasured(&self) -> Option<&'static str> {
         self.unmeasured
     }
 
@@ -115,7 +119,7 @@ impl Quantity {
     }
 
     fn with_noun(&self, value: f64) -> String {
-        let amount = self.amount(value);
+        let amount = self.format_value(value);
         match self.unit {
             Unit::Count(one, _) if value == 1.0 => format!("{amount} {one}"),
             Unit::Count(_, many) => format!("{amount} {many}"),
@@ -126,7 +130,7 @@ impl Quantity {
     /// Formats a value as "57.5 ms" or "$1,000", or as a bare number if it is a count. Times keep
     /// up to three decimals. With coarser rounding, a time that just misses a goal would read the
     /// same as the goal.
-    pub fn amount(&self, value: f64) -> String {
+    pub fn format_value(&self, value: f64) -> String {
         let digits = |value: f64| format_grouped(value, ',');
         match self.unit {
             Unit::Count(..) => digits(value),
@@ -141,7 +145,10 @@ impl Quantity {
 impl Statements {
     /// Creates a pattern's statements. List the guarantees by importance: if several are broken,
     /// the first one is reported.
-    pub const fn new(guarantees: &'static [Statement], metrics: &'static [Quantity]) -> Statements {
+    pub const fn new(
+        guarantees: &'static [Statement],
+        metrics: &'static [MetricStatement],
+    ) -> Statements {
         Statements { guarantees, metrics, facts: &[], crash_parts: &[] }
     }
 
@@ -160,29 +167,29 @@ impl Statements {
     }
 
     /// Returns the statement that a guarantee was broken, or that a "sometimes" state was reached.
-    pub fn happened(&self, guarantee: &str) -> Option<&'static str> {
+    pub fn happened_text(&self, guarantee: &str) -> Option<&'static str> {
         Some(self.guarantees[self.rank(guarantee)?].happened)
     }
 
-    /// Returns the opposite of [`Statements::happened`].
-    pub fn absent(&self, guarantee: &str) -> Option<&'static str> {
+    /// Returns the opposite of [`Statements::happened_text`].
+    pub fn absent_text(&self, guarantee: &str) -> Option<&'static str> {
         Some(self.guarantees[self.rank(guarantee)?].absent)
     }
 
     /// Returns the statement that a guarantee was broken. If the pattern declares none, returns a
     /// generic statement that quotes `title`.
-    pub fn violation(&self, guarantee: &str, title: &str) -> String {
+    pub fn violation_text(&self, guarantee: &str, title: &str) -> String {
         let quoted = || format!("a guarantee was broken (“{title}”)");
-        self.happened(guarantee).map_or_else(quoted, str::to_string)
+        self.happened_text(guarantee).map_or_else(quoted, str::to_string)
     }
 
     /// Returns the statement that the guarantee of `verdict` was broken, with its first letter
     /// capitalized.
-    pub fn headline(&self, verdict: &Verdict) -> String {
-        capitalize(&self.violation(verdict.name, verdict.title))
+    pub fn violation_headline(&self, verdict: &Verdict) -> String {
+        capitalize(&self.violation_text(verdict.name, verdict.title))
     }
 
-    pub fn quantity(&self, metric: &str) -> Option<&'static Quantity> {
+    pub fn metric_statement(&self, metric: &str) -> Option<&'static MetricStatement> {
         self.metrics.iter().find(|it| it.metric == metric)
     }
 }
@@ -201,13 +208,13 @@ mod tests {
             (Unit::Dollars, 1_000.0, "$1,000"),
             (Unit::Dollars, -40.0, "−$40"),
         ] {
-            assert_eq!(quantity("metric", unit, "{}").describe(value), text);
+            assert_eq!(metric_statement("metric", unit, "{}").describe(value), text);
         }
     }
 
     #[test]
     fn a_guarantee_without_a_statement_is_quoted() {
-        let text = Statements::default().violation("echo", "Every ping is answered");
+        let text = Statements::default().violation_text("echo", "Every ping is answered");
         assert_eq!(text, "a guarantee was broken (“Every ping is answered”)");
     }
 }

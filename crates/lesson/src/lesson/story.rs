@@ -55,14 +55,15 @@ impl<P: Protocol> Cue<P> {
     }
 
     /// If `moment` triggers this line, returns the intervention and its delay.
-    pub fn due(&self, moment: &Moment<'_, P>) -> Option<(Intervention<P>, Span)> {
+    pub fn triggered_by(&self, moment: &Moment<'_, P>) -> Option<(Intervention<P>, Span)> {
         match self {
             Cue::At(..) => None,
             Cue::Once(when, wait, intervention) => {
                 when(moment).then(|| (intervention.clone(), *wait))
             }
             Cue::Sent(pick, message_fault, _) => {
-                let mut sent = moment.step.sent.iter().map(|id| &moment.envelopes[*id as usize]);
+                let mut sent =
+                    moment.step.sent_envelopes.iter().map(|id| &moment.envelopes[*id as usize]);
                 let picked = sent.find(|envelope| {
                     pick(envelope.name.from, envelope.name.to, &envelope.message)
                 })?;
@@ -116,11 +117,15 @@ impl<'m, P: Protocol> Moment<'m, P> {
     /// Returns the messages that this step sent, without the network's duplicates.
     pub fn sent(&self) -> impl Iterator<Item = &'m Envelope<P>> {
         let envelopes = self.envelopes;
-        self.step.sent.iter().map(|id| &envelopes[*id as usize]).filter(|it| it.copy_of.is_none())
+        self.step
+            .sent_envelopes
+            .iter()
+            .map(|id| &envelopes[*id as usize])
+            .filter(|it| it.copy_of.is_none())
     }
 
     /// Whether the node crashed in the middle of this step, which may have prevented messages.
-    pub fn is_interrupted(&self) -> bool {
+    pub fn crashed_mid_step(&self) -> bool {
         self.step.applied.crashed.is_some()
     }
 
@@ -143,5 +148,5 @@ pub struct Beat<P: Protocol> {
     pub when: fn(&Moment<'_, P>) -> Option<String>,
     /// The text to show if the part never occurs. If empty, the part is listed only in runs in
     /// which it occurs.
-    pub absent: &'static str,
+    pub text_if_absent: &'static str,
 }

@@ -7,7 +7,7 @@
 //! All other runs are narrated by [`Lesson::beats`](super::Lesson::beats). There, a part appears
 //! when its trigger condition is met, not at a fixed event.
 
-use super::direction::Direction;
+use super::direction::SceneOptions;
 use super::telling::{self, Telling};
 use crate::draw::Color;
 use crate::link::Link;
@@ -24,15 +24,15 @@ pub struct Storyboard {
     /// that is written as `setting=value` gets the name only in that setting.
     pub value_names: &'static [(&'static str, &'static str)],
     /// The colored words. The text of a part refers to one as `[[word]]`.
-    pub words: &'static [Word],
+    pub colored_words: &'static [ColoredWord],
     /// The ids of the three experiments to try first.
-    pub suggested: &'static [&'static str],
+    pub suggested_experiments: &'static [&'static str],
 }
 
 /// A word in the story's text that is shown in the same color as the thing that it names in the
 /// scene.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Word {
+pub struct ColoredWord {
     /// The text between the brackets.
     pub text: &'static str,
     /// The word's color.
@@ -41,15 +41,15 @@ pub struct Word {
     pub node: &'static str,
 }
 
-impl Word {
+impl ColoredWord {
     /// Creates a word that names no node.
-    pub const fn new(text: &'static str, color: Color) -> Word {
-        Word { text, color, node: "" }
+    pub const fn new(text: &'static str, color: Color) -> ColoredWord {
+        ColoredWord { text, color, node: "" }
     }
 
     /// Creates a word that names the node with this code.
-    pub const fn node(text: &'static str, color: Color, node: &'static str) -> Word {
-        Word { text, color, node }
+    pub const fn node(text: &'static str, color: Color, node: &'static str) -> ColoredWord {
+        ColoredWord { text, color, node }
     }
 }
 
@@ -77,12 +77,12 @@ pub struct Chapter {
 pub struct Part {
     /// An id that is unique in the storyboard.
     pub id: &'static str,
-    /// The event at which the part is shown, or `u32::MAX` if only its [further run](Part::runs)
-    /// shows it.
+    /// The event at which the part is shown, or `u32::MAX` if only its [further
+    /// run](Part::run_buttons) shows it.
     pub event: u32,
     /// The title.
     pub title: &'static str,
-    /// The text, with `[[words]]` marked.
+    /// The text, with `[[colored_words]]` marked.
     pub text: &'static str,
     /// The keys of the scene's items to highlight, for as long as the text is shown.
     pub focus: &'static [&'static str],
@@ -90,7 +90,7 @@ pub struct Part {
     /// part has the same cue, that cue also stays set at the events between the two parts.
     pub cues: &'static [&'static str],
     /// Whether all of the part's cues stay set for as long as the text is shown.
-    pub is_lasting: bool,
+    pub has_lasting_cues: bool,
     /// A question that the next part answers.
     pub question: Option<ChapterQuestion>,
     /// The text behind "More detail", or `""`.
@@ -99,7 +99,7 @@ pub struct Part {
     ///
     /// If the first link has `at=` with an event number, it is the part's further run: **Next
     /// part** plays that run up to that event, in place of the chapter's run.
-    pub runs: &'static [(&'static str, &'static str)],
+    pub run_buttons: &'static [(&'static str, &'static str)],
 }
 
 /// A question with its answer.
@@ -117,25 +117,27 @@ pub struct ChapterQuestion {
 
 impl Part {
     /// Whether the chapter's own run shows the part. Numbers in links count only these parts.
-    pub fn has_place(&self) -> bool {
-        self.event != telling::ELSEWHERE
+    pub fn is_in_chapter_run(&self) -> bool {
+        self.event != telling::OTHER_RUN_EVENT
     }
 
-    /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
+    /// Returns the link of the part's [further run](Part::run_buttons), and the event that it
+    /// shows.
     pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
-        further_run(self.runs, pattern)
+        further_run(self.run_buttons, pattern)
     }
 
     /// Splits the text into pieces, each with whether it is a marked word.
-    pub fn pieces(&self) -> impl Iterator<Item = (&'static str, bool)> + use<> {
+    pub fn text_segments(&self) -> impl Iterator<Item = (&'static str, bool)> + use<> {
         telling::pieces(self.text)
     }
 }
 
-/// Returns the link and the event of the first of `runs`, if it is a [further run](Part::runs).
+/// Returns the link and the event of the first of `run_buttons`, if it is a [further
+/// run](Part::run_buttons).
 pub(super) fn further_run(runs: &[(&str, &str)], pattern: &str) -> Option<(Link, u32)> {
     let link = Link::parse(&format!("{pattern}?{}", runs.first()?.1));
-    let event = link.at.as_ref()?.parse().ok()?;
+    let event = link.cursor_event.as_ref()?.parse().ok()?;
     Some((link, event))
 }
 
@@ -147,14 +149,14 @@ impl Storyboard {
         self.chapters.iter().position(is_same)
     }
 
-    /// Returns the [scene's display options](Telling::direction) in an unchanged chapter.
-    pub fn direction(&self, chapter: &Chapter, event: u32, part: &str) -> Direction {
-        Telling::from(chapter).direction(self, event, part)
+    /// Returns the [scene's display options](Telling::scene_options) in an unchanged chapter.
+    pub fn scene_options(&self, chapter: &Chapter, event: u32, part: &str) -> SceneOptions {
+        Telling::from(chapter).scene_options(self, event, part)
     }
 
     /// Returns the marked word with this text.
-    pub fn word(&self, text: &str) -> Option<&'static Word> {
-        self.words.iter().find(|word| word.text == text)
+    pub fn word(&self, text: &str) -> Option<&'static ColoredWord> {
+        self.colored_words.iter().find(|word| word.text == text)
     }
 }
 
@@ -168,27 +170,36 @@ impl Chapter {
     /// there.
     pub fn part_link(&self, pattern: &str, index: usize) -> Link {
         let part = &self.parts[index];
-        match part.further_run(pattern).filter(|_| !part.has_place()) {
+        match part.further_run(pattern).filter(|_| !part.is_in_chapter_run()) {
             Some((link, _)) => link,
-            None if self.is_sequel(index) => {
+            None if self.ends_multi_part_run(index) => {
                 let number =
                     self.parts[..=index].iter().filter(|it| it.event == part.event).count();
-                Link { at: Some(format!("{}.{number}", part.event)), ..self.link(pattern) }
+                Link {
+                    cursor_event: Some(format!("{}.{number}", part.event)),
+                    ..self.link(pattern)
+                }
             }
-            None => Link { at: Some(Telling::from(self).moment_of(index)), ..self.link(pattern) },
+            None => Link {
+                cursor_event: Some(Telling::from(self).at_value_for_part(index)),
+                ..self.link(pattern)
+            },
         }
     }
 
     /// Whether the part with this index ends a further run of several parts. It makes no sense
     /// without the others, so a link to the chapter's own run must name it by its number.
-    pub fn is_sequel(&self, index: usize) -> bool {
-        index > 0 && self.last_of_run(index - 1) == index
+    pub fn ends_multi_part_run(&self, index: usize) -> bool {
+        index > 0 && self.last_part_of_run(index - 1) == index
     }
 
     /// Returns the index of the last part of the further run that has the part with this index.
-    pub fn last_of_run(&self, index: usize) -> usize {
-        let run = |part: &Part| part.runs.first().and_then(|(_, query)| query.split("&at=").next());
-        let continues = |pair: &&[Part]| !pair[0].has_place() && run(&pair[0]) == run(&pair[1]);
+    pub fn last_part_of_run(&self, index: usize) -> usize {
+        let run = |part: &Part| {
+            part.run_buttons.first().and_then(|(_, query)| query.split("&at=").next())
+        };
+        let continues =
+            |pair: &&[Part]| !pair[0].is_in_chapter_run() && run(&pair[0]) == run(&pair[1]);
         index + self.parts[index..].windows(2).take_while(continues).count()
     }
 }

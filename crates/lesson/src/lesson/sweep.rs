@@ -16,7 +16,7 @@ use crate::link::Link;
 
 /// The scale of an axis.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub enum Spacing {
+pub enum AxisScale {
     /// Linear, starting at 0.
     #[default]
     Linear,
@@ -30,9 +30,9 @@ pub struct Plot {
     /// The name of the metric.
     pub metric: &'static str,
     /// The kind of values that the metric has.
-    pub figures: MetricKind,
+    pub metric_kind: MetricKind,
     /// The scale of the y-axis.
-    pub spacing: Spacing,
+    pub y_scale: AxisScale,
 }
 
 /// The kind of values that a metric has, which determines the confidence interval of its mean.
@@ -47,17 +47,17 @@ pub enum MetricKind {
 impl Plot {
     /// Plots the mean of `metric` on a linear axis.
     pub const fn of(metric: &'static str) -> Plot {
-        Plot { metric, figures: MetricKind::Amounts, spacing: Spacing::Linear }
+        Plot { metric, metric_kind: MetricKind::Amounts, y_scale: AxisScale::Linear }
     }
 
     /// Plots the fraction of runs in which `metric` is 1 rather than 0.
     pub const fn share(metric: &'static str) -> Plot {
-        Plot { metric, figures: MetricKind::Shares, spacing: Spacing::Linear }
+        Plot { metric, metric_kind: MetricKind::Shares, y_scale: AxisScale::Linear }
     }
 
     /// Makes the y-axis logarithmic.
     pub const fn logarithmic(self) -> Plot {
-        Plot { spacing: Spacing::Log, ..self }
+        Plot { y_scale: AxisScale::Log, ..self }
     }
 }
 
@@ -80,17 +80,17 @@ pub struct Sweep {
     /// A hint that says what to look for in the result, and why it happens.
     pub watch: &'static str,
     /// The number of the claim that the sweep demonstrates, from 1.
-    pub claim: u8,
+    pub claim_number: u8,
     /// The query that all runs share, such as "workload=crash".
-    pub base: &'static str,
+    pub base_query: &'static str,
     /// The parameter on the x-axis.
     pub over: &'static str,
     /// The parameter's values in link syntax, from left to right.
     pub values: &'static [&'static str],
     /// The scale of the x-axis. Non-numeric values are spaced evenly.
-    pub spacing: Spacing,
+    pub x_scale: AxisScale,
     /// The data series. If empty, the base link is the only series.
-    pub lines: &'static [Setting],
+    pub declared_series: &'static [Setting],
     /// The charts, from top to bottom.
     pub plots: &'static [Plot],
     /// Number of runs for each point, with seeds from 1.
@@ -101,7 +101,7 @@ impl Sweep {
     /// Maximum number of values on the x-axis.
     pub const VALUES_MAX: usize = 12;
     /// Maximum number of data series. Each needs its own color.
-    pub const LINES_MAX: usize = 4;
+    pub const SERIES_MAX: usize = 4;
     /// Maximum number of charts, which are stacked vertically.
     pub const PLOTS_MAX: usize = 3;
     /// Maximum total number of runs.
@@ -110,20 +110,20 @@ impl Sweep {
     /// Returns the link for the series `setting`: the base query plus the series' own query. The
     /// parameter on the x-axis is not set yet.
     pub fn link(&self, pattern: &str, setting: &Setting) -> Link {
-        let (base, more) = (self.base, setting.link);
+        let (base, more) = (self.base_query, setting.link);
         let (base, more) = (format!("{pattern}?{base}"), format!("{pattern}?{more}"));
         let (mut link, more) = (Link::parse(&base), Link::parse(&more));
         for (name, value) in &more.params {
             link = link.with_param(name, Some(value));
         }
         link.interventions.extend(more.interventions);
-        link.skips.extend(more.skips);
+        link.skipped_script_lines.extend(more.skipped_script_lines);
         link
     }
 
     /// Returns the data series. There is at least one.
-    pub fn settings(&self) -> &'static [Setting] {
+    pub fn series(&self) -> &'static [Setting] {
         const BASE: &[Setting] = &[Setting { name: "", link: "" }];
-        if self.lines.is_empty() { BASE } else { self.lines }
+        if self.declared_series.is_empty() { BASE } else { self.declared_series }
     }
 }

@@ -8,7 +8,7 @@
 use super::cuts::describe_cut;
 use crate::link::node_info::NodeInfo;
 use sim::fault::{Fault, Intervention, MessageFault, MessageName};
-use sim::machines::Devices;
+use sim::machines::DevicesByNodeKind;
 use sim::protocol::Protocol;
 use sim::time::{NodeId, Percent, Span};
 use std::fmt::Display;
@@ -20,7 +20,7 @@ pub(crate) const START: &str = "The cluster starts.";
 
 /// Returns the title of a message for use inside a sentence: quoted if it has its own punctuation,
 /// unless it already contains quotes.
-pub fn in_sentence(title: &str) -> String {
+pub fn quote_title_if_needed(title: &str) -> String {
     let has_punctuation = title.contains([':', '?']) || title.contains(", ");
     if has_punctuation && !title.contains('“') {
         format!("“{title}”")
@@ -131,17 +131,18 @@ pub fn capitalize(text: &str) -> String {
 
 /// Returns the reason that a history is not linearizable. `operations` is a set of operations for
 /// which no valid order exists.
-pub fn not_linearizable(operations: &[String]) -> String {
+pub fn not_linearizable_reason(operations: &[String]) -> String {
     format!("no order explains: {}", operations.join("; "))
 }
 
 /// Returns the reason that a history of more than `max` operations is not checked.
-pub fn too_long(max: usize) -> String {
+pub fn history_too_long_reason(max: usize) -> String {
     format!("only histories of up to {max} operations are judged")
 }
 
 /// The reason that a history with many concurrent operations is not checked.
-pub const TOO_MANY_AT_ONCE: &str = "so many operations overlap that not every order could be tried";
+pub const TOO_CONCURRENT_REASON: &str =
+    "so many operations overlap that not every order could be tried";
 
 // Interventions.
 
@@ -152,7 +153,7 @@ pub fn describe_intervention<P: Protocol>(
 ) -> String {
     match intervention {
         Intervention::Command(node, command) => describe_command(*node, command, cast),
-        Intervention::Fault(fault) => describe_fault(P::devices(), fault, cast),
+        Intervention::Fault(fault) => describe_fault(P::devices_by_node_kind(), fault, cast),
         Intervention::MessageFault(message, message_fault) => {
             describe_message_fault(*message, *message_fault, cast)
         }
@@ -199,7 +200,11 @@ fn message_fault(
 }
 
 /// Describes a fault in a pattern whose people have these `devices`.
-pub(crate) fn describe_fault(devices: Devices, fault: &Fault, cast: &[NodeInfo]) -> String {
+pub(crate) fn describe_fault(
+    devices: DevicesByNodeKind,
+    fault: &Fault,
+    cast: &[NodeInfo],
+) -> String {
     let name = |id: &NodeId| cast[id.index()].name.as_str();
     let machine = |id: &NodeId| cast[id.index()].machine(devices);
     match fault {

@@ -33,7 +33,7 @@ pub struct Tree {
     pub remarks: Vec<String>,
     /// The names of the statistics that are shown for every operator's output, such as "rows" and
     /// "bytes".
-    pub columns: Vec<&'static str>,
+    pub statistic_names: Vec<&'static str>,
     /// The operators in depth-first preorder.
     pub operators: Vec<Operator>,
     /// All candidate trees for the same query, including this one.
@@ -42,7 +42,7 @@ pub struct Tree {
 
 /// The execution state of an operator.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub enum Progress {
+pub enum OperatorState {
     /// It has not started.
     #[default]
     Waiting,
@@ -56,15 +56,15 @@ pub enum Progress {
     Skipped,
 }
 
-impl Progress {
+impl OperatorState {
     /// Returns the displayed name of the state.
     pub const fn word(self) -> &'static str {
         match self {
-            Progress::Waiting => "waiting",
-            Progress::Running => "running",
-            Progress::Done => "done",
-            Progress::Failed => "failed",
-            Progress::Skipped => "left out",
+            OperatorState::Waiting => "waiting",
+            OperatorState::Running => "running",
+            OperatorState::Done => "done",
+            OperatorState::Failed => "failed",
+            OperatorState::Skipped => "left out",
         }
     }
 }
@@ -78,33 +78,33 @@ pub struct Operator {
     /// A short description, such as "join on symbol".
     pub label: String,
     /// A short name for where the operator runs, such as "feed B".
-    pub place: String,
+    pub location: String,
     /// The cluster node that runs the operator. Selecting the operator selects that node.
     pub node: Option<NodeId>,
     /// The execution state.
-    pub progress: Progress,
+    pub state: OperatorState,
     /// The tone (display color) of the output, which can mark it as stale or partial.
     pub tone: Tone,
     /// The statistics of the output, one for each column of the tree. Trailing ones may be omitted.
-    pub readings: Vec<Reading>,
+    pub statistics: Vec<OperatorStatistic>,
     /// The volume of the output, in any unit that the whole tree shares. It determines the edge's
     /// thickness.
-    pub weight: u64,
+    pub output_volume: u64,
 }
 
 /// One statistic of an operator's output, or one estimated cost of an alternative.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Reading {
+pub struct OperatorStatistic {
     /// The value with its unit. Empty if it is not known yet.
     pub text: String,
     /// The value's tone.
     pub tone: Tone,
 }
 
-impl Reading {
+impl OperatorStatistic {
     /// Creates a value with a plain tone.
-    pub fn new(text: impl ToString) -> Reading {
-        Reading { text: text.to_string(), tone: Tone::Plain }
+    pub fn new(text: impl ToString) -> OperatorStatistic {
+        OperatorStatistic { text: text.to_string(), tone: Tone::Plain }
     }
 }
 
@@ -114,7 +114,7 @@ pub struct Alternative {
     /// A short label, such as "hash join".
     pub label: String,
     /// The estimated costs, one for each metric in [`Lesson::estimated`](super::Lesson::estimated).
-    pub estimates: Vec<Reading>,
+    pub estimates: Vec<OperatorStatistic>,
     /// Whether this is the tree that runs.
     pub chosen: bool,
     /// The settings that select this tree, in link syntax: `join=hash&pushdown=off`.
@@ -123,24 +123,24 @@ pub struct Alternative {
 
 /// The details of one operator.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Detail {
+pub struct OperatorDetail {
     /// The operator's code, such as the SQL of a subquery. May have several lines.
     pub code: String,
     /// Sentences about the operator, such as why it runs where it does and how it ended.
     pub remarks: Vec<String>,
     /// The operator's output.
-    pub table: Table,
+    pub output: Table,
 }
 
 /// A small table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
     /// Names of the columns.
-    pub head: Vec<String>,
+    pub column_names: Vec<String>,
     /// The first rows, each with one cell per column.
     pub rows: Vec<Vec<String>>,
     /// Number of rows that are omitted.
-    pub more: u64,
+    pub omitted_rows: u64,
 }
 
 /// Maximum number of operators that are drawn. A longer list is truncated.

@@ -56,7 +56,7 @@ macro_rules! choice {
         impl $crate::link::choice::Choice for $name {
             const ALL: &'static [Self] = &[$($name::$variant),+];
             const WORDS: &'static [(&'static str, &'static str)] =
-                &$crate::lesson::phrase::described([$($word),+], $means);
+                &$crate::lesson::phrase::with_descriptions([$($word),+], $means);
         }
     };
     ($(#[$about:meta])* $vis:vis enum $name:ident {

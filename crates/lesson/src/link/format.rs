@@ -8,9 +8,9 @@ use std::fmt;
 impl fmt::Display for Link {
     /// Formats the text after `#`: `/quorum?n=3&do=…`, or `/` for the home page. A link with a
     /// digest (the run's checksum, in `run=`) is meant for sharing, and is formatted like
-    /// [`Link::address`].
+    /// [`Link::to_url_safe`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&if self.run.is_some() { self.address() } else { self.format("-_.,:%") })
+        f.write_str(&if self.run.is_some() { self.to_url_safe() } else { self.format("-_.,:%") })
     }
 }
 
@@ -20,7 +20,7 @@ impl Link {
     ///
     /// So is a trailing `_` or `-`, which such software would cut off as punctuation. One shared
     /// link in 32 would otherwise end that way.
-    pub fn address(&self) -> String {
+    pub fn to_url_safe(&self) -> String {
         let mut text = self.format("-_.,:");
         escape_last(&mut text, &['_', '-']);
         text
@@ -66,11 +66,12 @@ impl Link {
             }
             parts.push(format!("{name}={all}"));
         }
-        if !self.skips.is_empty() {
-            let all: Vec<String> = self.skips.iter().map(|skip| encode(skip, unescaped)).collect();
+        if !self.skipped_script_lines.is_empty() {
+            let all: Vec<String> =
+                self.skipped_script_lines.iter().map(|skip| encode(skip, unescaped)).collect();
             parts.push(format!("skip={}", all.join("~")));
         }
-        for (name, value) in [("goal", &self.goal), ("may", &self.may)] {
+        for (name, value) in [("goal", &self.goal), ("may", &self.budget)] {
             parts.extend(
                 value.iter().map(|it| format!("{name}={}", encode_value(it, &unescaped_in_values))),
             );
@@ -80,11 +81,11 @@ impl Link {
             parts.push(format!("{name}={}", encode_text(text)));
         }
         for (name, value) in [
-            ("at", &self.at),
+            ("at", &self.cursor_event),
             ("select", &self.select),
             ("with", &self.with),
             ("cut", &self.cut),
-            ("clocks", &self.clocks),
+            ("clocks", &self.show_clocks),
             ("embed", &self.embed),
             ("run", &self.run),
         ] {

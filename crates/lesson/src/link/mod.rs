@@ -53,16 +53,17 @@ pub fn length(text: &str) -> usize {
 
 /// The name of a placeholder parameter that marks a link as too long. Its value is the start of the
 /// link. No pattern declares this parameter, so the user sees a complaint.
-pub const TOO_LONG: &str = "…";
+pub const TOO_LONG_PARAM: &str = "…";
 
 /// The name of the part with the page's open tab. Only the page reads it, and parsing skips it.
-pub const TAB: &str = "tab";
+pub const TAB_PARAM: &str = "tab";
 
-/// The name of the part with the settings before the latest change. It is skipped like [`TAB`].
-pub const WAS: &str = "was";
+/// The name of the part with the settings before the latest change. It is skipped like
+/// [`TAB_PARAM`].
+pub const PREVIOUS_SETTINGS_PARAM: &str = "was";
 
 /// The name of the part that stands for a chapter's run. A session replaces it by that run.
-pub const CHAPTER: &str = "chapter";
+pub const CHAPTER_PARAM: &str = "chapter";
 
 /// The fragment of a URL: the whole input of a run, plus the state of the view.
 ///
@@ -81,11 +82,11 @@ pub struct Link {
     /// The user's own interventions (`do=`), in order and as typed.
     pub interventions: Vec<String>,
     /// The lines of the story's script to skip, as typed.
-    pub skips: Vec<String>,
+    pub skipped_script_lines: Vec<String>,
     /// The exercise's goals, as typed.
     pub goal: Option<String>,
     /// The exercise's budget, which limits the interventions that a solution may use, as typed.
-    pub may: Option<String>,
+    pub budget: Option<String>,
     /// The task text of a custom exercise.
     pub task: Option<String>,
     /// Annotations of the run, each an event and a text, as typed.
@@ -93,7 +94,7 @@ pub struct Link {
     /// The chapter or experiment from which a changed run came. It is also written as `note=`.
     pub origin: Option<OriginNote>,
     /// The event at the cursor, as typed.
-    pub at: Option<String>,
+    pub cursor_event: Option<String>,
     /// The node, message or event that is selected, as typed.
     pub select: Option<String>,
     /// The node or event that the selection is compared with, as typed.
@@ -102,7 +103,7 @@ pub struct Link {
     /// typed.
     pub cut: Option<String>,
     /// Whether the diagram shows each event's vector clock, as typed.
-    pub clocks: Option<String>,
+    pub show_clocks: Option<String>,
     /// The compact view to use when the lab is embedded in another page, such as `1` or `story`, as
     /// typed.
     pub embed: Option<String>,
@@ -135,38 +136,38 @@ impl Link {
     }
 
     /// Returns only the parts of the link that determine the trace.
-    pub fn experiment(&self) -> Link {
+    pub fn run_inputs(&self) -> Link {
         Link {
             pattern: self.pattern.clone(),
             params: self.params.clone(),
             given: self.given.clone(),
             interventions: self.interventions.clone(),
-            skips: self.skips.clone(),
+            skipped_script_lines: self.skipped_script_lines.clone(),
             ..Link::default()
         }
     }
 
     /// Whether both links describe the same run.
-    pub fn same_experiment(&self, other: &Link) -> bool {
+    pub fn same_run(&self, other: &Link) -> bool {
         self.pattern == other.pattern
             && self.params == other.params
             && self.given == other.given
             && self.interventions == other.interventions
-            && self.skips == other.skips
+            && self.skipped_script_lines == other.skipped_script_lines
     }
 
     /// Whether both links describe the same run, whatever the order of their parameters.
     pub fn same_run_in_any_order(&self, other: &Link) -> bool {
         self.params.len() == other.params.len()
             && self.params.iter().all(|param| other.params.contains(param))
-            && Link { params: other.params.clone(), ..self.experiment() }.same_experiment(other)
+            && Link { params: other.params.clone(), ..self.run_inputs() }.same_run(other)
     }
 }
 
 /// Serializes the link in its URL-safe form.
 impl Serialize for Link {
     fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(&self.address())
+        to.serialize_str(&self.to_url_safe())
     }
 }
 
@@ -187,7 +188,7 @@ mod tests {
         assert_eq!(link.pattern, "quorum");
         assert_eq!(link.param("r"), Some("2"));
         assert_eq!(link.interventions, ["12ms.crash.E", "40ms.restart.E"]);
-        assert_eq!(link.at.as_deref(), Some("17"));
+        assert_eq!(link.cursor_event.as_deref(), Some("17"));
         assert_eq!(link.to_string(), text);
     }
 
@@ -197,9 +198,9 @@ mod tests {
             "/quorum?n=4&at=3&select=event.3&with=event.9&cut=3,4,3,3&clocks=1&embed=1&run=9-x";
         let link = Link::parse(text);
         assert_eq!(link.to_string(), text);
-        assert_eq!(link.experiment().to_string(), "/quorum?n=4");
-        assert!(link.same_experiment(&Link::parse("/quorum?n=4")));
-        assert!(!link.same_experiment(&Link::parse("/quorum?n=4&skip=1")));
+        assert_eq!(link.run_inputs().to_string(), "/quorum?n=4");
+        assert!(link.same_run(&Link::parse("/quorum?n=4")));
+        assert!(!link.same_run(&Link::parse("/quorum?n=4&skip=1")));
     }
 
     #[test]

@@ -3,7 +3,9 @@
 //! limit is in `mod.rs`, and `params/resolve.rs` tells the user that the link was too long.
 
 use super::percent_encoding::{decode, decode_text};
-use super::{LENGTH_MAX, Link, TAB, TOO_LONG, WAS, length, pasted, split};
+use super::{
+    LENGTH_MAX, Link, PREVIOUS_SETTINGS_PARAM, TAB_PARAM, TOO_LONG_PARAM, length, pasted, split,
+};
 
 impl Link {
     /// Parses `text`: a link with or without `#/`, a whole URL, or a sentence that contains one.
@@ -12,7 +14,7 @@ impl Link {
         let link = (size <= LENGTH_MAX).then(|| Link::parse_unchecked(text));
         // Also check the length of the link's formatted address, which can be longer than `text`.
         // Otherwise a link could be accepted now, but be too long to parse once it is shared.
-        let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.address()) <= LENGTH_MAX;
+        let fits = |link: &Link| size < LENGTH_MAX / 4 || length(&link.to_url_safe()) <= LENGTH_MAX;
         link.filter(fits).unwrap_or_else(|| Link::too_long(text))
     }
 
@@ -26,19 +28,19 @@ impl Link {
                 Some("exercise") => link.exercise = decoded(),
                 Some("given") => link.given.extend(split::split_interventions(value)),
                 Some("do") => link.interventions.extend(split::split_interventions(value)),
-                Some("skip") => link.skips.extend(split::split_skips(value)),
+                Some("skip") => link.skipped_script_lines.extend(split::split_skips(value)),
                 Some("goal") => link.goal = decoded(),
-                Some("may") => link.may = decoded(),
+                Some("may") => link.budget = decoded(),
                 Some("task") => link.task = Some(decode_text(value)),
                 Some("note") => link.add_note_value(decode_text(value)),
-                Some("at") => link.at = decoded(),
+                Some("at") => link.cursor_event = decoded(),
                 Some("select") => link.select = decoded(),
                 Some("with") => link.with = decoded(),
                 Some("cut") => link.cut = decoded(),
-                Some("clocks") => link.clocks = decoded(),
+                Some("clocks") => link.show_clocks = decoded(),
                 Some("embed") => link.embed = decoded(),
                 Some("run") => link.run = decoded(),
-                _ if name == TAB || name == WAS => {}
+                _ if name == TAB_PARAM || name == PREVIOUS_SETTINGS_PARAM => {}
                 _ => link.params.extend(decoded().map(|value| (name, value))),
             }
         }
@@ -46,10 +48,10 @@ impl Link {
     }
 
     /// Returns the placeholder for an overlong link. It keeps the pattern's name, and holds the
-    /// first 200 characters of `text` in the parameter `TOO_LONG`.
+    /// first 200 characters of `text` in the parameter `TOO_LONG_PARAM`.
     fn too_long(text: &str) -> Link {
         let beginning: String = text.chars().take(200).collect();
         let pattern = Link::parse(&beginning).pattern;
-        Link { params: vec![(TOO_LONG.to_string(), beginning)], ..Link::of(&pattern) }
+        Link { params: vec![(TOO_LONG_PARAM.to_string(), beginning)], ..Link::of(&pattern) }
     }
 }

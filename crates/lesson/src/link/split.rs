@@ -8,7 +8,7 @@
 
 use super::decode;
 use super::intervention::{may_have_free_text, split_leading_time};
-use super::spelling::{fold, lower, normalize_text, to_halfwidth};
+use super::spelling::{comparison_key, lower, normalize_text, to_halfwidth};
 
 /// The reserved names of link parts. All other names are parameters.
 const RESERVED_NAMES: &[&str] = &[
@@ -22,7 +22,7 @@ const NAME_MAX: usize = 40;
 /// Returns the reserved name that `name` matches, if any.
 pub(super) fn reserved_name(name: &str) -> Option<&'static str> {
     let find = |name: &str| RESERVED_NAMES.iter().find(|word| **word == name).copied();
-    let folded = || Some(name).filter(|name| name.len() <= NAME_MAX).map(fold);
+    let folded = || Some(name).filter(|name| name.len() <= NAME_MAX).map(comparison_key);
     find(name).or_else(|| find(&folded()?))
 }
 

@@ -3,7 +3,7 @@
 //! An action is interpreted only when it is due. So its role names the node of that moment, and a
 //! run does not depend on when its actions became known.
 
-use super::journal::Source;
+use super::journal::ActionSource;
 use super::play::Play;
 use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
@@ -54,7 +54,7 @@ impl<L: Lesson> Action<L> {
                 let all = repair_all::<L, P>(lesson, world);
                 all.iter().map(resolve).collect::<Result<_, String>>().map(Action::Repair)
             }
-            _ => match with_roles(any, &|role| P::role(lesson, world, role)) {
+            _ => match with_roles(any, &|role| P::node_with_role(lesson, world, role)) {
                 Ok(fixed) => {
                     let mut intervention = resolve(&fixed)?;
                     if let Intervention::Command(_, command) = &mut intervention
@@ -94,7 +94,7 @@ pub(crate) fn repair_all<L: Lesson, P: Play<L>>(
 ) -> Vec<AnyIntervention> {
     let nodes = (0..).map(NodeId).zip(world.slots());
     let nodes = nodes.filter_map(|(node, slot)| repair_node(node, slot.status));
-    let network = (!world.cuts().is_empty()).then_some(AnyIntervention::Heal);
+    let network = (!world.cut_links().is_empty()).then_some(AnyIntervention::Heal);
     network.into_iter().chain(nodes).chain(P::repairs(lesson, world)).collect()
 }
 
@@ -111,12 +111,12 @@ pub(crate) fn repair_node(node: NodeId, status: Status) -> Option<AnyInterventio
 pub(crate) fn hardware_resets<L: Lesson>(world: &World<L>, clocks: &ClockHistory) -> Vec<Fault> {
     let mut resets = Vec::new();
     for (node, slot) in (0..).map(NodeId).zip(world.slots()) {
-        let first = clocks.after(node, 0);
+        let first = clocks.clock_after(node, 0);
         let (offset_us, rate_ppm) = (first.offset_us(), first.rate_ppm());
         if (slot.clock.offset_us(), slot.clock.rate_ppm()) != (offset_us, rate_ppm) {
             resets.push(Fault::Clock(node, offset_us, rate_ppm));
         }
-        if slot.disk.is_some() {
+        if slot.fsync_latency.is_some() {
             resets.push(Fault::Disk(node, None));
         }
     }
@@ -129,7 +129,7 @@ pub(crate) fn lasting_faults<L: Lesson, P: Play<L>>(
     cast: &[NodeInfo],
     world: &World<L>,
 ) -> Vec<String> {
-    let armed = cast.iter().zip(world.slots()).filter(|(_, slot)| slot.fuse.is_some());
+    let armed = cast.iter().zip(world.slots()).filter(|(_, slot)| slot.sends_until_crash.is_some());
     let armed = armed.map(|(info, _)| format!("{} will still crash while it sends.", info.name));
     armed.chain(P::lasting_faults(lesson, world)).collect()
 }
@@ -145,7 +145,7 @@ pub(crate) struct Schedule {
     /// Number of the link's actions that have been taken.
     taken: usize,
     /// The actions that Traffic and Chaos have planned, in time order.
-    generated: Vec<(Time, Source, AnyIntervention)>,
+    generated: Vec<(Time, ActionSource, AnyIntervention)>,
     /// The next turn of each generator that is on, by `Switch`.
     turns: [Option<Time>; 2],
 }
@@ -154,7 +154,7 @@ pub(crate) struct Schedule {
 pub(crate) enum Due {
     /// The link's action with this index and this whole text.
     Listed(u32, String),
-    Generated(Source, AnyIntervention),
+    Generated(ActionSource, AnyIntervention),
     Turn(Switch),
 }
 
@@ -189,7 +189,12 @@ impl Schedule {
         self.turns[switch as usize] = turn;
     }
 
-    pub(crate) fn generate(&mut self, time: Time, source: Source, intervention: AnyIntervention) {
+    pub(crate) fn generate(
+        &mut self,
+        time: Time,
+        source: ActionSource,
+        intervention: AnyIntervention,
+    ) {
         let index = self.generated.partition_point(|(other, ..)| *other <= time);
         self.generated.insert(index, (time, source, intervention));
     }

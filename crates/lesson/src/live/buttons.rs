@@ -1,7 +1,7 @@
 //! The buttons of the action bar, and the effects of clicks on the scene.
 
 use crate::draw::Color;
-use crate::kit::words::listed;
+use crate::kit::words::english_list;
 use crate::link::intervention::AnyIntervention;
 use crate::run::trace::{NodeInfo, Trace};
 use sim::time::NodeId;
@@ -9,7 +9,7 @@ use std::borrow::Cow;
 
 /// The look of a button or of a feed entry: its color and its icon.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Style {
+pub enum ActionStyle {
     /// A request that sends or changes something.
     Request,
     /// A request that only reads.
@@ -36,40 +36,51 @@ pub struct Button {
     /// The first line.
     pub label: Cow<'static, str>,
     /// The second line: the target, or the reason why there is none.
-    pub detail: String,
+    pub subtext: String,
     /// The look.
-    pub style: Style,
+    pub style: ActionStyle,
     /// The intervention. `None` disables the button.
     pub action: Option<AnyIntervention>,
     /// The node in whose row of the bar it stands, and that node's color.
-    pub row: Option<(NodeId, Color)>,
+    pub node_row: Option<(NodeId, Color)>,
 }
 
 impl Button {
-    /// Creates a button. Follow this with [`does`](Self::does) or
+    /// Creates a button. Follow this with [`with_action`](Self::with_action) or
     /// [`unavailable`](Self::unavailable).
-    pub fn new(id: &'static str, label: impl Into<Cow<'static, str>>, style: Style) -> Button {
-        Button { id, label: label.into(), detail: String::new(), style, action: None, row: None }
+    pub fn new(
+        id: &'static str,
+        label: impl Into<Cow<'static, str>>,
+        style: ActionStyle,
+    ) -> Button {
+        Button {
+            id,
+            label: label.into(),
+            subtext: String::new(),
+            style,
+            action: None,
+            node_row: None,
+        }
     }
 
     /// Sets the intervention, and the line that names its target.
-    pub fn does(self, action: AnyIntervention, target: impl Into<String>) -> Button {
-        Button { action: Some(action), detail: target.into(), ..self }
+    pub fn with_action(self, action: AnyIntervention, target: impl Into<String>) -> Button {
+        Button { action: Some(action), subtext: target.into(), ..self }
     }
 
     /// Disables the button, and says why.
     pub fn unavailable(self, why: impl Into<String>) -> Button {
-        Button { action: None, detail: why.into(), ..self }
+        Button { action: None, subtext: why.into(), ..self }
     }
 }
 
 /// The effect of a click on an item of the scene.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Click {
+pub enum ClickEffect {
     /// Makes an intervention at once. The fields are its tooltip and the intervention.
     Intervention(String, AnyIntervention),
     /// Changes a setting. The fields are the tooltip, the setting's name and its new value.
-    Set(String, &'static str, &'static str),
+    ChangeSetting(String, &'static str, &'static str),
     /// Opens the menu of this node.
     Menu(NodeId),
     /// Rewinds free play. The fields are the tooltip and the event.
@@ -77,24 +88,24 @@ pub enum Click {
     /// Gives the scene a cue until the next action. The fields are the tooltip and the cue.
     Cue(String, &'static str),
     /// Shows the rows of an operator. The fields are the tooltip, the node beside which they
-    /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::Tree).
-    Rows(String, NodeId, usize),
-    /// Leads to a setting's slider, and a drag [sets it](super::Play::slide). The fields are the
-    /// tooltip and the setting's name.
-    Slide(String, &'static str),
+    /// appear, and the operator's index in the [`Tree`](crate::lesson::tree::VisitedTree).
+    ShowOperatorRows(String, NodeId, usize),
+    /// Leads to a setting's slider, and a drag [sets it](super::Play::dragged_value). The fields
+    /// are the tooltip and the setting's name.
+    DragSetting(String, &'static str),
 }
 
-impl Click {
+impl ClickEffect {
     /// Returns the tooltip, which is also the label in a menu. A menu is named after its node.
     pub fn label<'a>(&'a self, trace: &'a Trace) -> &'a str {
         match self {
-            Click::Intervention(label, _)
-            | Click::Set(label, ..)
-            | Click::Rewind(label, _)
-            | Click::Cue(label, _)
-            | Click::Rows(label, ..)
-            | Click::Slide(label, _) => label,
-            Click::Menu(node) => trace.name(*node),
+            ClickEffect::Intervention(label, _)
+            | ClickEffect::ChangeSetting(label, ..)
+            | ClickEffect::Rewind(label, _)
+            | ClickEffect::Cue(label, _)
+            | ClickEffect::ShowOperatorRows(label, ..)
+            | ClickEffect::DragSetting(label, _) => label,
+            ClickEffect::Menu(node) => trace.name(*node),
         }
     }
 }
@@ -108,8 +119,10 @@ pub fn nodes_of_kind<'t>(
 }
 
 /// Sets `button` to cut off `nodes` from all others.
-pub fn split_off(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
+pub fn with_partition(button: Button, trace: &Trace, nodes: &[NodeId]) -> Button {
     let codes: Vec<&str> = nodes.iter().map(|id| trace.cast[id.index()].code.as_str()).collect();
-    button
-        .does(AnyIntervention::split(nodes.iter().copied()), format!("cut off {}", listed(&codes)))
+    button.with_action(
+        AnyIntervention::split(nodes.iter().copied()),
+        format!("cut off {}", english_list(&codes)),
+    )
 }

@@ -2,15 +2,15 @@
 //! with its event. It only grows, so it can be read for any earlier moment. This file has the feed
 //! and the tasks, and `scoreboard.rs` has the figures.
 
-use super::buttons::Style;
-use super::scoreboard::{Request, Score};
+use super::buttons::ActionStyle;
+use super::scoreboard::{Score, ScoredRequest};
 use crate::link::intervention::AnyIntervention;
 use sim::time::{Span, Time};
 use std::rc::Rc;
 
 /// The origin of an action.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Source {
+pub enum ActionSource {
     /// The learner.
     Learner,
     /// Traffic, whose requests have no entries in the feed.
@@ -38,7 +38,7 @@ pub struct EntryId(pub(crate) u32);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// A finished sentence.
-    Told(Rc<str>),
+    Sentence(Rc<str>),
     /// A state that has lasted since the given time, such as "No leader".
     Pending(Rc<str>, Time),
 }
@@ -48,7 +48,7 @@ struct Entry {
     /// The last event before the entry, or the event that caused it.
     event: u32,
     time: Time,
-    style: Style,
+    style: ActionStyle,
     title: Rc<str>,
     own_action: Option<Rc<str>>,
     /// Each change with its event. `None` ends a pending state without a sentence.
@@ -65,26 +65,26 @@ pub struct FeedItem {
     /// Its time.
     pub time: Time,
     /// Its look.
-    pub style: Style,
+    pub style: ActionStyle,
     /// Its title.
     pub title: Rc<str>,
     /// The lines under the title.
-    pub outcomes: Vec<Outcome>,
+    pub lines: Vec<Outcome>,
     /// For an incident, the number of earlier ones with the same title. They are not listed.
-    pub earlier: usize,
+    pub earlier_repeats: usize,
     /// For an action of the learner, its title without a subject: "crashed Node C".
-    pub own_action: Option<Rc<str>>,
+    pub learner_action: Option<Rc<str>>,
 }
 
 impl FeedItem {
     /// Whether this is an action of the learner.
-    pub fn is_own(&self) -> bool {
-        self.own_action.is_some()
+    pub fn is_learner_action(&self) -> bool {
+        self.learner_action.is_some()
     }
 
     /// Makes `author`, such as "The story", the subject of the learner's action.
-    pub fn credit(&mut self, author: &str) {
-        if let Some(action) = self.own_action.take() {
+    pub fn attribute_to(&mut self, author: &str) {
+        if let Some(action) = self.learner_action.take() {
             self.title = action_title(author, &action).into();
         }
     }
@@ -102,7 +102,7 @@ pub struct Journal {
     tasks: Vec<(&'static str, u32)>,
     /// The id of each figure, and its changes with their events.
     pub(super) scores: Vec<(&'static str, Vec<(u32, Score)>)>,
-    pub(super) requests: Vec<(u32, Request)>,
+    pub(super) requests: Vec<(u32, ScoredRequest)>,
     /// The changes of the switches: the time, and whether Traffic and Chaos are on from then.
     pub(crate) switches: Vec<(Time, [bool; 2])>,
     /// The time until which the latest episode of Chaos may still have effects.
@@ -124,7 +124,7 @@ impl Journal {
         (self.event, self.time, self.action) = (event, time, action);
     }
 
-    pub(crate) fn add(&mut self, time: Time, style: Style, title: &str) -> EntryId {
+    pub(crate) fn add(&mut self, time: Time, style: ActionStyle, title: &str) -> EntryId {
         let (event, title) = (self.event, title.into());
         self.entries.push(Entry {
             event,
@@ -141,19 +141,20 @@ impl Journal {
     /// Adds the entry of an action, whose title has no subject yet. Traffic gets no entries.
     pub(crate) fn add_action(
         &mut self,
-        by: Source,
+        by: ActionSource,
         time: Time,
-        style: Style,
+        style: ActionStyle,
         action: &str,
     ) -> Option<EntryId> {
         let author = match by {
-            Source::Learner => "You",
-            Source::Chaos => "Chaos",
-            Source::Traffic => return None,
+            ActionSource::Learner => "You",
+            ActionSource::Chaos => "Chaos",
+            ActionSource::Traffic => return None,
         };
         self.time = time;
         let entry = self.add(time, style, &action_title(author, action));
-        self.entries[entry.0 as usize].own_action = (by == Source::Learner).then(|| action.into());
+        self.entries[entry.0 as usize].own_action =
+            (by == ActionSource::Learner).then(|| action.into());
         Some(entry)
     }
 
@@ -163,23 +164,25 @@ impl Journal {
 
     /// Whether an incident was reported for the current step.
     pub(crate) fn has_incident(&self) -> bool {
-        self.entries.last().is_some_and(|it| it.style == Style::Incident && it.event == self.event)
+        self.entries
+            .last()
+            .is_some_and(|it| it.style == ActionStyle::Incident && it.event == self.event)
     }
 
     /// Returns the entry of the action that this step carries out. It is `None` for Traffic, and
     /// for steps of the protocol.
-    pub fn action(&self) -> Option<EntryId> {
+    pub fn current_action_entry(&self) -> Option<EntryId> {
         self.action
     }
 
     /// Adds a sentence to `entry`, and ends its pending state.
-    pub fn tell(&mut self, entry: impl Into<Option<EntryId>>, text: &str) {
-        self.change(entry.into(), Some(Outcome::Told(text.into())));
+    pub fn add_sentence(&mut self, entry: impl Into<Option<EntryId>>, text: &str) {
+        self.change(entry.into(), Some(Outcome::Sentence(text.into())));
     }
 
     /// Shows a running time under `entry` until its next sentence. `state` is followed by the time:
     /// "No leader" gives "No leader for 115 ms so far". A renewed state keeps its time.
-    pub fn pend(&mut self, entry: impl Into<Option<EntryId>>, state: &str) {
+    pub fn set_pending(&mut self, entry: impl Into<Option<EntryId>>, state: &str) {
         let entry = entry.into();
         let changes = entry.map_or(&[][..], |EntryId(index)| &self.entries[index as usize].changes);
         let before = changes.iter().rfind(|(event, _)| *event < self.event);
@@ -187,16 +190,21 @@ impl Journal {
             Some((_, Some(Outcome::Pending(old, since)))) if **old == *state => *since,
             _ => self.time,
         };
-        self.pend_since(entry, state, since);
+        self.set_pending_since(entry, state, since);
     }
 
-    /// Like [`pend`](Self::pend), for a state that began at the time `since`.
-    pub fn pend_since(&mut self, entry: impl Into<Option<EntryId>>, state: &str, since: Time) {
+    /// Like [`set_pending`](Self::set_pending), for a state that began at the time `since`.
+    pub fn set_pending_since(
+        &mut self,
+        entry: impl Into<Option<EntryId>>,
+        state: &str,
+        since: Time,
+    ) {
         self.change(entry.into(), Some(Outcome::Pending(state.into(), since)));
     }
 
     /// Ends the pending state of `entry` without a sentence.
-    pub fn settle(&mut self, entry: impl Into<Option<EntryId>>) {
+    pub fn clear_pending(&mut self, entry: impl Into<Option<EntryId>>) {
         self.change(entry.into(), None);
     }
 
@@ -207,45 +215,48 @@ impl Journal {
     }
 
     /// Adds an entry for a step of the protocol. It gets no mark on the timeline.
-    pub fn step(&mut self, style: Style, title: &str) -> EntryId {
+    pub fn add_protocol_step(&mut self, style: ActionStyle, title: &str) -> EntryId {
         let entry = self.add(self.time, style, title);
         self.entries[entry.0 as usize].is_marked = false;
         entry
     }
 
     /// Adds an entry for something that went wrong. Incidents with the same title are counted.
-    pub fn incident(&mut self, title: &str, reason: &str) {
-        let entry = self.add(self.time, Style::Incident, title);
-        self.tell(entry, reason);
+    pub fn add_incident(&mut self, title: &str, reason: &str) {
+        let entry = self.add(self.time, ActionStyle::Incident, title);
+        self.add_sentence(entry, reason);
     }
 
     /// Completes `task` if `is_done`, unless Chaos may be the cause. `is_done` must be about this
     /// step, not about the run so far, or the task would be completed once Chaos has ended.
-    pub fn task(&mut self, task: Task, is_done: bool) {
-        let is_calm = || self.time >= self.chaos_until && !self.switches_at(self.time)[1];
-        if is_done && is_calm() && self.completed_by(task).is_none() {
+    pub fn complete_task_if(&mut self, task: Task, is_done: bool) {
+        let is_calm = || self.time >= self.chaos_until && !self.traffic_and_chaos_at(self.time)[1];
+        if is_done && is_calm() && self.completion_event(task).is_none() {
             self.tasks.push((task.id, self.event));
         }
     }
 
     /// Lets Traffic make a request after `delay`. Does nothing while Traffic is off.
-    pub fn follow_up(&mut self, delay: Span, action: AnyIntervention) {
+    pub fn schedule_follow_up(&mut self, delay: Span, action: AnyIntervention) {
         self.follow_ups.push((delay, action));
     }
 
     /// Returns the event that completes `task`, if the run has one.
-    pub fn completed_by(&self, task: Task) -> Option<u32> {
+    pub fn completion_event(&self, task: Task) -> Option<u32> {
         self.tasks.iter().find(|(id, _)| *id == task.id).map(|(_, event)| *event)
     }
 
     /// Returns whether Traffic and Chaos are on at `now`.
-    pub fn switches_at(&self, now: Time) -> [bool; 2] {
+    pub fn traffic_and_chaos_at(&self, now: Time) -> [bool; 2] {
         let past = self.switches.iter().rfind(|(time, _)| *time <= now);
         past.map_or([false; 2], |(_, switches)| *switches)
     }
 
     /// Returns the time and the look of every entry up to `until`, for the timeline.
-    pub fn marks(&self, until: Time) -> impl DoubleEndedIterator<Item = (Time, Style)> {
+    pub fn timeline_marks(
+        &self,
+        until: Time,
+    ) -> impl DoubleEndedIterator<Item = (Time, ActionStyle)> {
         let shown = self.entries.iter().skip(1).filter(move |entry| entry.time <= until);
         shown.filter(|entry| entry.is_marked).map(|entry| (entry.time, entry.style))
     }
@@ -257,19 +268,20 @@ impl Journal {
             if entry.time > now || entry.event > event {
                 continue;
             }
-            let is_repeat =
-                |item: &&mut FeedItem| entry.style == Style::Incident && item.title == entry.title;
+            let is_repeat = |item: &&mut FeedItem| {
+                entry.style == ActionStyle::Incident && item.title == entry.title
+            };
             if let Some(newest) = items.iter_mut().find(is_repeat) {
-                newest.earlier += 1;
+                newest.earlier_repeats += 1;
             } else if items.len() < most {
                 items.push(FeedItem {
                     id: id as u32,
                     time: entry.time,
                     style: entry.style,
                     title: entry.title.clone(),
-                    outcomes: entry.outcomes_at(event),
-                    earlier: 0,
-                    own_action: entry.own_action.clone(),
+                    lines: entry.outcomes_at(event),
+                    earlier_repeats: 0,
+                    learner_action: entry.own_action.clone(),
                 });
             }
         }
@@ -281,7 +293,7 @@ impl Entry {
     fn outcomes_at(&self, event: u32) -> Vec<Outcome> {
         let mut outcomes = Vec::new();
         for (_, change) in self.changes.iter().take_while(|(at, _)| *at <= event) {
-            outcomes.retain(|outcome| matches!(outcome, Outcome::Told(_)));
+            outcomes.retain(|outcome| matches!(outcome, Outcome::Sentence(_)));
             outcomes.extend(change.clone());
         }
         outcomes
@@ -297,29 +309,29 @@ mod tests {
     #[test]
     fn the_feed_shows_only_what_has_happened() {
         let mut journal = Journal::default();
-        let crash = journal.add(Time(10), Style::Crash, "You crashed Node C.");
+        let crash = journal.add(Time(10), ActionStyle::Crash, "You crashed Node C.");
         journal.begin_step(1, Time(10), Some(crash));
-        journal.pend(crash, "No leader");
+        journal.set_pending(crash, "No leader");
         journal.begin_step(2, Time(30), None);
-        journal.tell(crash, "Node A leads.");
-        journal.task(TASK, true);
+        journal.add_sentence(crash, "Node A leads.");
+        journal.complete_task_if(TASK, true);
         assert_eq!(journal.feed_at(0, Time(9), 5), []);
-        let outcomes = |event, now| journal.feed_at(event, Time(now), 5).remove(0).outcomes;
+        let outcomes = |event, now| journal.feed_at(event, Time(now), 5).remove(0).lines;
         assert_eq!(outcomes(1, 20), [Outcome::Pending("No leader".into(), Time(10))]);
-        assert_eq!(outcomes(2, 30), [Outcome::Told("Node A leads.".into())]);
-        assert_eq!(journal.completed_by(TASK), Some(2));
+        assert_eq!(outcomes(2, 30), [Outcome::Sentence("Node A leads.".into())]);
+        assert_eq!(journal.completion_event(TASK), Some(2));
     }
 
     #[test]
     fn a_state_that_outlasts_a_sentence_keeps_its_time() {
         let mut journal = Journal::default();
-        let crash = journal.add(Time(10), Style::Crash, "You crashed Service 1.");
+        let crash = journal.add(Time(10), ActionStyle::Crash, "You crashed Service 1.");
         for (event, time) in [(1, Time(10)), (2, Time(30))] {
             journal.begin_step(event, time, None);
-            journal.tell(crash, "The monitor waits.");
-            journal.pend(crash, "No answers");
+            journal.add_sentence(crash, "The monitor waits.");
+            journal.set_pending(crash, "No answers");
         }
-        let last = journal.feed_at(2, Time(40), 1).remove(0).outcomes.pop();
+        let last = journal.feed_at(2, Time(40), 1).remove(0).lines.pop();
         assert_eq!(last, Some(Outcome::Pending("No answers".into(), Time(10))));
     }
 
@@ -328,9 +340,9 @@ mod tests {
         let mut journal = Journal::default();
         for event in 1..=4 {
             journal.begin_step(event, Time(event.into()), None);
-            journal.incident("An outdated read.", "The write was late.");
+            journal.add_incident("An outdated read.", "The write was late.");
         }
         let feed = journal.feed_at(3, Time(3), 5);
-        assert_eq!((feed.len(), feed[0].time, feed[0].earlier), (1, Time(3), 2));
+        assert_eq!((feed.len(), feed[0].time, feed[0].earlier_repeats), (1, Time(3), 2));
     }
 }

@@ -23,14 +23,14 @@ pub(crate) use action::{
     Action, Due, Schedule, Switch, hardware_resets, lasting_faults, repair_all, repair_node,
     with_roles,
 };
-pub use buttons::{Button, Click, Style, nodes_of_kind, split_off};
-pub use engine::{Engine, engine};
-pub use journal::{EntryId, FeedItem, Journal, Outcome, Source, Task};
+pub use buttons::{ActionStyle, Button, ClickEffect, nodes_of_kind, with_partition};
+pub use engine::{LiveEntryPoints, live_entry_points};
+pub use journal::{ActionSource, EntryId, FeedItem, Journal, Outcome, Task};
 pub(crate) use picture::Typed;
-pub use play::{Dice, FaultName, Plain, Play, Setup, fault_and_repair};
+pub use play::{DefaultPlay, Dice, FaultName, Play, Setup, fault_and_repair};
 pub(crate) use run::Continue;
 pub use run::{LOOKAHEAD_S, LiveRun};
-pub use scoreboard::{Figure, Request, Score, ScoreName};
+pub use scoreboard::{Figure, Score, ScoreSpec, ScoredRequest};
 pub use wording::duration;
 pub(crate) use wording::{repair_title, title};
 
@@ -38,24 +38,25 @@ use crate::link::Link;
 use sim::time::{Time, parse_us};
 
 /// The name and the value of the link's part that selects a live run.
-pub const MODE: (&str, &str) = ("live", "on");
+pub const LIVE_MODE_PARAM: (&str, &str) = ("live", "on");
 
 /// The cue that a scene gets in a live run.
 pub const CUE: &str = "live";
 
 /// Whether `link` describes a live run.
 pub fn is_live(link: &Link) -> bool {
-    link.param(MODE.0) == Some(MODE.1)
+    link.param(LIVE_MODE_PARAM.0) == Some(LIVE_MODE_PARAM.1)
 }
 
-/// Returns the link with which free play of `pattern` opens. `query` is [`Setup::query`].
+/// Returns the link with which free play of `pattern` opens. `query` is [`Setup::opening_query`].
 pub fn opening_link(pattern: &str, query: &str) -> Link {
-    Link::parse(&format!("{pattern}?{query}")).with_param(MODE.0, Some(MODE.1))
+    Link::parse(&format!("{pattern}?{query}"))
+        .with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
 }
 
 /// Returns the time that a live link shows, if its `at` is a time.
 pub fn shown_time(link: &Link) -> Option<Time> {
     const DAY_US: u64 = 86_400_000_000;
-    let text = link.at.as_deref().filter(|text| text.ends_with('s'))?;
+    let text = link.cursor_event.as_deref().filter(|text| text.ends_with('s'))?;
     parse_us(text).filter(|us| *us <= DAY_US).map(Time)
 }

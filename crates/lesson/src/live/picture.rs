@@ -2,7 +2,7 @@
 //! with its own types. This file adds what all patterns share: the labels that repair a node, and
 //! **Repair everything**.
 
-use super::buttons::{Button, Click, Style};
+use super::buttons::{ActionStyle, Button, ClickEffect};
 use super::messages::place_messages;
 use super::play::Play;
 use super::{
@@ -11,7 +11,7 @@ use super::{
 };
 use crate::draw::text::MIN_SIZE;
 use crate::draw::{Color, Item, Point, Rect, Room, Scene, Shape};
-use crate::lesson::{Direction, Lesson, has_scene};
+use crate::lesson::{Lesson, SceneOptions, has_scene};
 use crate::run::Trace;
 use crate::run::recorder::Replay;
 use sim::time::{NodeId, Time};
@@ -24,15 +24,15 @@ const LOSS_MS: u64 = 900;
 /// The start of the key of a label that repairs a node. The node's index follows.
 const REPAIR_KEY: &str = "repair-node-";
 
-/// The cue that the learner has [chosen](Click::Cue), if any.
+/// The cue that the learner has [chosen](ClickEffect::Cue), if any.
 pub(super) type Cue = Option<&'static str>;
 
 /// The type-erased queries on a live run.
 pub(crate) trait Controls {
     fn scene(&self, trace: &Trace, moment: (u32, Time), room: Room, cue: Cue) -> Option<Scene>;
     fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button>;
-    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)>;
-    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<Click>;
+    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)>;
+    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<ClickEffect>;
     fn slide(&self, setting: &str, room: Room, to: Point) -> Option<String>;
 }
 
@@ -45,20 +45,20 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
             return None;
         }
         let ((event, now), cues) = (moment, [CUE].into_iter().chain(cue).collect());
-        let faded = now.0.checked_sub(P::SETUP.screen_ms(LOSS_MS).0);
+        let faded = now.0.checked_sub(P::SETUP.span_of_screen_ms(LOSS_MS).0);
         let losses_after = Some(faded.map_or(0, |time| trace.event_at(Time(time))));
-        let direction = Direction { cues, losses_after, ..Direction::default() };
+        let direction = SceneOptions { cues, losses_after, ..SceneOptions::default() };
         let mut scene = self.0.with_shot_at(trace, (event, now), &direction, |shot| {
             self.0.lesson.scene(shot, room)
         })?;
-        add_repair_labels(&mut scene, &trace.stage().statuses(event));
+        add_repair_labels(&mut scene, &trace.state_queries().statuses(event));
         place_messages(&mut scene, trace, event);
         Some(scene)
     }
 
     fn buttons(&self, trace: &Trace, event: u32) -> Vec<Button> {
         let lesson = &self.0.lesson;
-        self.0.with_shot(trace, event, &Direction::default(), |shot| {
+        self.0.with_shot(trace, event, &SceneOptions::default(), |shot| {
             let repairs = repair_all::<L, P>(lesson, shot.world);
             let mut buttons = P::buttons(lesson, shot);
             let lasting = lasting_faults::<L, P>(lesson, &trace.cast, shot.world);
@@ -68,24 +68,26 @@ impl<L: Lesson, P: Play<L>> Controls for Typed<L, P> {
         })
     }
 
-    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, Click)> {
-        let statuses = trace.stage().statuses(event);
-        self.0.with_shot(trace, event, &Direction::default(), |shot| {
+    fn clicks(&self, trace: &Trace, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
+        let statuses = trace.state_queries().statuses(event);
+        self.0.with_shot(trace, event, &SceneOptions::default(), |shot| {
             let click = |item: &Item| {
-                let own = || P::click(&self.0.lesson, shot, &item.key);
+                let own = || P::click_effect(&self.0.lesson, shot, &item.key);
                 Some((item.key.clone(), repair_click(trace, &statuses, scene, item).or_else(own)?))
             };
             scene.items.iter().filter_map(click).collect()
         })
     }
 
-    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<Click> {
+    fn menu(&self, trace: &Trace, event: u32, node: NodeId) -> Vec<ClickEffect> {
         let lesson = &self.0.lesson;
-        self.0.with_shot(trace, event, &Direction::default(), |shot| P::menu(lesson, shot, node))
+        self.0.with_shot(trace, event, &SceneOptions::default(), |shot| {
+            P::node_menu_items(lesson, shot, node)
+        })
     }
 
     fn slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
-        P::slide(&self.0.lesson, setting, room, to)
+        P::dragged_value(&self.0.lesson, setting, room, to)
     }
 }
 
@@ -96,7 +98,7 @@ pub(super) fn fixed_buttons<L: Lesson, P: Play<L>>(trace: &Trace, event: u32) ->
         let mut buttons = P::buttons(lesson, shot);
         for button in &mut buttons {
             let fixed = |intervention: AnyIntervention| {
-                with_roles(&intervention, &|role| P::role(lesson, shot.world, role)).ok()
+                with_roles(&intervention, &|role| P::node_with_role(lesson, shot.world, role)).ok()
             };
             button.action = button.action.take().and_then(fixed);
         }
@@ -116,7 +118,7 @@ fn repair_button(
     resets: usize,
     lasting: &[String],
 ) -> Button {
-    let button = Button::new("repair", "Repair everything", Style::Repair);
+    let button = Button::new("repair", "Repair everything", ActionStyle::Repair);
     let detail = match repairs {
         [] if resets > 0 => "reset clocks and disks".to_string(),
         all if resets > 0 => format!("undo {} faults", all.len() + resets),
@@ -124,13 +126,15 @@ fn repair_button(
         [] => "see what remains".to_string(),
         [AnyIntervention::Heal] => "heal the network".to_string(),
         [AnyIntervention::Restart(Target::Node(node))] => {
-            format!("restart {}", trace.machine(*node))
+            format!("restart {}", trace.machine_name(*node))
         }
-        [AnyIntervention::Resume(Target::Node(node))] => format!("resume {}", trace.machine(*node)),
+        [AnyIntervention::Resume(Target::Node(node))] => {
+            format!("resume {}", trace.machine_name(*node))
+        }
         [_] => "undo 1 fault".to_string(),
         all => format!("undo {} faults", all.len()),
     };
-    button.does(AnyIntervention::Repair, detail)
+    button.with_action(AnyIntervention::Repair, detail)
 }
 
 /// Returns the word that repairs a node with this status.
@@ -143,9 +147,17 @@ fn repair_word(status: Status) -> Option<&'static str> {
 }
 
 /// Returns the repair that a click on a stopped node, on its label or on a cut makes.
-fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) -> Option<Click> {
+fn repair_click(
+    trace: &Trace,
+    statuses: &[Status],
+    scene: &Scene,
+    item: &Item,
+) -> Option<ClickEffect> {
     if item.key.starts_with("cut-") {
-        return Some(Click::Intervention("Heal the network".to_string(), AnyIntervention::Heal));
+        return Some(ClickEffect::Intervention(
+            "Heal the network".to_string(),
+            AnyIntervention::Heal,
+        ));
     }
     let labeled = item.key.strip_prefix(REPAIR_KEY).and_then(|index| index.parse().ok());
     let mut ids = (0..).map(NodeId).take(statuses.len());
@@ -153,7 +165,7 @@ fn repair_click(trace: &Trace, statuses: &[Status], scene: &Scene, item: &Item) 
     let node = labeled.map(NodeId).or_else(drawn)?;
     let status = statuses[node.index()];
     let label = format!("{} {}", repair_word(status)?, trace.name(node));
-    Some(Click::Intervention(label, repair_node(node, status)?))
+    Some(ClickEffect::Intervention(label, repair_node(node, status)?))
 }
 
 /// Puts a label beside each stopped node, on the first side that has room.

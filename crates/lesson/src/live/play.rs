@@ -1,9 +1,9 @@
 //! The [`Play`] trait, with which a pattern declares its part of free play, and the defaults for a
 //! pattern that declares nothing.
 
-use super::buttons::{Button, Click, Style};
+use super::buttons::{ActionStyle, Button, ClickEffect};
 use super::journal::{Journal, Task};
-use super::scoreboard::ScoreName;
+use super::scoreboard::ScoreSpec;
 use crate::draw::{Point, Room};
 use crate::lesson::story::Moment;
 use crate::lesson::{Arg, ArgKind, CommandSpec, Lesson, Shot};
@@ -11,7 +11,7 @@ use crate::link::intervention::AnyIntervention;
 use crate::run::trace::NodeInfo;
 use rand_pcg::Pcg32;
 use sim::fault::Intervention;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::time::{NodeId, Span, Time};
 use sim::world::World;
 
@@ -19,7 +19,7 @@ use sim::world::World;
 #[derive(Copy, Clone, Debug)]
 pub struct Setup {
     /// The query of the opening link. It switches the pattern on and the story's script off.
-    pub query: &'static str,
+    pub opening_query: &'static str,
     /// The time at which free play opens. Earlier events set the scene.
     pub opens_at: Time,
     /// The screen is this many times slower than simulated time, in tenths: 300 is 30×.
@@ -32,14 +32,14 @@ pub struct Setup {
     /// The tasks of **Try this**.
     pub tasks: &'static [Task],
     /// The scoreboard's figures.
-    pub scores: &'static [ScoreName],
+    pub scores: &'static [ScoreSpec],
     /// The label of the bars that show the latest requests, or "" for no bars.
-    pub requests: &'static str,
+    pub request_bars_label: &'static str,
 }
 
 impl Setup {
     /// Returns the simulated time that passes in `ms` milliseconds on the screen.
-    pub const fn screen_ms(&self, ms: u64) -> Span {
+    pub const fn span_of_screen_ms(&self, ms: u64) -> Span {
         Span(ms * 10_000 / self.slowdown_tenths)
     }
 }
@@ -69,23 +69,24 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
 
     /// Returns the effect of a click on the scene's top-level item `key`. With `None`, a node or a
     /// part of one opens its menu.
-    fn click(_lesson: &L, _shot: &Shot<'_, L>, _key: &str) -> Option<Click> {
+    fn click_effect(_lesson: &L, _shot: &Shot<'_, L>, _key: &str) -> Option<ClickEffect> {
         None
     }
 
     /// Returns further lines for the menu of `node`. A part of a node is no tab stop, so this is
     /// how the keyboard reaches its effect.
-    fn menu(_lesson: &L, _shot: &Shot<'_, L>, _node: NodeId) -> Vec<Click> {
+    fn node_menu_items(_lesson: &L, _shot: &Shot<'_, L>, _node: NodeId) -> Vec<ClickEffect> {
         Vec::new()
     }
 
-    /// Returns the value of `setting` when its [mark](Click::Slide) is dragged to the point `to`.
-    fn slide(_lesson: &L, _setting: &str, _room: Room, _to: Point) -> Option<String> {
+    /// Returns the value of `setting` when its [mark](ClickEffect::Slide) is dragged to the point
+    /// `to`.
+    fn dragged_value(_lesson: &L, _setting: &str, _room: Room, _to: Point) -> Option<String> {
         None
     }
 
-    /// Returns the node that has `role`, such as "leader".
-    fn role(_lesson: &L, _world: &World<L>, _role: &str) -> Option<NodeId> {
+    /// Returns the node that has `node_with_role`, such as "leader".
+    fn node_with_role(_lesson: &L, _world: &World<L>, _role: &str) -> Option<NodeId> {
         None
     }
 
@@ -111,13 +112,17 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the look of a command in the feed.
-    fn style(_command: &L::Command) -> Style {
-        Style::Request
+    fn command_style(_command: &L::Command) -> ActionStyle {
+        ActionStyle::Request
     }
 
     /// Returns the feed's title for an intervention that is about to happen in `world`, without
     /// its subject: "sent a reading of 71 °C". `None` selects a general title.
-    fn title(_lesson: &L, _world: &World<L>, _intervention: &Intervention<L>) -> Option<String> {
+    fn feed_title(
+        _lesson: &L,
+        _world: &World<L>,
+        _intervention: &Intervention<L>,
+    ) -> Option<String> {
         None
     }
 
@@ -143,7 +148,11 @@ pub trait Play<L: Lesson>: Clone + Default + 'static {
     }
 
     /// Returns the next episode of Chaos: interventions with their delays from now.
-    fn chaos(_lesson: &L, world: &World<L>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
+    fn chaos_episode(
+        _lesson: &L,
+        world: &World<L>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let nodes: Vec<NodeId> = world.nodes().map(|(id, _)| id).collect();
         let is_crash = dice.one_in(2);
         let fault = |node: &NodeId| {
@@ -164,7 +173,7 @@ pub fn fault_and_repair(
     dice: &mut Dice,
 ) -> Vec<(Span, AnyIntervention)> {
     let repair = fault.undo();
-    vec![(Span(0), fault), (setup.screen_ms(dice.between(8_000, 12_000)), repair)]
+    vec![(Span(0), fault), (setup.span_of_screen_ms(dice.between(8_000, 12_000)), repair)]
 }
 
 /// Seeded random choices for Traffic and Chaos.
@@ -174,58 +183,58 @@ impl Dice {
     /// Returns the dice for turn `turn` of generator `generator`. They depend on nothing else, so
     /// the learner's actions do not shift them.
     pub fn new(seed: u64, generator: u64, turn: u64) -> Dice {
-        Dice(Random::stream(seed, Tag::Test, [u64::MAX, generator, turn]))
+        Dice(Random::stream(seed, StreamPurpose::Test, [u64::MAX, generator, turn]))
     }
 
     /// Returns a number from `least` to `most`, both included.
     pub fn between(&mut self, least: u64, most: u64) -> u64 {
-        least + below(&mut self.0, most - least + 1)
+        least + uniform_below(&mut self.0, most - least + 1)
     }
 
     /// Returns true once in `times`, on average.
     pub fn one_in(&mut self, times: u64) -> bool {
-        below(&mut self.0, times) == 0
+        uniform_below(&mut self.0, times) == 0
     }
 
     /// Returns one of `all`, or `None` if there is none.
     pub fn pick<'a, T>(&mut self, all: &'a [T]) -> Option<&'a T> {
-        all.get(below(&mut self.0, all.len().max(1) as u64) as usize)
+        all.get(uniform_below(&mut self.0, all.len().max(1) as u64) as usize)
     }
 }
 
 /// The free play of a pattern that declares none: a clock, its commands, and faults.
 #[derive(Clone, Default)]
-pub struct Plain;
+pub struct DefaultPlay;
 
-impl Plain {
+impl DefaultPlay {
     pub(crate) const CONSTANTS: Setup = Setup {
-        query: "skip=all",
+        opening_query: "skip=all",
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "The nodes are running.",
         traffic: None,
         tasks: &[],
         scores: &[],
-        requests: "",
+        request_bars_label: "",
     };
 }
 
-impl<L: Lesson> Play<L> for Plain {
-    const SETUP: Setup = Plain::CONSTANTS;
+impl<L: Lesson> Play<L> for DefaultPlay {
+    const SETUP: Setup = DefaultPlay::CONSTANTS;
 
     fn buttons(lesson: &L, shot: &Shot<'_, L>) -> Vec<Button> {
         let running = shot.world.nodes().filter(|(id, _)| shot.world.is_up(*id));
         let running: Vec<_> = running.map(|(id, _)| (id, &shot.trace.cast[id.index()])).collect();
         let request = |spec: &CommandSpec| {
-            let button = Button::new(spec.verb, spec.label, Style::Request);
+            let button = Button::new(spec.verb, spec.label, ActionStyle::Request);
             match default_command(spec, &running) {
-                Some((intervention, to)) => button.does(intervention, &to.name),
+                Some((intervention, to)) => button.with_action(intervention, &to.name),
                 None => button.unavailable("no node is running"),
             }
         };
-        let crash = Button::new("crash", "Crash a node", Style::Crash);
+        let crash = Button::new("crash", "Crash a node", ActionStyle::Crash);
         let crash = match running.last() {
-            Some((id, info)) => crash.does(AnyIntervention::crash(*id), &info.name),
+            Some((id, info)) => crash.with_action(AnyIntervention::crash(*id), &info.name),
             None => crash.unavailable("no node is running"),
         };
         lesson.commands().iter().take(3).map(request).chain([crash]).collect()

@@ -1,10 +1,10 @@
 //! The part of a trace that only a live run has, and the way to continue that run.
 
-use super::buttons::{Button, Click};
+use super::buttons::{Button, ClickEffect};
 use super::journal::Journal;
 use super::picture::{Controls, Cue};
 use super::play::Setup;
-use super::scoreboard::{Score, ScoreName};
+use super::scoreboard::{Score, ScoreSpec};
 use crate::draw::{Point, Room, Scene};
 use crate::link::Link;
 use crate::run::Trace;
@@ -35,7 +35,7 @@ pub struct LiveRun {
     /// The time of the link's last action.
     pub last_action: Time,
     /// Whether the run reached a limit at `horizon`, and so cannot go on.
-    pub is_full: bool,
+    pub reached_limit: bool,
     pub(crate) controls: Box<dyn Controls>,
     pub(crate) recorder: Option<Rc<dyn Continue>>,
     /// The numbers of events and of messages that no later action can replace.
@@ -47,7 +47,7 @@ pub struct LiveRun {
 
 impl LiveRun {
     /// Returns the scoreboard after `event`.
-    pub fn scores_at(&self, event: u32) -> impl Iterator<Item = (ScoreName, Score)> {
+    pub fn scores_at(&self, event: u32) -> impl Iterator<Item = (ScoreSpec, Score)> {
         self.setup.scores.iter().map(move |name| (*name, self.journal.score_at(*name, event)))
     }
 }
@@ -75,12 +75,12 @@ impl Trace {
     }
 
     /// Returns the pattern's own lines for the menu of `node` after `event` of a live run.
-    pub fn live_menu(&self, event: u32, node: NodeId) -> Vec<Click> {
+    pub fn live_menu(&self, event: u32, node: NodeId) -> Vec<ClickEffect> {
         self.live().map_or_else(Vec::new, |live| live.controls.menu(self, event, node))
     }
 
     /// Returns the value of `setting` when its mark in the scene is dragged to the point `to`.
-    pub fn live_slide(&self, setting: &str, room: Room, to: Point) -> Option<String> {
+    pub fn live_dragged_value(&self, setting: &str, room: Room, to: Point) -> Option<String> {
         self.live()?.controls.slide(setting, room, to)
     }
 
@@ -90,7 +90,7 @@ impl Trace {
     }
 
     /// Returns each top-level item of `scene` that has an effect of its own when it is clicked.
-    pub fn live_clicks(&self, event: u32, scene: &Scene) -> Vec<(String, Click)> {
+    pub fn live_clicks(&self, event: u32, scene: &Scene) -> Vec<(String, ClickEffect)> {
         self.live().map_or_else(Vec::new, |live| live.controls.clicks(self, event, scene))
     }
 }

@@ -1,13 +1,13 @@
 //! The general wording of the feed: rounded durations, and the titles of interventions that a
 //! pattern does not word itself.
 
-use super::buttons::Style;
+use super::buttons::ActionStyle;
 use super::play::Play;
-use crate::kit::words::listed;
+use crate::kit::words::english_list;
 use crate::lesson::Lesson;
 use crate::run::trace::NodeInfo;
 use sim::fault::{Fault, Intervention, MessageFault};
-use sim::machines::Devices;
+use sim::machines::DevicesByNodeKind;
 use sim::time::{NodeId, Span, TRUE_RATE_PPM};
 
 /// Formats a duration for prose, with at most three digits: "57 ms", "1.05 s", "12.4 s".
@@ -30,13 +30,13 @@ pub fn duration(Span(us): Span) -> String {
 pub(crate) fn title<L: Lesson, P: Play<L>>(
     intervention: &Intervention<L>,
     cast: &[NodeInfo],
-) -> (Style, String) {
+) -> (ActionStyle, String) {
     let name = |node: NodeId| &cast[node.index()].name;
     match intervention {
         Intervention::Command(node, command) => {
-            (P::style(command), format!("gave {} a command: {command}", name(*node)))
+            (P::command_style(command), format!("gave {} a command: {command}", name(*node)))
         }
-        Intervention::Fault(fault) => fault_title(fault, cast, L::devices()),
+        Intervention::Fault(fault) => fault_title(fault, cast, L::devices_by_node_kind()),
         Intervention::MessageFault(message, message_fault) => {
             let verb = match message_fault {
                 MessageFault::Drop => "dropped",
@@ -46,7 +46,7 @@ pub(crate) fn title<L: Lesson, P: Play<L>>(
                 MessageFault::Delay(_) => "delayed",
             };
             let (from, to) = (name(message.from), name(message.to));
-            (Style::Split, format!("{verb} a message from {from} to {to}"))
+            (ActionStyle::Split, format!("{verb} a message from {from} to {to}"))
         }
     }
 }
@@ -56,20 +56,28 @@ pub(crate) fn repair_title(lasting: &[String]) -> &'static str {
     if lasting.is_empty() { "repaired everything" } else { "repaired what can be repaired" }
 }
 
-fn fault_title(fault: &Fault, cast: &[NodeInfo], devices: Devices) -> (Style, String) {
+fn fault_title(
+    fault: &Fault,
+    cast: &[NodeInfo],
+    devices: DevicesByNodeKind,
+) -> (ActionStyle, String) {
     let name = fault.node().map(|node| cast[node.index()].machine(devices)).unwrap_or_default();
     match fault {
-        Fault::Crash(_) => (Style::Crash, format!("crashed {name}")),
-        Fault::CrashAfter(..) => (Style::Crash, format!("set {name} to crash while it sends")),
-        Fault::Restart(_) => (Style::Repair, format!("restarted {name}")),
-        Fault::Pause(_) => (Style::Pause, format!("paused {name}")),
-        Fault::Resume(_) => (Style::Repair, format!("resumed {name}")),
-        Fault::Heal => (Style::Repair, "healed the network".to_string()),
-        Fault::Clock(_, 0, TRUE_RATE_PPM) => (Style::Repair, format!("reset the clock of {name}")),
-        Fault::Clock(..) => (Style::Pause, format!("changed the clock of {name}")),
-        Fault::Disk(_, None) => (Style::Repair, format!("restored the disk speed of {name}")),
-        Fault::Disk(..) => (Style::Pause, format!("changed the disk speed of {name}")),
-        Fault::Cut(pairs) => (Style::Split, cut_title(pairs, cast)),
+        Fault::Crash(_) => (ActionStyle::Crash, format!("crashed {name}")),
+        Fault::CrashAfter(..) => {
+            (ActionStyle::Crash, format!("set {name} to crash while it sends"))
+        }
+        Fault::Restart(_) => (ActionStyle::Repair, format!("restarted {name}")),
+        Fault::Pause(_) => (ActionStyle::Pause, format!("paused {name}")),
+        Fault::Resume(_) => (ActionStyle::Repair, format!("resumed {name}")),
+        Fault::Heal => (ActionStyle::Repair, "healed the network".to_string()),
+        Fault::Clock(_, 0, TRUE_RATE_PPM) => {
+            (ActionStyle::Repair, format!("reset the clock of {name}"))
+        }
+        Fault::Clock(..) => (ActionStyle::Pause, format!("changed the clock of {name}")),
+        Fault::Disk(_, None) => (ActionStyle::Repair, format!("restored the disk speed of {name}")),
+        Fault::Disk(..) => (ActionStyle::Pause, format!("changed the disk speed of {name}")),
+        Fault::Cut(pairs) => (ActionStyle::Split, cut_title(pairs, cast)),
     }
 }
 
@@ -85,7 +93,7 @@ fn cut_title(pairs: &[(NodeId, NodeId)], cast: &[NodeInfo]) -> String {
         return "split the network".to_string();
     }
     let names: Vec<&str> = smaller.iter().map(|node| cast[node.index()].name.as_str()).collect();
-    format!("cut off {}", listed(&names))
+    format!("cut off {}", english_list(&names))
 }
 
 #[cfg(test)]

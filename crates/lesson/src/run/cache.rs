@@ -2,7 +2,7 @@
 //! longest badge, the mean latency of messages, and the list of faults and violations. A chart's
 //! maximum is cached here, but computed in `charts.rs`.
 
-use super::trace::{Ending, Message, RecordKind, Trace};
+use super::trace::{Message, MessageOutcome, RecordKind, Trace};
 use crate::lesson::inspect::Card;
 use sim::lines::Lines;
 use sim::sorted::SortedSet;
@@ -18,10 +18,10 @@ const BLOCK_SIZE: usize = 64;
 pub struct MessageBlock {
     pub ids: Range<u32>,
     /// The first event that sends one of them.
-    pub first: u32,
+    pub first_event: u32,
     /// The last event at which one of them is sent, arrives or is lost. `None` if one of them is
     /// still in flight when the run ends.
-    pub last: Option<u32>,
+    pub last_event: Option<u32>,
 }
 
 /// The memoized values of one trace.
@@ -61,7 +61,7 @@ impl Trace {
     /// that sums up a node's state.
     pub fn longest_badges(&self) -> &[String] {
         self.cache.longest_badges.get_or_init(|| {
-            let first = self.stage.glances(0).into_iter().map(|card| card.badge);
+            let first = self.stage.brief_cards(0).into_iter().map(|card| card.badge);
             let mut longest: Vec<String> = first.collect();
             for record in &self.records {
                 let (Some(node), Some((badge, _))) = (record.node, &record.badge) else { continue };
@@ -101,8 +101,10 @@ impl Trace {
     /// The trace does not record when a message reaches a paused receiver and starts to wait there.
     /// Views use this latency to estimate that time.
     pub fn mean_latency(&self) -> Span {
-        let latency = |message: &Message| match (message.ending, message.held) {
-            (Ending::Arrived(event), None) => Some(self.record(event).time.since(message.sent).0),
+        let latency = |message: &Message| match (message.outcome, message.held_at) {
+            (MessageOutcome::Arrived(event), None) => {
+                Some(self.record(event).time.since(message.sent_at).0)
+            }
             _ => None,
         };
         *self.cache.mean_latency.get_or_init(|| {
@@ -117,14 +119,16 @@ impl Trace {
 
     /// Returns all messages in blocks, in order of ids.
     pub fn message_blocks(&self) -> &[MessageBlock] {
-        let extended = |last: u32, message: &Message| match message.ending {
-            Ending::Arrived(end) | Ending::Lost(end, _) => Some(last.max(end).max(message.sent_by)),
-            Ending::Open(_) => None,
+        let extended = |last: u32, message: &Message| match message.outcome {
+            MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _) => {
+                Some(last.max(end).max(message.sent_by))
+            }
+            MessageOutcome::InFlight(_) => None,
         };
         let block = |(start, messages): (u32, &[Message])| MessageBlock {
             ids: start..start + messages.len() as u32,
-            first: messages.iter().map(|message| message.sent_by).min().unwrap_or(0),
-            last: messages.iter().try_fold(0, extended),
+            first_event: messages.iter().map(|message| message.sent_by).min().unwrap_or(0),
+            last_event: messages.iter().try_fold(0, extended),
         };
         let all =
             || (0..).step_by(BLOCK_SIZE).zip(self.messages.chunks(BLOCK_SIZE)).map(block).collect();
@@ -134,7 +138,7 @@ impl Trace {
     /// Returns every node's card at the start and at the end of the run. Layouts use them to
     /// reserve space.
     pub fn first_and_last_cards(&self) -> &[Vec<Card>; 2] {
-        let cards = |at: u32| self.stage.glances(at);
+        let cards = |at: u32| self.stage.brief_cards(at);
         self.cache.first_and_last_cards.get_or_init(|| [cards(0), cards(self.last())])
     }
 }

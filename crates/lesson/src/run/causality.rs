@@ -18,7 +18,7 @@
 //! An event's direct predecessors always have lower indexes than the event. One pass over the
 //! events is therefore enough to find a causal past or future.
 
-use super::trace::{Ending, Message, Record, RecordKind, Relation, Trace};
+use super::trace::{Message, MessageOutcome, Record, RecordKind, Relation, Trace};
 use sim::sorted::SortedSet;
 use std::collections::VecDeque;
 
@@ -27,20 +27,20 @@ impl Trace {
     pub fn in_flight(&self, at: u32) -> impl Iterator<Item = (u32, &Message)> {
         // Messages are sorted by the event that sent them.
         let sent = self.messages.partition_point(|message| message.sent_by <= at);
-        (0..).zip(&self.messages[..sent]).filter(move |(_, message)| match message.ending {
-            Ending::Arrived(event) | Ending::Lost(event, _) => event > at,
-            Ending::Open(_) => true,
+        (0..).zip(&self.messages[..sent]).filter(move |(_, message)| match message.outcome {
+            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event > at,
+            MessageOutcome::InFlight(_) => true,
         })
     }
 
     /// Returns the causal past of `event`, including the event itself.
-    pub fn past(&self, event: u32) -> SortedSet<u32> {
+    pub fn causal_past(&self, event: u32) -> SortedSet<u32> {
         let past = self.past_mask(event, 0);
         (0..=self.last()).filter(|at| past[*at as usize]).collect()
     }
 
     /// Returns the causal future of `event`, including the event itself.
-    pub fn future(&self, event: u32) -> SortedSet<u32> {
+    pub fn causal_future(&self, event: u32) -> SortedSet<u32> {
         let future = self.future_mask(event);
         let later = event..=self.last();
         later.filter(|at| future[*at as usize]).collect()
@@ -78,7 +78,7 @@ impl Trace {
 
     /// Returns a shortest causal chain from `a` to `b`, inclusive, or `None` if `a` did not happen
     /// before `b`.
-    pub fn chain(&self, a: u32, b: u32) -> Option<Vec<u32>> {
+    pub fn causal_chain(&self, a: u32, b: u32) -> Option<Vec<u32>> {
         let last = self.last();
         if a >= b || b > last {
             return None;
@@ -108,8 +108,9 @@ impl Trace {
     pub fn predecessors(&self, event: u32) -> impl Iterator<Item = u32> + use<> {
         let record = self.record(event);
         let copied = self.original_send(record).filter(|sent_by| *sent_by < event);
-        let merged = self.merged(event).to_vec().into_iter().map(|(_, earlier)| earlier);
-        [record.cause, record.before, copied].into_iter().flatten().chain(merged)
+        let merged =
+            self.extra_causal_edges(event).to_vec().into_iter().map(|(_, earlier)| earlier);
+        [record.cause, record.previous_at_node, copied].into_iter().flatten().chain(merged)
     }
 
     /// If `record` is an intervention that duplicates a message, returns the event that sent the

@@ -10,7 +10,7 @@
 //! of points is therefore bounded by the grid, however long the run is.
 
 use super::trace::Trace;
-use crate::lesson::chart::{Curve, Distribution, Dot, Walk};
+use crate::lesson::chart::{Curve, CurveSample, Distribution, ReplayCursor};
 use sim::time::Time;
 
 /// Maximum number of samples kept per line and grid interval.
@@ -20,11 +20,11 @@ const SAMPLES_MAX: usize = 4;
 #[derive(Default)]
 struct Sampler {
     curve: Curve,
-    column: Vec<Dot>,
+    column: Vec<CurveSample>,
 }
 
 impl Sampler {
-    fn push(&mut self, dot: Dot) {
+    fn push(&mut self, dot: CurveSample) {
         self.column.push(dot);
         if self.column.len() > 8 * SAMPLES_MAX {
             self.downsample();
@@ -58,7 +58,7 @@ impl Sampler {
 
     fn close(&mut self) {
         self.downsample();
-        self.curve.dots.append(&mut self.column);
+        self.curve.samples.append(&mut self.column);
     }
 }
 
@@ -71,35 +71,35 @@ impl Trace {
             return Vec::new();
         };
         let name = chart.name;
-        let mut lines: Vec<Sampler> = chart.lines.iter().map(|_| Sampler::default()).collect();
-        let mut before: Vec<Option<Dot>> = vec![None; lines.len()];
+        let mut lines: Vec<Sampler> = chart.series.iter().map(|_| Sampler::default()).collect();
+        let mut before: Vec<Option<CurveSample>> = vec![None; lines.len()];
         let mut at = self.event_at(*first);
-        let mut walk = self.stage.walk(at);
-        let dot = |walk: &dyn Walk, line: usize, time: Time, after: u32| {
+        let mut walk = self.stage.replay_cursor(at);
+        let dot = |walk: &dyn ReplayCursor, line: usize, time: Time, after_event: u32| {
             let value = walk.sample(name, line, time).filter(|value| value.is_finite());
-            Dot { time, after, value }
+            CurveSample { time, after_event, value }
         };
         for now in grid {
             while at < self.last() && self.record(at + 1).time <= *now {
                 let time = self.record(at + 1).time;
-                let ticked = walk.tick(name);
+                let ticked = walk.next_tick_line(name);
                 for (line, before) in before.iter_mut().enumerate() {
-                    *before = walk.jumps(name, line).then(|| dot(&*walk, line, time, at));
+                    *before = walk.may_jump_next(name, line).then(|| dot(&*walk, line, time, at));
                 }
                 let took_effect = walk.step();
                 at += 1;
                 for (line, before) in before.iter().enumerate() {
                     let Some(before) = *before else { continue };
-                    let after = dot(&*walk, line, time, at);
-                    if before.value != after.value {
+                    let after_event = dot(&*walk, line, time, at);
+                    if before.value != after_event.value {
                         lines[line].push(before);
-                        lines[line].push(after);
+                        lines[line].push(after_event);
                     }
                 }
                 if let Some(line) =
                     ticked.and_then(|line| lines.get_mut(line)).filter(|_| took_effect)
                 {
-                    line.curve.ticks.push(at);
+                    line.curve.tick_events.push(at);
                 }
             }
             for (number, line) in lines.iter_mut().enumerate() {
@@ -112,18 +112,18 @@ impl Trace {
 
     /// Returns the value of every line of the chart with index `chart` at time `now`, in the state
     /// after the last event at or before `now`.
-    pub fn values(&self, chart: usize, now: Time) -> Vec<Option<f64>> {
+    pub fn chart_values_at_time(&self, chart: usize, now: Time) -> Vec<Option<f64>> {
         self.values_after(chart, self.event_at(now), now)
     }
 
     /// Returns the value of every line of the chart with index `chart` right after event `at`.
-    pub fn values_at(&self, chart: usize, at: u32) -> Vec<Option<f64>> {
+    pub fn chart_values_at_event(&self, chart: usize, at: u32) -> Vec<Option<f64>> {
         self.values_after(chart, at, self.record(at).time)
     }
 
     fn values_after(&self, chart: usize, at: u32, now: Time) -> Vec<Option<f64>> {
         let Some(chart) = self.charts.get(chart) else { return Vec::new() };
-        let mut values = self.stage.values(chart, at, now);
+        let mut values = self.stage.chart_values(chart, at, now);
         values.iter_mut().for_each(|value| *value = value.filter(|value| value.is_finite()));
         values
     }
@@ -135,9 +135,9 @@ impl Trace {
         let (name, now) = (self.charts.get(chart)?.name, self.record(at).time);
         let mut it = self.stage.distribution((name, line), at, now)?;
         it.samples.retain(|sample| sample.is_finite());
-        it.fit.retain(|(x, density)| x.is_finite() && density.is_finite());
-        it.tail = it.tail.filter(|tail| tail.is_finite());
-        let (from, to) = it.axis;
+        it.fitted_density.retain(|(x, density)| x.is_finite() && density.is_finite());
+        it.tail_start = it.tail_start.filter(|tail| tail.is_finite());
+        let (from, to) = it.x_range;
         (from.is_finite() && to.is_finite() && from < to).then_some(it)
     }
 
@@ -151,7 +151,7 @@ impl Trace {
             let grid: Vec<Time> = times.map(Time).collect();
             let greatest = |chart: usize| {
                 let curves = self.curves(chart, &grid);
-                let dots = curves.iter().flat_map(|curve| &curve.dots);
+                let dots = curves.iter().flat_map(|curve| &curve.samples);
                 dots.filter_map(|dot| dot.value).fold(0.0, f64::max)
             };
             (0..self.charts.len()).map(greatest).collect()
@@ -167,11 +167,11 @@ mod tests {
     fn downsampled(values: &[Option<f64>]) -> Vec<Option<f64>> {
         let mut line = Sampler::default();
         for (at, value) in (0..).zip(values) {
-            line.push(Dot { time: Time(at), after: 0, value: *value });
+            line.push(CurveSample { time: Time(at), after_event: 0, value: *value });
         }
         line.close();
-        assert!(line.curve.dots.is_sorted_by_key(|dot| dot.time));
-        line.curve.dots.iter().map(|dot| dot.value).collect()
+        assert!(line.curve.samples.is_sorted_by_key(|dot| dot.time));
+        line.curve.samples.iter().map(|dot| dot.value).collect()
     }
 
     #[test]

@@ -23,7 +23,7 @@ struct ClockChange {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClockInterval {
     /// The event that began the interval.
-    pub from: u32,
+    pub start_event: u32,
     /// The start time.
     pub since: Time,
     /// The end time, or `None` if the interval lasts to the end of the run.
@@ -34,7 +34,7 @@ pub struct ClockInterval {
 
 impl ClockInterval {
     /// Whether the clock has neither offset nor drift.
-    pub fn is_true(&self) -> bool {
+    pub fn is_accurate(&self) -> bool {
         self.clock.rate_ppm() == TRUE_RATE_PPM
             && i64::try_from(self.since.0) == Ok(self.clock.local(self.since).0)
     }
@@ -61,8 +61,9 @@ impl ClockHistory {
     }
 
     /// Returns the intervals of a node's clock, in order. There is at least one.
-    pub fn of(&self, node: NodeId) -> Vec<ClockInterval> {
-        let interval = |from, since, clock| ClockInterval { from, since, until: None, clock };
+    pub fn intervals_of(&self, node: NodeId) -> Vec<ClockInterval> {
+        let interval =
+            |start_event, since, clock| ClockInterval { start_event, since, until: None, clock };
         let mut intervals = vec![interval(0, Time(0), Clock::default())];
         for change in self.changes.iter().filter(|change| change.node == node) {
             let last = intervals.len() - 1;
@@ -75,7 +76,7 @@ impl ClockHistory {
     }
 
     /// Returns the clock of `node` after event `at`.
-    pub fn after(&self, node: NodeId, at: u32) -> Clock {
+    pub fn clock_after(&self, node: NodeId, at: u32) -> Clock {
         let mut change =
             self.changes.iter().filter(|change| change.node == node && change.from <= at);
         change.next_back().map_or_else(Clock::default, |change| change.clock.clone())
@@ -83,7 +84,7 @@ impl ClockHistory {
 
     /// Whether the clock of `node` is relevant to the run: the node measures durations on it, or it
     /// was set at some point.
-    pub fn matters(&self, node: NodeId) -> bool {
+    pub fn is_relevant(&self, node: NodeId) -> bool {
         self.timekeepers.contains(&node) || self.changes.iter().any(|change| change.node == node)
     }
 }
@@ -102,15 +103,22 @@ mod tests {
         history.set(a, (7, Time(400)), &clock);
         clock.set(Time(400), -500, TRUE_RATE_PPM);
         history.set(a, (8, Time(400)), &clock);
-        let intervals = history.of(a);
-        let spans: Vec<_> = intervals.iter().map(|it| (it.from, it.since.0, it.until)).collect();
+        let intervals = history.intervals_of(a);
+        let spans: Vec<_> =
+            intervals.iter().map(|it| (it.start_event, it.since.0, it.until)).collect();
         assert_eq!(spans, [(0, 0, Some(Time(400))), (8, 400, None)]);
         assert_eq!(intervals[1].clock.local(Time(500)).0, 600 + 100 - 500);
-        assert_eq!(history.after(a, 7).offset_us(), 0);
-        assert_eq!(history.after(a, 9).offset_us(), -500);
-        assert_eq!(history.after(b, 9), Clock::default());
-        assert!(history.of(b)[0].is_true() && !intervals[0].is_true() && !intervals[1].is_true());
+        assert_eq!(history.clock_after(a, 7).offset_us(), 0);
+        assert_eq!(history.clock_after(a, 9).offset_us(), -500);
+        assert_eq!(history.clock_after(b, 9), Clock::default());
+        assert!(
+            history.intervals_of(b)[0].is_accurate()
+                && !intervals[0].is_accurate()
+                && !intervals[1].is_accurate()
+        );
         history.set_timekeepers(vec![NodeId(2)]);
-        assert!(history.matters(a) && !history.matters(b) && history.matters(NodeId(2)));
+        assert!(
+            history.is_relevant(a) && !history.is_relevant(b) && history.is_relevant(NodeId(2))
+        );
     }
 }

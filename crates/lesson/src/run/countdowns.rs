@@ -12,7 +12,7 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Countdown {
     /// The timer's `Display` text, such as "the election timeout is over".
-    pub what: String,
+    pub timer_text: String,
     /// The time at which the timer was armed.
     pub start: Time,
     /// The time at which the timer fires, unless it is reset or canceled.
@@ -21,7 +21,7 @@ pub struct Countdown {
 
 impl Countdown {
     /// Returns the fraction that is left at `now`: 1 when just armed, and 0 when due.
-    pub fn left(&self, now: Time) -> f64 {
+    pub fn fraction_left(&self, now: Time) -> f64 {
         let total = self.due.since(self.start).0;
         match total {
             0 => 0.0,
@@ -32,7 +32,7 @@ impl Countdown {
     /// Describes the countdown: "120ms of 180ms left, then: the election timeout is over".
     pub fn describe(&self, now: Time) -> String {
         let (left, total) = (self.due.since(now), self.due.since(self.start));
-        format!("{left} of {total} left, then: {}", self.what)
+        format!("{left} of {total} left, then: {}", self.timer_text)
     }
 }
 

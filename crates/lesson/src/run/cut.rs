@@ -20,7 +20,7 @@
 //! such as the start of the run, are global and belong to no node. A global event is inside the cut
 //! if it is at or before the frontier of every node.
 
-use super::trace::{Ending, Message, Record, RecordKind, Trace};
+use super::trace::{Message, MessageOutcome, Record, RecordKind, Trace};
 use sim::time::NodeId;
 
 /// A cut: for each node, the event index up to which that node's events are inside.
@@ -40,7 +40,7 @@ pub struct CutVerdict {
     pub orphans: Vec<u32>,
     /// The events inside the cut that depend on an outside event, but not through a message. An
     /// example is a command that was issued in reaction to the outside event.
-    pub prompted: Vec<u32>,
+    pub dependent_events: Vec<u32>,
 }
 
 impl Cut {
@@ -60,7 +60,7 @@ impl Cut {
     }
 
     /// Returns the frontier of `node`: its later events are outside the cut.
-    pub fn event(&self, node: NodeId) -> u32 {
+    pub fn frontier(&self, node: NodeId) -> u32 {
         self.frontier.get(node.index()).copied().unwrap_or(0)
     }
 
@@ -93,31 +93,31 @@ impl Cut {
     /// Whether event `at` is inside the cut.
     pub fn contains(&self, trace: &Trace, at: u32) -> bool {
         match trace.record(at).node {
-            Some(node) => at <= self.event(node),
+            Some(node) => at <= self.frontier(node),
             None => self.frontier.iter().all(|last| at <= *last),
         }
     }
 
     /// Checks whether the cut is consistent, and finds the messages in its channels.
-    pub fn judge(&self, trace: &Trace) -> CutVerdict {
+    pub fn check_consistency(&self, trace: &Trace) -> CutVerdict {
         let inside: Vec<bool> = (0..=trace.last()).map(|at| self.contains(trace, at)).collect();
         let inside = |at: u32| inside[at as usize];
         let (mut in_channels, mut orphans) = (Vec::new(), Vec::new());
         for (id, message) in (0..).zip(&trace.messages) {
             let sent = inside(origin(trace, message));
-            let has_ended = match message.ending {
-                Ending::Arrived(event) | Ending::Lost(event, _) => inside(event),
-                Ending::Open(_) => false,
+            let has_ended = match message.outcome {
+                MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => inside(event),
+                MessageOutcome::InFlight(_) => false,
             };
-            match (sent, has_ended, message.ending) {
+            match (sent, has_ended, message.outcome) {
                 (true, false, _) if inside(message.sent_by) => in_channels.push(id),
-                (false, true, Ending::Arrived(_)) => orphans.push(id),
+                (false, true, MessageOutcome::Arrived(_)) => orphans.push(id),
                 _ => {}
             }
         }
-        let prompted = outside_dependents(trace, inside, &orphans);
-        let consistent = orphans.is_empty() && prompted.is_empty();
-        CutVerdict { consistent, in_channels, orphans, prompted }
+        let dependent_events = outside_dependents(trace, inside, &orphans);
+        let consistent = orphans.is_empty() && dependent_events.is_empty();
+        CutVerdict { consistent, in_channels, orphans, dependent_events }
     }
 }
 
@@ -174,19 +174,19 @@ impl CutVerdict {
                 1 => " 1 more message arrives before it is sent.".to_string(),
                 more => format!(" {more} more messages arrive before they are sent."),
             };
-            let arrived = match message.ending {
-                Ending::Arrived(event) | Ending::Lost(event, _) => event,
-                Ending::Open(_) => 0,
+            let arrived = match message.outcome {
+                MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event,
+                MessageOutcome::InFlight(_) => 0,
             };
             let (from, to) = (trace.name(message.name.from), trace.name(message.name.to));
             return format!(
                 "Not consistent: {} has arrived at {to} (event {arrived}), but {from} has not \
                  sent it yet (event {} lies after the cut).{more}",
-                crate::lesson::text::in_sentence(trace.message_title(message)),
+                crate::lesson::text::quote_title_if_needed(trace.message_title(message)),
                 origin(trace, message),
             );
         }
-        if let Some(at) = self.prompted.first() {
+        if let Some(at) = self.dependent_events.first() {
             let cause_text = match trace.record(*at).cause {
                 Some(cause) => format!("event {cause}"),
                 None => "an event".to_string(),

@@ -81,7 +81,7 @@ pub(crate) struct Corrections {
     pub(crate) earlier_length: Option<u32>,
 }
 
-/// The guarantees of an event that the digest hashes.
+/// The facts of an event that the digest hashes.
 pub(crate) struct EventFacts<'m> {
     pub(crate) time: Time,
     pub(crate) kind: RecordKind,
@@ -115,7 +115,7 @@ fingerprints! {
 pub enum DigestMatch {
     /// The run is the same. It may continue past the end of the shared run, because a later release
     /// may add events to the end of a story.
-    Yes,
+    Same,
     /// The first difference lies between these two events, inclusive.
     Differs(u32, u32),
     /// The digest is too short or too damaged to compare.
@@ -123,7 +123,7 @@ pub enum DigestMatch {
     /// The digest does not match, but it comes from an earlier release. Either it hashes captions,
     /// which may have been reworded, or the shared run hit a bug that has since been fixed, such as
     /// ending too early. Holds the number of events of the shared run.
-    Earlier(u32),
+    FromEarlierRelease(u32),
 }
 
 /// Returns the event index of each checkpoint in a run with the given number of events. The
@@ -148,7 +148,7 @@ pub fn digest(trace: &Trace) -> String {
     let mut text = format!("{VERSION_PREFIX}{events}-");
     text.extend(encode_hash(trace.digest(), RUN_HASH_LEN));
     for event in checkpoints(events) {
-        text.extend(encode_hash(trace.record(event).chain >> 24, 1));
+        text.extend(encode_hash(trace.record(event).running_digest >> 24, 1));
     }
     text
 }
@@ -164,21 +164,23 @@ pub fn for_link(trace: &Trace) -> String {
 /// software truncates links or appends a period.
 pub fn compare(shared: &str, trace: &Trace) -> DigestMatch {
     if shared == digest(trace) {
-        return DigestMatch::Yes;
+        return DigestMatch::Same;
     }
     let (prefix, _) = shared.split_at(shared.find(|c: char| c.is_ascii_digit()).unwrap_or(0));
     let shared = &shared[prefix.len()..];
     if let Some(mark) = prefix.to_ascii_lowercase().strip_suffix(VERSION_PREFIX) {
-        let chains: Vec<u64> = trace.records.iter().map(|record| record.chain).collect();
+        let chains: Vec<u64> = trace.records.iter().map(|record| record.running_digest).collect();
         let verdict = compare_mangled(shared, &chains);
         let earlier = event_count(shared).filter(|events| {
             !is_altered(shared, verdict, &chains)
                 && trace.corrections.explain(verdict, *events, Release::of_mark(mark))
         });
-        return earlier.map_or(verdict, DigestMatch::Earlier);
+        return earlier.map_or(verdict, DigestMatch::FromEarlierRelease);
     }
     match compare_mangled(shared, &legacy_chains(trace)) {
-        DigestMatch::Differs(..) => DigestMatch::Earlier(event_count(shared).unwrap_or(0)),
+        DigestMatch::Differs(..) => {
+            DigestMatch::FromEarlierRelease(event_count(shared).unwrap_or(0))
+        }
         same => same,
     }
 }
@@ -188,13 +190,13 @@ impl Corrections {
     /// this one as `verdict`. `made_by` is the release that marked its digest, if any did.
     fn explain(&self, verdict: DigestMatch, events: u32, made_by: Option<Release>) -> bool {
         match verdict {
-            DigestMatch::Yes => made_by.is_none() && self.earlier_length == Some(events),
+            DigestMatch::Same => made_by.is_none() && self.earlier_length == Some(events),
             DigestMatch::Differs(first, last) => {
                 let first = first.saturating_sub(CHANCE_MATCHES * events.div_ceil(CHECKPOINTS));
                 let mut later = self.events.iter().filter(|(_, release)| Some(*release) > made_by);
                 later.any(|(event, _)| (first..=last).contains(event))
             }
-            DigestMatch::Unreadable | DigestMatch::Earlier(_) => false,
+            DigestMatch::Unreadable | DigestMatch::FromEarlierRelease(_) => false,
         }
     }
 }
@@ -203,8 +205,8 @@ impl Corrections {
 /// such a digest, because running hashes that have diverged do not meet again.
 fn is_altered(shared: &str, verdict: DigestMatch, chains: &[u64]) -> bool {
     let without_checkpoints = shared.find('-').and_then(|dash| shared.get(..=dash + RUN_HASH_LEN));
-    verdict != DigestMatch::Yes
-        && without_checkpoints.is_some_and(|it| compare_hashes(it, chains) == DigestMatch::Yes)
+    verdict != DigestMatch::Same
+        && without_checkpoints.is_some_and(|it| compare_hashes(it, chains) == DigestMatch::Same)
 }
 
 /// Like `compare_hashes`, for a digest whose characters may have been altered on the way, for
@@ -215,10 +217,10 @@ fn compare_mangled(shared: &str, chains: &[u64]) -> DigestMatch {
     let is_long_dash = |c: char| to_halfwidth(c) == '-' && c != '-';
     let as_typed = compare_hashes(&normalize_text(shared), chains);
     match as_typed {
-        DigestMatch::Yes => as_typed,
+        DigestMatch::Same => as_typed,
         _ if !shared.contains(is_long_dash) => as_typed,
         _ => match compare_hashes(&normalize_text(&shared.replace(is_long_dash, "--")), chains) {
-            DigestMatch::Yes => DigestMatch::Yes,
+            DigestMatch::Same => DigestMatch::Same,
             _ => as_typed,
         },
     }
@@ -270,7 +272,7 @@ fn compare_hashes(shared: &str, chains: &[u64]) -> DigestMatch {
     if chains[..events.min(last + 1) as usize].last().is_some_and(matches_run_hash)
         && events <= last + 1
     {
-        return DigestMatch::Yes;
+        return DigestMatch::Same;
     }
     DigestMatch::Differs(first.min(events), events)
 }
@@ -282,14 +284,14 @@ pub(crate) fn extend_chain(before: u64, event: &EventFacts<'_>) -> u64 {
 
 /// Extends the running hash `before` with `text`, using FNV-1a, which gives the same result on all
 /// platforms. Digests in the first format use this hash.
-pub fn chain(before: u64, text: &str) -> u64 {
+pub fn extend_hash(before: u64, text: &str) -> u64 {
     let step = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
     let hash = text.bytes().fold(before, step);
     step(hash, b'\n')
 }
 
-/// The initial value of the running hash that `chain` extends: the FNV-1a offset basis.
-pub const CHAIN_START: u64 = 0xcbf2_9ce4_8422_2325;
+/// The initial value of the running hash that `extend_hash` extends: the FNV-1a offset basis.
+pub const HASH_START: u64 = 0xcbf2_9ce4_8422_2325;
 
 /// Returns the running hash after each event as the first digest format computes it: from the
 /// event's time, caption and note texts.
@@ -300,8 +302,8 @@ fn legacy_chains(trace: &Trace) -> Vec<u64> {
             line.push(' ');
             line.push_str(&note.text);
         }
-        *before = chain(*before, &line);
+        *before = extend_hash(*before, &line);
         Some(*before)
     };
-    trace.records.iter().scan(CHAIN_START, chained).collect()
+    trace.records.iter().scan(HASH_START, chained).collect()
 }

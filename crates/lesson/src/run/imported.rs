@@ -9,21 +9,21 @@ use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::lane_labels::abbreviations;
 use super::titles::Titles;
-use super::trace::{FaultInterval, Message, NodeInfo, Record, Stage, Trace};
+use super::trace::{FaultInterval, Message, NodeInfo, Record, StateQueries, Trace};
 use crate::lesson::algorithm::Algorithm;
-use crate::lesson::chart::{Chart, Distribution, Walk};
+use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::metric::Costs;
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
-use crate::lesson::tree::{Detail, Tree};
-use sim::simulation::End;
+use crate::lesson::tree::{OperatorDetail, Tree};
+use sim::simulation::RunEndReason;
 use sim::sorted::SortedSet;
 use sim::time::{LocalTime, NodeId, Span, Time};
 use sim::world::Status;
 
 /// The placeholder pattern name of an imported trace.
-pub const NAME: &str = "your-log";
+pub const IMPORTED_PATTERN_NAME: &str = "your-log";
 
 /// The contents of a run that a log provides.
 #[derive(Clone, Debug, Default)]
@@ -37,10 +37,10 @@ pub struct ImportedRun {
     /// Crashes, pauses and partitions.
     pub fault_intervals: Vec<FaultInterval>,
     /// Extra causal edges, sorted by their first element. `(7, 3)` means that event 7 depends on
-    /// event 3. The dependencies in `Record::cause` and `Record::before` need no edge.
-    pub merges: Vec<(u32, u32)>,
+    /// event 3. The dependencies in `Record::cause` and `Record::previous_at_node` need no edge.
+    pub extra_causal_edges: Vec<(u32, u32)>,
     /// The nodes that have an entry in the vector clocks.
-    pub keepers: Vec<NodeId>,
+    pub clock_nodes: Vec<NodeId>,
     /// Whether the log has timestamps.
     pub is_timed: bool,
 }
@@ -54,8 +54,8 @@ pub(crate) struct ImportedData {
 }
 
 impl ImportedRun {
-    /// Extracts the parts of `trace` that a log could also provide.
-    pub fn of(trace: &Trace) -> ImportedRun {
+    /// Extracts the parts of `into_trace` that a log could also provide.
+    pub fn from_trace(trace: &Trace) -> ImportedRun {
         let imported = trace.imported.as_ref();
         let titled =
             |it: &Message| Message { label: trace.message_title(it).to_string(), ..it.clone() };
@@ -64,8 +64,8 @@ impl ImportedRun {
             records: trace.records.clone(),
             messages: trace.messages.iter().map(titled).collect(),
             fault_intervals: trace.fault_intervals.clone(),
-            merges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
-            keepers: trace.clock_nodes().to_vec(),
+            extra_causal_edges: imported.map_or_else(Vec::new, |imported| imported.merges.clone()),
+            clock_nodes: trace.clock_nodes().to_vec(),
             is_timed: trace.is_timed(),
         }
     }
@@ -75,13 +75,14 @@ impl ImportedRun {
     /// # Panics
     ///
     /// If there are no events: every run has a start event.
-    pub fn trace(self) -> Trace {
+    pub fn into_trace(self) -> Trace {
         assert!(!self.records.is_empty(), "a run begins with its start");
         let nodes = self.cast.len();
         let labels = abbreviations(self.cast.iter().map(|info| info.name.as_str()));
-        let imported = ImportedData { merges: self.merges, is_timed: self.is_timed, labels };
+        let imported =
+            ImportedData { merges: self.extra_causal_edges, is_timed: self.is_timed, labels };
         Trace {
-            pattern: NAME,
+            pattern: IMPORTED_PATTERN_NAME,
             cast: self.cast,
             links: Vec::new(),
             records: self.records,
@@ -96,18 +97,18 @@ impl ImportedRun {
             complaints: Vec::new(),
             algorithm: Algorithm::default(),
             charts: Vec::new(),
-            tree: None,
-            estimated: &[],
+            tree_name: None,
+            estimated_metrics: &[],
             costs: Costs::default(),
             metrics: Vec::new(),
-            end: End::Quiet,
-            opening: 0,
+            end_reason: RunEndReason::NothingPending,
+            opening_event: 0,
             devices: &[],
             statements: Statements::default(),
             story: Default::default(),
             entrances: vec![0; nodes],
             stage: std::rc::Rc::new(EmptyStage(nodes)),
-            cache: Cache::new(self.keepers),
+            cache: Cache::new(self.clock_nodes),
             countdowns: CountdownHistory::new(nodes),
             corrections: Default::default(),
             symbols: Vec::new(),
@@ -135,9 +136,9 @@ impl Trace {
         self.imported.as_ref().is_none_or(|imported| imported.is_timed)
     }
 
-    /// Returns an imported event's dependencies, other than `Record::cause` and `Record::before`.
-    /// Each is a pair (this event, earlier event).
-    pub fn merged(&self, event: u32) -> &[(u32, u32)] {
+    /// Returns an imported event's dependencies, other than `Record::cause` and
+    /// `Record::previous_at_node`. Each is a pair (this event, earlier event).
+    pub fn extra_causal_edges(&self, event: u32) -> &[(u32, u32)] {
         let all = self.imported.as_ref().map_or(&[][..], |imported| &imported.merges);
         let from = all.partition_point(|(at, _)| *at < event);
         let to = all.partition_point(|(at, _)| *at <= event);
@@ -148,12 +149,12 @@ impl Trace {
 /// The stage of an imported trace: the given number of nodes, without any state.
 struct EmptyStage(usize);
 
-impl Stage for EmptyStage {
+impl StateQueries for EmptyStage {
     fn cards(&self, _: u32) -> Vec<Card> {
         vec![Card::default(); self.0]
     }
 
-    fn glances(&self, at: u32) -> Vec<Card> {
+    fn brief_cards(&self, at: u32) -> Vec<Card> {
         self.cards(at)
     }
 
@@ -173,7 +174,7 @@ impl Stage for EmptyStage {
         vec![LocalTime::default(); self.0]
     }
 
-    fn disks(&self, _: u32) -> Vec<Option<Span>> {
+    fn fsync_latencies(&self, _: u32) -> Vec<Option<Span>> {
         vec![None; self.0]
     }
 
@@ -189,7 +190,7 @@ impl Stage for EmptyStage {
         0
     }
 
-    fn values(&self, _: &Chart, _: u32, _: Time) -> Vec<Option<f64>> {
+    fn chart_values(&self, _: &Chart, _: u32, _: Time) -> Vec<Option<f64>> {
         Vec::new()
     }
 
@@ -201,19 +202,19 @@ impl Stage for EmptyStage {
         Tree::default()
     }
 
-    fn operator(&self, _: u32, _: usize) -> Detail {
-        Detail::default()
+    fn operator_detail(&self, _: u32, _: usize) -> OperatorDetail {
+        OperatorDetail::default()
     }
 
-    fn walk(&self, _: u32) -> Box<dyn Walk + '_> {
+    fn replay_cursor(&self, _: u32) -> Box<dyn ReplayCursor + '_> {
         Box::new(EmptyWalk)
     }
 }
 
-/// A `Walk` that has no events and no samples.
+/// A `ReplayCursor` that has no events and no samples.
 struct EmptyWalk;
 
-impl Walk for EmptyWalk {
+impl ReplayCursor for EmptyWalk {
     fn step(&mut self) -> bool {
         false
     }
@@ -222,11 +223,11 @@ impl Walk for EmptyWalk {
         None
     }
 
-    fn jumps(&self, _: &str, _: usize) -> bool {
+    fn may_jump_next(&self, _: &str, _: usize) -> bool {
         false
     }
 
-    fn tick(&self, _: &str) -> Option<usize> {
+    fn next_tick_line(&self, _: &str) -> Option<usize> {
         None
     }
 }

@@ -21,23 +21,23 @@ pub struct StateInterval {
     /// The node.
     pub node: NodeId,
     /// The event that began the interval.
-    pub from: u32,
+    pub start_event: u32,
     /// The event that closed the interval, or `None` if it is still open at the end of the run.
     ///
     /// A state such as a lease can expire between two events. In that case, `to` is the node's
     /// first event after the expiry, and `StateInterval::end` gives the exact time.
-    pub to: Option<u32>,
+    pub end_event: Option<u32>,
     /// The state, as of the node's last step in the interval.
-    pub what: NodeState,
+    pub state: NodeState,
 }
 
 impl StateInterval {
     /// Returns the time at which the interval ended: the time of event `to`, or the state's expiry
     /// time if that is earlier. Returns `None` if the run ended first.
     pub fn end(&self, trace: &Trace) -> Option<Time> {
-        let closed_at = self.to.map(|to| trace.record(to).time);
+        let closed_at = self.end_event.map(|to| trace.record(to).time);
         let last = trace.record(trace.last()).time;
-        let expiry = self.what.until.filter(|until| *until <= closed_at.unwrap_or(last));
+        let expiry = self.state.until.filter(|until| *until <= closed_at.unwrap_or(last));
         expiry.or(closed_at)
     }
 }
@@ -61,15 +61,15 @@ impl Trace {
         let mut open: Vec<(u32, Time)> = Vec::new();
         let mut found = Vec::new();
         for (number, interval) in
-            (0..).zip(&self.state_intervals).filter(|(_, interval)| interval.what.sole.is_some())
+            (0..).zip(&self.state_intervals).filter(|(_, interval)| interval.state.sole.is_some())
         {
-            let from = self.record(interval.from).time;
+            let from = self.record(interval.start_event).time;
             let end = interval.end(self).unwrap_or(last);
             open.retain(|(_, until)| *until > from);
             for (other, until) in &open {
                 let earlier = &self.state_intervals[*other as usize];
                 let to = end.min(*until);
-                if earlier.what.sole == interval.what.sole
+                if earlier.state.sole == interval.state.sole
                     && earlier.node != interval.node
                     && to > from
                 {

@@ -21,7 +21,7 @@ impl Trace {
         let used = MEANINGS.iter().filter(|(symbol, ..)| self.symbols.contains(symbol));
         let mut all: Vec<_> =
             used.map(|(_, symbol_text, meaning)| (*symbol_text, meaning.to_string())).collect();
-        let cards = self.stage().glances(self.last());
+        let cards = self.state_queries().brief_cards(self.last());
         if let Some(log) = cards.iter().find(|card| has_groups(&card.cells)) {
             let own = log.marks.iter().filter(|mark| mark.whose.is_empty());
             let lines: Vec<&str> = own.map(|mark| mark.name.as_str()).collect();

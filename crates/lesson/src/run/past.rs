@@ -40,7 +40,7 @@ impl Past {
 impl Trace {
     /// Keeps the trace that this one replaces, so that the next one can reuse its memory. Does
     /// nothing unless one recorder made both.
-    pub fn replaces(&self, earlier: Rc<Trace>) {
+    pub fn keep_for_reuse(&self, earlier: Rc<Trace>) {
         if let Some((own, other)) = self.live().zip(earlier.live())
             && let Some((recorder, theirs)) = own.recorder.as_ref().zip(other.recorder.as_ref())
             && Rc::ptr_eq(recorder, theirs)

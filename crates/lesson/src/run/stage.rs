@@ -1,32 +1,32 @@
-//! Defines `Stage`, through which views ask for the cluster's state after any event of a trace.
-//! `recorder/replay.rs` implements it for simulated runs.
+//! Defines `StateQueries`, through which views ask for the cluster's state after any event of a
+//! trace. `recorder/replay.rs` implements it for simulated runs.
 
 use super::trace::Trace;
 use crate::draw::{Item, Room, Scene, SettingLine};
-use crate::lesson::Direction;
-use crate::lesson::chart::{Chart, Distribution, Walk};
+use crate::lesson::SceneOptions;
+use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
-use crate::lesson::tree::{Detail, Tree};
+use crate::lesson::tree::{OperatorDetail, Tree};
 use sim::sorted::SortedSet;
 use sim::time::{LocalTime, NodeId, Span, Time};
 use sim::world::Status;
 
 /// Queries about a run's state. This trait hides the pattern's own types, so that views work with
 /// any pattern.
-pub trait Stage {
+pub trait StateQueries {
     /// Returns every node's card after event `at`, in order of ids.
     fn cards(&self, at: u32) -> Vec<Card>;
     /// A faster `cards` for the page's main view. It may leave out the details in `Card::rows`.
-    fn glances(&self, at: u32) -> Vec<Card>;
+    fn brief_cards(&self, at: u32) -> Vec<Card>;
     /// Returns the card of `node` after event `at`.
     fn card(&self, at: u32, node: NodeId) -> Card;
     /// Returns the ongoing states of `node` after event `at`, such as holding a lease.
     fn node_states(&self, at: u32, node: NodeId) -> Vec<NodeState>;
     /// Returns the largest numeric argument for the command `verb`, if the node's state after event
     /// `at` limits it.
-    fn largest_number(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {
+    fn max_command_argument(&self, _at: u32, _node: NodeId, _verb: &str) -> Option<i64> {
         None
     }
     /// Returns every node's status after event `at`.
@@ -34,7 +34,7 @@ pub trait Stage {
     /// Returns every node's local time at event `at`.
     fn clocks(&self, at: u32) -> Vec<LocalTime>;
     /// Returns every node's fsync latency after event `at`, or `None` where it is not overridden.
-    fn disks(&self, at: u32) -> Vec<Option<Span>>;
+    fn fsync_latencies(&self, at: u32) -> Vec<Option<Span>>;
     /// Returns the directed links that are cut after event `at`.
     fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)>;
     /// Returns the groups of nodes that are outlined after event `at`.
@@ -42,19 +42,19 @@ pub trait Stage {
     /// Returns a hash of the whole cluster's state after event `at`, for replay tests.
     fn digest(&self, at: u32) -> u64;
     /// Returns the value of every line of `chart` at time `now`, in the state after event `at`.
-    fn values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>>;
+    fn chart_values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>>;
     /// Returns the distribution from which a chart's line gets its value at time `now`, in the
     /// state after event `at`. `line` holds the chart's name and the line's index.
     fn distribution(&self, line: (&str, usize), at: u32, now: Time) -> Option<Distribution>;
     /// Returns the operator tree, such as a query plan, after event `at`.
     fn tree(&self, at: u32) -> Tree;
     /// Returns the details of the operator with index `operator` in the tree after event `at`.
-    fn operator(&self, at: u32, operator: usize) -> Detail;
+    fn operator_detail(&self, at: u32, operator: usize) -> OperatorDetail;
     /// Returns a cursor that replays the run forward from event `at`.
-    fn walk(&self, at: u32) -> Box<dyn Walk + '_>;
+    fn replay_cursor(&self, at: u32) -> Box<dyn ReplayCursor + '_>;
     /// Draws the pattern's scene after event `at` of `trace`, which must be the trace that owns
-    /// this `Stage`.
-    fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &Direction) -> Option<Scene> {
+    /// this `StateQueries`.
+    fn scene(&self, _trace: &Trace, _at: u32, _room: Room, _with: &SceneOptions) -> Option<Scene> {
         None
     }
     /// Like `scene`, for an event and a time between that event and the next.
@@ -63,7 +63,7 @@ pub trait Stage {
         trace: &Trace,
         (at, _now): (u32, Time),
         room: Room,
-        direction: &Direction,
+        direction: &SceneOptions,
     ) -> Option<Scene> {
         self.scene(trace, at, room, direction)
     }
@@ -74,7 +74,7 @@ pub trait Stage {
         _trace: &Trace,
         _at: u32,
         _scene: &Scene,
-        _with: &Direction,
+        _with: &SceneOptions,
     ) -> Vec<SettingLine> {
         Vec::new()
     }

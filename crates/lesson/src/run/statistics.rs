@@ -19,9 +19,9 @@ pub struct Summary {
     /// The sample mean.
     pub mean: f64,
     /// The 95% confidence interval of the mean.
-    pub band: (f64, f64),
+    pub confidence_interval: (f64, f64),
     /// The 99.9th percentile. For up to 1,000 runs, this is the maximum.
-    pub tail: f64,
+    pub p999: f64,
 }
 
 impl Summary {
@@ -41,8 +41,8 @@ impl Summary {
         Some(Summary {
             count: count as u32,
             mean,
-            band: (mean - margin, mean + margin),
-            tail: sorted[(count * 999 / 1_000).min(count - 1)],
+            confidence_interval: (mean - margin, mean + margin),
+            p999: sorted[(count * 999 / 1_000).min(count - 1)],
         })
     }
 
@@ -54,17 +54,20 @@ impl Summary {
         let denominator = 1.0 + Z * Z / n;
         let middle = (p + Z * Z / (2.0 * n)) / denominator;
         let half = Z / denominator * (p * (1.0 - p) / n + Z * Z / (4.0 * n * n)).sqrt();
-        Some(Summary { band: ((middle - half).max(0.0), (middle + half).min(1.0)), ..plain })
+        Some(Summary {
+            confidence_interval: ((middle - half).max(0.0), (middle + half).min(1.0)),
+            ..plain
+        })
     }
 
     /// Returns half the width of the confidence interval.
     pub fn margin(&self) -> f64 {
-        (self.band.1 - self.band.0) / 2.0
+        (self.confidence_interval.1 - self.confidence_interval.0) / 2.0
     }
 
     /// Whether the interval, widened by `slack` at both ends, contains `value`.
     pub fn contains(&self, value: f64, slack: f64) -> bool {
-        (self.band.0 - slack..=self.band.1 + slack).contains(&value)
+        (self.confidence_interval.0 - slack..=self.confidence_interval.1 + slack).contains(&value)
     }
 }
 
@@ -96,8 +99,8 @@ mod tests {
         let summary = Summary::of(&values).expect("ten figures");
         // The standard deviation of 0..9 is 3.0277.
         assert!((summary.margin() - 2.2622 * 3.0277 / 10.0_f64.sqrt()).abs() < 2e-3, "{summary:?}");
-        assert_eq!((summary.mean, summary.tail, summary.count), (4.5, 9.0, 10));
-        assert_eq!(Summary::of(&[7.0]).map(|one| one.band), Some((7.0, 7.0)));
+        assert_eq!((summary.mean, summary.p999, summary.count), (4.5, 9.0, 10));
+        assert_eq!(Summary::of(&[7.0]).map(|one| one.confidence_interval), Some((7.0, 7.0)));
         assert_eq!((Summary::of(&[]), Summary::proportion(&[])), (None, None));
     }
 
@@ -125,8 +128,8 @@ mod tests {
         };
         for (hits, low, high) in [(0, 0.0, 0.161), (4, 0.081, 0.416), (20, 0.839, 1.0)] {
             let summary = share(hits);
-            assert!((summary.band.0 - low).abs() < 1e-3, "{summary:?}");
-            assert!((summary.band.1 - high).abs() < 1e-3, "{summary:?}");
+            assert!((summary.confidence_interval.0 - low).abs() < 1e-3, "{summary:?}");
+            assert!((summary.confidence_interval.1 - high).abs() < 1e-3, "{summary:?}");
         }
         assert!(
             share(4).contains(0.4, 0.0)

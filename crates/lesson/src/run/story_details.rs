@@ -17,8 +17,8 @@ impl Trace {
     }
 
     /// Whether `part` is the first telling of one of `Lesson::beats`.
-    pub fn is_declared(&self, part: &StoryPart) -> bool {
-        part.place < self.story.declared
+    pub fn is_declared_part(&self, part: &StoryPart) -> bool {
+        part.declared_index < self.story.declared
     }
 
     /// Whether the story's ending reports a request that failed or was never answered.

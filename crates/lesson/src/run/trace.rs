@@ -6,7 +6,7 @@ use super::clocks::ClockHistory;
 use super::countdowns::CountdownHistory;
 use super::imported::ImportedData;
 pub use super::intervals::StateInterval;
-pub use super::stage::Stage;
+pub use super::stage::StateQueries;
 use super::titles::Titles;
 pub use super::verdict::{Verdict, VerdictStatus};
 pub use crate::lesson::MessageRole;
@@ -16,15 +16,15 @@ use crate::lesson::inspect::{Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
 use crate::lesson::outline::Outline;
 use crate::lesson::statement::Statements;
-use crate::lesson::tree::{Detail, OPERATORS_MAX, Tree};
+use crate::lesson::tree::{OPERATORS_MAX, OperatorDetail, Tree};
 use crate::link::complaint::Complaint;
 pub use crate::link::node_info::NodeInfo;
 use crate::live::LiveRun;
 use serde::{Deserialize, Serialize};
 use sim::fault::MessageName;
 use sim::lines::Lines;
-use sim::machines::Devices;
-use sim::simulation::{End, Loss};
+use sim::machines::DevicesByNodeKind;
+use sim::simulation::{LossReason, RunEndReason};
 use sim::time::{NodeId, Time};
 use sim::vector::VectorClock;
 use std::rc::Rc;
@@ -64,7 +64,7 @@ pub struct EventNote {
     /// The reporting node.
     pub node: NodeId,
     /// A stable id for what happened. Empty if the pattern has none.
-    pub fact: &'static str,
+    pub fact_id: &'static str,
     /// The sentence shown to the learner.
     pub text: String,
     /// A short label for a flag on the diagram, if the note has one.
@@ -88,7 +88,7 @@ pub struct Record {
     pub cause: Option<u32>,
     /// The previous event at the same node, or the start event if there is none. For a global
     /// event, the previous global event. `None` for the start and for a message loss.
-    pub before: Option<u32>,
+    pub previous_at_node: Option<u32>,
     /// The message that arrived, was lost or was the target of a message fault, as an index into
     /// `Trace::messages`.
     pub message: Option<u32>,
@@ -110,18 +110,25 @@ pub struct Record {
     /// The guarantees first violated at this event, as indexes into [`Trace::verdicts`].
     pub breaks: Vec<u32>,
     /// Digest of this and every earlier event.
-    pub chain: u64,
+    pub running_digest: u64,
 }
 
 /// The final state of a message.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Ending {
+pub enum MessageOutcome {
     /// It arrived at this event.
     Arrived(u32),
     /// It was lost at this event.
-    Lost(u32, Loss),
+    Lost(u32, LossReason),
     /// It was still in flight when the run ended. Holds its due time, if it had one.
-    Open(Option<Time>),
+    InFlight(Option<Time>),
+}
+
+impl MessageOutcome {
+    /// Whether the message has arrived or been lost by event `at`.
+    pub fn has_ended_by(self, at: u32) -> bool {
+        matches!(self, Self::Arrived(end) | Self::Lost(end, _) if end <= at)
+    }
 }
 
 /// A message, or a duplicate of one.
@@ -139,22 +146,22 @@ pub struct Message {
     /// The event that sent it.
     pub sent_by: u32,
     /// The send time.
-    pub sent: Time,
+    pub sent_at: Time,
     /// The time at which an intervention first held the message back, if one did.
-    pub held: Option<Time>,
+    pub held_at: Option<Time>,
     /// For a duplicate, the index of the original in [`Trace::messages`].
     pub copy_of: Option<u32>,
     /// The final state.
-    pub ending: Ending,
+    pub outcome: MessageOutcome,
 }
 
 /// An interval during which a node or the network is faulty.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultInterval {
     /// The event that began the fault.
-    pub from: u32,
+    pub start_event: u32,
     /// The event that ended the fault, or `None` if it lasts to the end of the run.
-    pub to: Option<u32>,
+    pub end_event: Option<u32>,
     /// The kind of fault.
     pub kind: FaultIntervalKind,
 }
@@ -167,9 +174,9 @@ pub enum FaultIntervalKind {
     /// The node is paused.
     Paused(NodeId),
     /// The node's clock is offset or drifts.
-    Skewed(NodeId),
+    ClockSkewed(NodeId),
     /// The node's fsync latency is overridden, usually with a longer one.
-    Slow(NodeId),
+    SlowDisk(NodeId),
     /// These network connections are cut, each in the direction (sender, receiver).
     Cut(Vec<(NodeId, NodeId)>),
 }
@@ -186,7 +193,7 @@ pub struct StoryPart {
     /// The event that triggered the part, or `None` if it did not occur in this run.
     pub at: Option<u32>,
     /// The part's position in the pattern's declared order, from 0.
-    pub place: u32,
+    pub declared_index: u32,
     /// A prediction question at which playback stops.
     pub question: Option<Question>,
 }
@@ -216,7 +223,7 @@ impl StoryPart {
 
 /// The origin of an intervention.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-pub enum Source {
+pub enum InterventionSource {
     /// The story's script. Holds the line number, from 1.
     Script(u32),
     /// The link. Holds the index in its `do` list, from 0.
@@ -229,7 +236,7 @@ pub enum Source {
 #[derive(Clone, Debug)]
 pub struct PlannedIntervention {
     /// The origin.
-    pub source: Source,
+    pub source: InterventionSource,
     /// A description, such as "Clinic E crashes".
     pub text: String,
     /// The scheduled time, or `None` for a script line that was never triggered and for an
@@ -292,17 +299,17 @@ pub struct Trace {
     /// The time-series charts.
     pub charts: Vec<Chart>,
     /// The name of the operator tree shown beside the main view, such as "Plan", if there is one.
-    pub tree: Option<&'static str>,
+    pub tree_name: Option<&'static str>,
     /// The names of the metrics that are used to compare alternative trees, such as query plans.
-    pub estimated: &'static [&'static str],
+    pub estimated_metrics: &'static [&'static str],
     /// The run's costs.
     pub costs: Costs,
     /// The run's metrics.
     pub metrics: Vec<Metric>,
     /// The reason that the run ended.
-    pub end: End,
+    pub end_reason: RunEndReason,
     /// The event at which the page opens, unless the link selects another.
-    pub opening: u32,
+    pub opening_event: u32,
     /// For each node in id order, the first event at which the story needs it. The main view hides
     /// the node until then.
     pub(crate) entrances: Vec<u32>,
@@ -314,10 +321,10 @@ pub struct Trace {
     pub(crate) symbols: Vec<Symbol>,
     /// The events that inject a fault or a repair.
     pub(crate) fault_kinds: Vec<(u32, super::fault_kinds::FaultKind)>,
-    pub(crate) stage: Rc<dyn Stage>,
+    pub(crate) stage: Rc<dyn StateQueries>,
     pub(crate) cache: Cache,
     pub(crate) countdowns: CountdownHistory,
-    pub(crate) devices: Devices,
+    pub(crate) devices: DevicesByNodeKind,
     pub(crate) statements: Statements,
     pub(crate) story: super::story_details::StoryDetails,
     /// Extra data for a run that was imported from a log.
@@ -338,7 +345,7 @@ impl Trace {
     }
 
     /// Returns the interface for querying the cluster's state at any event.
-    pub fn stage(&self) -> &dyn Stage {
+    pub fn state_queries(&self) -> &dyn StateQueries {
         self.stage.as_ref()
     }
 
@@ -348,7 +355,7 @@ impl Trace {
     }
 
     /// Returns the name of `node` for a sentence about a fault. For a person, it names the device.
-    pub fn machine(&self, node: NodeId) -> String {
+    pub fn machine_name(&self, node: NodeId) -> String {
         self.cast[node.index()].machine(self.devices)
     }
 
@@ -358,7 +365,7 @@ impl Trace {
     }
 
     /// Returns the node with this code. A code is a node's short name in links, such as "A".
-    pub fn node(&self, code: &str) -> Option<NodeId> {
+    pub fn node_by_code(&self, code: &str) -> Option<NodeId> {
         let at = self.cast.iter().position(|info| info.code == code)?;
         u16::try_from(at).ok().map(NodeId)
     }
@@ -370,7 +377,7 @@ impl Trace {
     }
 
     /// Returns the title of the guarantee called `name`.
-    pub fn title_of(&self, name: &'static str) -> &'static str {
+    pub fn guarantee_title(&self, name: &'static str) -> &'static str {
         let verdict = self.verdicts.iter().find(|verdict| verdict.name == name);
         verdict.map_or(name, |verdict| verdict.title)
     }
@@ -382,16 +389,18 @@ impl Trace {
 
     /// Returns the time at which a message arrived or was lost, or its due time if it is still in
     /// flight.
-    pub fn end_time(&self, message: &Message) -> Option<Time> {
-        match message.ending {
-            Ending::Arrived(event) | Ending::Lost(event, _) => Some(self.record(event).time),
-            Ending::Open(due) => due,
+    pub fn message_end_time(&self, message: &Message) -> Option<Time> {
+        match message.outcome {
+            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+                Some(self.record(event).time)
+            }
+            MessageOutcome::InFlight(due) => due,
         }
     }
 
     /// Returns the digest of the whole run.
     pub fn digest(&self) -> u64 {
-        self.record(self.last()).chain
+        self.record(self.last()).running_digest
     }
 
     /// Returns the groups of nodes, such as quorums, that are drawn with an outline after event
@@ -403,7 +412,7 @@ impl Trace {
     /// Returns the operator tree, such as a query plan, right after event `at`. It has no operators
     /// if the pattern has no tree, or has not built it yet.
     pub fn tree(&self, at: u32) -> Tree {
-        let mut tree = match self.tree {
+        let mut tree = match self.tree_name {
             Some(_) => self.stage.tree(at.min(self.last())),
             None => Tree::default(),
         };
@@ -412,7 +421,7 @@ impl Trace {
     }
 
     /// Returns the details of the operator with index `operator` in the tree after event `at`.
-    pub fn operator(&self, at: u32, operator: usize) -> Detail {
-        self.stage.operator(at.min(self.last()), operator)
+    pub fn operator_detail(&self, at: u32, operator: usize) -> OperatorDetail {
+        self.stage.operator_detail(at.min(self.last()), operator)
     }
 }

@@ -13,7 +13,7 @@ pub trait Trial {
     fn cast(&self) -> &[NodeInfo];
 
     /// Whether the protocol reads the time of day on the clock of `node`.
-    fn keeps_time(&self, node: NodeId) -> bool;
+    fn reads_wall_clock(&self, node: NodeId) -> bool;
 
     /// Allows the next runs to check no more than these guarantees, because some checks cost far
     /// more than the simulation. A new trial checks all of them.
@@ -23,7 +23,7 @@ pub trait Trial {
     fn restart(&mut self, link: &Link);
 
     /// Schedules an intervention. Returns false if the pattern refuses it.
-    fn post(&mut self, time: Time, intervention: &AnyIntervention) -> bool;
+    fn schedule(&mut self, time: Time, intervention: &AnyIntervention) -> bool;
 
     /// Executes the next step, and describes it in `seen`. Returns false if the run has ended.
     fn step(&mut self, seen: &mut Observation) -> bool;
@@ -33,7 +33,7 @@ pub trait Trial {
     fn breaches(&self) -> &[Breach];
 
     /// Returns the violations so far that the pattern excuses.
-    fn excused(&self) -> &[Breach] {
+    fn excused_breaches(&self) -> &[Breach] {
         &[]
     }
 
@@ -54,9 +54,9 @@ pub struct RunSize {
     /// The total size of those messages.
     pub bytes: u64,
     /// Number of values in the state of all nodes.
-    pub state: u64,
+    pub state_values: u64,
     /// Number of values in the history by which guarantees are judged.
-    pub history: u64,
+    pub history_values: u64,
 }
 
 /// The outside view of one step.
@@ -69,7 +69,7 @@ pub struct Observation {
     /// The kind of the message that arrived, and its time in flight.
     pub arrived: Option<(usize, Span)>,
     /// The messages that were sent, without duplicates.
-    pub sent: Vec<Sent>,
+    pub sent: Vec<ObservedMessage>,
     /// The durations of the timers that were armed.
     pub timers: Vec<Span>,
     /// Whether the node reported something, such as a vote or a commit.
@@ -80,7 +80,7 @@ pub struct Observation {
 
 /// A message that was sent.
 #[derive(Copy, Clone, Debug)]
-pub struct Sent {
+pub struct ObservedMessage {
     /// The message's name.
     pub name: MessageName,
     /// The message's enum variant, numbered in the order of first use in the run.
@@ -95,7 +95,7 @@ pub struct Breach {
     /// The time of the violation.
     pub time: Time,
     /// Whether the guarantee is judged only at the end of a run.
-    pub is_final: bool,
+    pub is_judged_at_end: bool,
     /// The description of the violation.
     pub why: String,
 }

@@ -24,7 +24,7 @@ pub struct Verdict {
     /// The stable id, or `None` if the pattern has no ids.
     pub id: Option<&'static str>,
     /// The name used in exports.
-    pub exported: &'static str,
+    pub export_name: &'static str,
     /// The guarantee as a sentence.
     pub title: &'static str,
     /// A longer description.

@@ -18,7 +18,7 @@ impl Columns {
         if sample.values(at).next().is_some()
             && !sample.values(at).any(|it| parse_clock(it).is_some())
         {
-            self.choose(Meaning::Clock, None);
+            self.assign_meaning(Meaning::Clock, None);
             notes.add_general(format!(
                 "The column “{}” does not hold vector clocks such as {{\"a\":1}}, so it gives no \
                  arrows.",
@@ -34,7 +34,7 @@ impl Columns {
         if self.index_of(Meaning::Message).is_some_and(|at| self.names[at] == "MESSAGE_ID")
             && ["__REALTIME_TIMESTAMP", "__CURSOR", "_HOSTNAME"].into_iter().any(has)
         {
-            self.choose(Meaning::Message, None);
+            self.assign_meaning(Meaning::Message, None);
             notes.add_general(
                 "In a journal, “MESSAGE_ID” is a type of event, so it gives no arrows.",
             );

@@ -154,7 +154,7 @@ impl Columns {
             (is_host && is_full && !is_peer).then_some((rank, at))
         });
         if let Some((_, at)) = ranked.filter(|(_, at)| is_sparse || varies(*at)).min() {
-            self.choose(Meaning::Host, Some(at));
+            self.assign_meaning(Meaning::Host, Some(at));
         }
     }
 }

@@ -29,7 +29,7 @@ impl Columns {
         columns.check_clock(&sample, notes);
         columns.find_time(&sample, notes).await;
         match table.host {
-            Some(host) => columns.choose(Meaning::Host, Some(host)),
+            Some(host) => columns.assign_meaning(Meaning::Host, Some(host)),
             None => columns.improve_host(&table.rows, &sample),
         }
         if !table.host_matches_clocks
@@ -42,16 +42,16 @@ impl Columns {
         yield_now().await;
         columns.guess_missing(&table.rows, &sample, notes);
         if columns.is_named(Meaning::Message, &AMBIGUOUS_NAMES) && !columns.has_ids(&sample) {
-            columns.choose(Meaning::Message, None);
+            columns.assign_meaning(Meaning::Message, None);
         }
         columns.check_journal(notes);
         // Prefer the more exact sources of arrows. Receivers are used only if there are no clocks
         // and the host column names the sender. Request IDs are the last resort.
         if columns.has_any(&[Meaning::Clock]) || !columns.is_named(Meaning::Host, &SENDERS) {
-            columns.choose(Meaning::Receiver, None);
+            columns.assign_meaning(Meaning::Receiver, None);
         }
         if columns.has_any(&[Meaning::Clock, Meaning::Message, Meaning::Receiver]) {
-            columns.choose(Meaning::Request, None);
+            columns.assign_meaning(Meaning::Request, None);
         }
         columns
     }

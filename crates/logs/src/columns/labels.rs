@@ -90,7 +90,7 @@ impl Columns {
             excerpt(&self.names[old]),
             excerpt(&self.names[at])
         ));
-        self.choose(meaning, Some(at));
+        self.assign_meaning(meaning, Some(at));
     }
 
     /// Returns the unused columns that may hold the events' text, the most likely first.

@@ -76,7 +76,7 @@ impl Columns {
     }
 
     /// Gives `meaning` to the column at `index`, if any, and takes it from all other columns.
-    pub fn choose(&mut self, meaning: Meaning, index: Option<usize>) {
+    pub fn assign_meaning(&mut self, meaning: Meaning, index: Option<usize>) {
         for (at, it) in self.meanings.iter_mut().enumerate() {
             if Some(at) == index {
                 *it = meaning;

@@ -17,14 +17,14 @@ impl Columns {
     /// columns for both the date and the time.
     pub(super) async fn find_time(&mut self, sample: &Sample<'_>, notes: &mut Notes) {
         if let Some(joined) = self.names.iter().position(|name| name == JOINED) {
-            return self.choose(Meaning::Time, Some(joined));
+            return self.assign_meaning(Meaning::Time, Some(joined));
         }
         let named = self.indexes_of(Meaning::Time);
         let formats: Vec<TimeFormat> = named.iter().map(|at| sample.time_format(*at)).collect();
         if let Some(whole) =
             formats.iter().position(|it| [TimeFormat::DateAndTime, TimeFormat::Epoch].contains(it))
         {
-            return self.choose(Meaning::Time, Some(named[whole]));
+            return self.assign_meaning(Meaning::Time, Some(named[whole]));
         }
         let mut wanted = match formats[..] {
             [] => vec![TimeFormat::DateAndTime, TimeFormat::Epoch, TimeFormat::TimeOfDay],
@@ -53,7 +53,7 @@ impl Columns {
         let mut is_found = false;
         while let Some((format, at)) = wanted.iter().find_map(find) {
             if matches!(format, TimeFormat::DateAndTime | TimeFormat::Epoch) {
-                self.choose(Meaning::Time, None);
+                self.assign_meaning(Meaning::Time, None);
             }
             self.meanings[at] = Meaning::Time;
             is_found = true;

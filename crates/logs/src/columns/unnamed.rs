@@ -61,7 +61,7 @@ impl Columns {
                 self.replace(meaning, at, notes);
                 continue;
             }
-            self.choose(meaning, Some(at));
+            self.assign_meaning(meaning, Some(at));
             let name = excerpt(&self.names[at]);
             notes.add_general(format!(
                 "No column is named for the {word}, so “{name}” is used. That is a guess."

@@ -6,15 +6,15 @@ use crate::{EVENTS_MAX, EventDetails, Execution, HOSTS_MAX, Mark};
 use lesson::inspect::Tone;
 use lesson::run::imported::ImportedRun;
 use lesson::run::trace::{
-    Ending, EventNote, FaultInterval, FaultIntervalKind, Message, MessageRole, NodeInfo, Record,
-    RecordKind,
+    EventNote, FaultInterval, FaultIntervalKind, Message, MessageOutcome, MessageRole, NodeInfo,
+    Record, RecordKind,
 };
 use lesson::with_thousands_separators;
 use serde::Deserialize;
 use serde_json::Value;
 use sim::fault::MessageName;
 use sim::lines::Lines;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::sorted::{SortedMap, SortedSet};
 use sim::time::{NodeId, Time};
 
@@ -103,19 +103,19 @@ impl Reader<'_> {
         yield_now().await;
         // An event has only one `cause`, but may receive several messages. Collect the others as
         // pairs of (receiving event, sending event).
-        let mut merges: Vec<(u32, u32)> = Vec::new();
+        let mut extra_causal_edges: Vec<(u32, u32)> = Vec::new();
         for message in &messages {
-            let Ending::Arrived(event) = message.ending else { continue };
+            let MessageOutcome::Arrived(event) = message.outcome else { continue };
             let known = records[event as usize].cause == Some(message.sent_by);
             if !known && message.sent_by < event {
-                merges.push((event, message.sent_by));
+                extra_causal_edges.push((event, message.sent_by));
             }
         }
         let follows = Vec::<(u32, u32)>::deserialize(&self.document["follows"]).ok()?;
         let is_valid = |(later, earlier): &(u32, u32)| earlier < later && (*later as usize) < count;
-        merges.extend(follows.into_iter().filter(is_valid));
-        sim::sorted::sort_by_key(&mut merges, |merge| *merge);
-        merges.dedup();
+        extra_causal_edges.extend(follows.into_iter().filter(is_valid));
+        sim::sorted::sort_by_key(&mut extra_causal_edges, |merge| *merge);
+        extra_causal_edges.dedup();
         let clocks = events.iter().filter_map(|event| event["clock"].as_object());
         let counted = clocks.flat_map(|clock| clock.keys());
         let mut names = SortedSet::new();
@@ -140,8 +140,8 @@ impl Reader<'_> {
             records,
             messages,
             fault_intervals,
-            merges,
-            keepers: clock_owners,
+            extra_causal_edges,
+            clock_nodes: clock_owners,
             is_timed,
         };
         Some(Execution::new(name, imported, details, Vec::new()))
@@ -153,7 +153,7 @@ impl Reader<'_> {
         let node = self.node(&event["node"]);
         let note = |note: &Value| EventNote {
             node: node.unwrap_or(NodeId(0)),
-            fact: "",
+            fact_id: "",
             text: note.as_str().unwrap_or_default().to_string(),
             flag: None,
             tone: Tone::Plain,
@@ -172,7 +172,7 @@ impl Reader<'_> {
             node,
             text: text(event, "text"),
             cause: earlier("cause"),
-            before: earlier("before"),
+            previous_at_node: earlier("before"),
             message: number(event, "message").filter(is_message_id),
             sent,
             notes: list(event, "notes").unwrap_or_default().iter().map(note).collect(),
@@ -181,7 +181,7 @@ impl Reader<'_> {
             intervention: None,
             lines: Lines::NONE,
             breaks: Vec::new(),
-            chain: 0,
+            running_digest: 0,
         })
     }
 
@@ -193,10 +193,10 @@ impl Reader<'_> {
     ) -> Option<Message> {
         let event =
             |name: &str| number(message, name).filter(|event| (*event as usize) < event_count);
-        let ending = match (event("arrived_by"), event("lost_by")) {
-            (Some(event), _) => Ending::Arrived(event),
-            (None, Some(event)) => Ending::Lost(event, loss(&text(message, "lost_why"))),
-            (None, None) => Ending::Open(time(message, "due_us")),
+        let outcome = match (event("arrived_by"), event("lost_by")) {
+            (Some(event), _) => MessageOutcome::Arrived(event),
+            (None, Some(event)) => MessageOutcome::Lost(event, loss(&text(message, "lost_why"))),
+            (None, None) => MessageOutcome::InFlight(time(message, "due_us")),
         };
         let (from, to) = (self.node(&message["from"])?, self.node(&message["to"])?);
         Some(Message {
@@ -210,10 +210,10 @@ impl Reader<'_> {
             },
             is_routine: message["routine"] == true,
             sent_by: event("sent_by")?,
-            sent: time(message, "sent_us")?,
-            held: time(message, "held_us"),
+            sent_at: time(message, "sent_us")?,
+            held_at: time(message, "held_us"),
             copy_of: number(message, "copy_of").filter(|copied| (*copied as usize) < message_count),
-            ending,
+            outcome,
         })
     }
 
@@ -225,14 +225,14 @@ impl Reader<'_> {
         let kind = match interval["what"].as_str()? {
             "down" => FaultIntervalKind::Down(node?),
             "paused" => FaultIntervalKind::Paused(node?),
-            "clock" => FaultIntervalKind::Skewed(node?),
-            "disk" => FaultIntervalKind::Slow(node?),
+            "clock" => FaultIntervalKind::ClockSkewed(node?),
+            "disk" => FaultIntervalKind::SlowDisk(node?),
             "cut" => {
                 FaultIntervalKind::Cut(list(interval, "links")?.iter().filter_map(link).collect())
             }
             _ => return None,
         };
-        Some(FaultInterval { from: event("from")?, to: event("to"), kind })
+        Some(FaultInterval { start_event: event("from")?, end_event: event("to"), kind })
     }
 }
 
@@ -261,11 +261,11 @@ fn kind(word: &str) -> Option<RecordKind> {
     })
 }
 
-fn loss(text: &str) -> Loss {
+fn loss(text: &str) -> LossReason {
     match text {
-        "the connection is cut" => Loss::Cut,
-        "the receiver is down" => Loss::Down,
-        "dropped by hand" => Loss::Dropped,
-        _ => Loss::Weather,
+        "the connection is cut" => LossReason::Cut,
+        "the receiver is down" => LossReason::Down,
+        "dropped by hand" => LossReason::Dropped,
+        _ => LossReason::Random,
     }
 }

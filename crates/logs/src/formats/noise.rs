@@ -179,7 +179,7 @@ fn events(parsed: &Parsed) -> usize {
         Parsed::Table(table) => table.rows.iter().filter(|row| row.cells.len() > 1).count(),
         Parsed::Spans(spans) => 2 * spans.len(),
         Parsed::Drafts(drafts) => drafts.iter().map(|draft| draft.entries.len()).sum(),
-        Parsed::Document(execution) => execution.told.len(),
+        Parsed::Document(execution) => execution.event_details.len(),
         Parsed::Search(_) => 0,
     }
 }

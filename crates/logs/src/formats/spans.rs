@@ -323,7 +323,7 @@ struct Builder {
 
 impl Builder {
     fn event(&mut self, span: &Span, (time, rank): (i64, Rank), text: &str) -> usize {
-        let mut entry = Entry { line: span.line, when: format_unix(time), ..Entry::default() };
+        let mut entry = Entry { line: span.line, timestamp: format_unix(time), ..Entry::default() };
         entry.set(Meaning::Host, "", &span.service, &mut self.notes);
         entry.set(Meaning::Event, "", text, &mut self.notes);
         entry.set(Meaning::Other, "trace", prefix(&span.trace), &mut self.notes);

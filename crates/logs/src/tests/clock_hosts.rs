@@ -29,7 +29,7 @@ fn lines(name: &str, values: [Value; 6]) -> Vec<String> {
 fn assert_is_join(execution: &Execution) {
     assert_eq!(events(execution), join().map(|(host, text, _)| format!("{host}: {text}")));
     assert_eq!(arrows(execution), ["coord 3 → n1 3", "n1 2 → coord 2"]);
-    assert!(execution.notes.iter().all(|note| !note.is_wrong), "{:?}", execution.notes);
+    assert!(execution.notes.iter().all(|note| !note.is_contradiction), "{:?}", execution.notes);
 }
 
 /// Returns `payload` for the sends, and `other` for the other events.

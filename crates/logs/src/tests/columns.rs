@@ -3,7 +3,7 @@
 
 use super::helpers::{log, only_execution, open};
 use super::{arrows, assert_consistent, events, has_note, hosts, notes};
-use crate::{Columns, Expressions, Meaning, export, guessed};
+use crate::{Columns, Expressions, Meaning, export, read_guessing_columns};
 
 const REQUESTS: &str = "Timestamp,Service,Message,Request ID,Level
 10:00:00.000,gateway,POST /orders,r1,info
@@ -41,7 +41,10 @@ fn hosts_that_log_the_same_sentence_have_not_talked() {
         "host,event,message\na,error,connection refused\nb,error,connection refused",
     );
     assert_eq!(arrows(&execution), [""; 0]);
-    assert_eq!(execution.told[1].fields, [("message".into(), "connection refused".into())]);
+    assert_eq!(
+        execution.event_details[1].fields,
+        [("message".into(), "connection refused".into())]
+    );
     for rows in ["a,sends,order 7\nb,receives,order 7", "a,asks,m1\nb,is asked,m1"] {
         assert_eq!(
             arrows(&only_execution(&format!("host,event,message\n{rows}"))),
@@ -92,13 +95,13 @@ fn columns_of_unknown_names_are_identified_by_what_they_hold() {
         ["shop", "bank", "shop"].map(|it| format!(r#"{{"who":"{it}","says":"all is well"}}"#));
     for (text, is_timed) in [(table, true), (&objects.join("\n"), false)] {
         assert!(log(text, &Expressions::default()).is_err(), "nothing is guessed unasked");
-        let log = guessed(text).expect("a guess");
+        let log = read_guessing_columns(text).expect("a guess");
         assert_eq!(hosts(&log.executions[0]), ["shop", "bank"], "{text}");
         assert_eq!(log.executions[0].trace.is_timed(), is_timed, "{text}");
         let again = log.columns.expect("columns").read(text).expect("the same");
-        assert_eq!(again.executions[0].told, log.executions[0].told);
+        assert_eq!(again.executions[0].event_details, log.executions[0].event_details);
     }
-    assert!(guessed("Dear reader, hello.\nThis is a letter.\nYours").is_none());
+    assert!(read_guessing_columns("Dear reader, hello.\nThis is a letter.\nYours").is_none());
 }
 
 const OPERATIONS: [&str; 3] = ["shop: place-order", "bank: charge-card", "shop: confirm-order"];
@@ -168,8 +171,8 @@ fn a_named_or_varying_column_stays_the_text_and_so_does_one_without_a_rival() {
 #[test]
 fn the_user_may_choose_a_field_of_the_envelope() {
     let text = elasticsearch_export(r#""_type":"_doc","#, "");
-    let mut columns = guessed(&text).expect("a guess").columns.expect("columns");
-    columns.choose(Meaning::Event, Some(0));
+    let mut columns = read_guessing_columns(&text).expect("a guess").columns.expect("columns");
+    columns.assign_meaning(Meaning::Event, Some(0));
     let log = columns.read(&text).expect("a log");
     assert_eq!(events(&log.executions[0]), ["shop: _doc", "bank: _doc", "shop: _doc"]);
 }
@@ -187,8 +190,8 @@ fn objects_may_follow_a_banner() {
 fn chosen_columns_override_inferred_ones() {
     let mut columns = columns(REQUESTS);
     assert_eq!(columns.index_of(Meaning::Request), Some(3));
-    columns.choose(Meaning::Request, None);
-    columns.choose(Meaning::Host, Some(4));
+    columns.assign_meaning(Meaning::Request, None);
+    columns.assign_meaning(Meaning::Host, Some(4));
     let log = columns.read(REQUESTS).expect("a log");
     assert_eq!(hosts(&log.executions[0]), ["info", "error"]);
     assert_eq!(arrows(&log.executions[0]), [""; 0]);
@@ -198,11 +201,11 @@ fn chosen_columns_override_inferred_ones() {
 #[test]
 fn a_saved_table_keeps_every_field() {
     let execution = only_execution(&REQUESTS.replace("Level", "=Level"));
-    let table = export::table(&execution).expect("a table");
+    let table = export::csv(&execution).expect("a table");
     assert!(table.starts_with("\u{feff}time,host,event,clock,Request ID,'=Level\n"), "{table}");
     let again = only_execution(&table);
     assert_eq!(arrows(&again), arrows(&execution));
-    for (again, before) in again.told.iter().zip(&execution.told) {
+    for (again, before) in again.event_details.iter().zip(&execution.event_details) {
         assert_eq!(again.fields, before.fields);
     }
 }

@@ -101,6 +101,6 @@ fn nested_messages_are_paired_by_their_content() {
 #[test]
 fn the_suggested_expression_reads_a_typical_text_log() {
     let text = "2026-03-01 08:00:01,5 INFO [a] up now\n2026-03-01 08:00:02,5 WARN [b] ready\n";
-    let typed = Expressions { event: suggest_expression(text), between: String::new() };
+    let typed = Expressions { event: suggest_expression(text), execution_separator: String::new() };
     assert_eq!(events(&log(text, &typed).expect("a log").executions[0]), ["a: up now", "b: ready"]);
 }

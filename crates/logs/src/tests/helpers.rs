@@ -1,7 +1,7 @@
 //! Helpers that read test logs through the public entry points.
 
 use crate::native_regex::find;
-use crate::{Execution, Expressions, Input, Log, LogReader, Source};
+use crate::{Execution, Expressions, Input, Log, LogFile, LogReader};
 
 /// Reads a text without guessing columns.
 pub fn log(text: &str, typed: &Expressions) -> Result<Log, String> {
@@ -22,7 +22,7 @@ pub fn only_execution(text: &str) -> Execution {
 /// Reads (name, contents) pairs as the page and the command line do.
 pub fn files<B: AsRef<[u8]>>(files: &[(&str, B)]) -> Result<Log, String> {
     let sources =
-        files.iter().map(|(name, it)| Source::new(name.to_string(), it.as_ref().to_vec()));
+        files.iter().map(|(name, it)| LogFile::new(name.to_string(), it.as_ref().to_vec()));
     LogReader::new(sources.collect(), Expressions::default(), None).finish()
 }
 

@@ -141,9 +141,10 @@ fn a_bare_word_in_logfmt_joins_only_a_text() {
     );
     assert_eq!(events(&execution), ["a: sends it", "b: receives it"]);
     assert_eq!(arrows(&execution), ["a 1 → b 1"]);
-    assert_eq!(execution.told[1].when, "2026-05-04 10:00:00");
-    let has =
-        |field: (&str, &str)| execution.told[2].fields.iter().any(|it| (&*it.0, &*it.1) == field);
+    assert_eq!(execution.event_details[1].when, "2026-05-04 10:00:00");
+    let has = |field: (&str, &str)| {
+        execution.event_details[2].fields.iter().any(|it| (&*it.0, &*it.1) == field)
+    };
     assert!(has(("level", "error")) && has(("content", "slow late")));
 }
 

@@ -93,7 +93,7 @@ fn a_template_is_filled_in() {
 #[test]
 fn a_jepsen_log_keeps_its_times() {
     let execution = open("2024-03-05 10:00:00,000{GMT}\tINFO\tjepsen.util: 0\t:invoke\t:read\tnil");
-    assert_eq!(execution.told[1].when, "2024-03-05 10:00:00,000");
+    assert_eq!(execution.event_details[1].when, "2024-03-05 10:00:00,000");
 }
 
 #[test]

@@ -27,7 +27,7 @@ fn lane_lengths(execution: &Execution) -> Vec<usize> {
 
 fn lost(execution: &Execution) -> Vec<&str> {
     let events = Mark::NeverReceived.events(execution).into_iter();
-    events.map(|at| execution.told[at as usize].when.as_str()).collect()
+    events.map(|at| execution.event_details[at as usize].when.as_str()).collect()
 }
 
 #[test]
@@ -71,7 +71,7 @@ fn a_host_that_starts_after_the_cut_keeps_its_lane() {
 fn a_log_with_its_newest_event_first_keeps_its_start() {
     let rows = lines(0..51_000, |it| format!("{},h{},works", 51_000 - it, it % 2));
     let execution = open(["time_ms,host,event\n", &rows].concat());
-    let when = |at: usize| execution.told[at].when.as_str();
+    let when = |at: usize| execution.event_details[at].when.as_str();
     assert_eq!((when(1), when(EVENTS_MAX)), ("1ms", "50000ms"));
 }
 

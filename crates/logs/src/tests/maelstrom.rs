@@ -57,7 +57,7 @@ fn the_network_log_has_an_arrow_per_message() {
         assert_eq!(hosts(&execution), ["c1", "n1", "process 0"]);
         assert_eq!(arrows(&execution), ["c1 1 → n1 1", "n1 2 → c1 2"]);
         assert_eq!(Mark::NeverReceived.events(&execution), [5]);
-        assert_eq!(execution.told[1].when, "2026-05-04 10:00:00,100");
+        assert_eq!(execution.event_details[1].when, "2026-05-04 10:00:00,100");
         let half = open(sends);
         assert!(Mark::NeverReceived.events(&half).is_empty() && has_note(&half, "--log-net-recv"));
     }

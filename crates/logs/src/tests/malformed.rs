@@ -98,7 +98,11 @@ fn a_log_may_begin_late_have_gaps_and_end_early() {
     // event 1 of `a`.
     let execution = only_execution(&["a 1", "a 4", "b 1 a 3"].map(line).concat());
     assert_eq!(
-        execution.trace.chain(1, 3).or(execution.trace.chain(1, 2)).map(|it| it.len()),
+        execution
+            .trace
+            .causal_chain(1, 3)
+            .or(execution.trace.causal_chain(1, 2))
+            .map(|it| it.len()),
         Some(2)
     );
 }
@@ -130,7 +134,7 @@ fn cycles_through_many_hosts_end() {
     let execution = only_execution(&text);
     assert_consistent(&execution);
     assert_eq!(execution.trace.last(), 900);
-    let contradictions = execution.notes.iter().filter(|note| note.is_wrong).count();
+    let contradictions = execution.notes.iter().filter(|note| note.is_contradiction).count();
     assert_eq!(contradictions, 51, "50 are listed, and the rest are counted");
 }
 
@@ -145,7 +149,11 @@ fn a_cycle_loses_one_arrow_and_arrows_that_leave_it_are_kept() {
         let execution = only_execution(&text);
         assert_consistent(&execution);
         assert!(super::arrows(&execution).contains(&"a 2 → c 1".to_string()), "{text}");
-        assert_eq!(execution.notes.iter().filter(|note| note.is_wrong).count(), 1, "{text}");
+        assert_eq!(
+            execution.notes.iter().filter(|note| note.is_contradiction).count(),
+            1,
+            "{text}"
+        );
     }
 }
 

@@ -25,7 +25,7 @@ mod timestamps;
 mod wide;
 
 use crate::Execution;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 
 /// Returns the events in order, as `host: text`.
 fn events(execution: &Execution) -> Vec<String> {
@@ -58,8 +58,8 @@ fn arrows(execution: &Execution) -> Vec<String> {
             format!("{} {}", trace.name(node), counts[node.index()])
         }));
     }
-    let arrow = |message: &lesson::run::trace::Message| match message.ending {
-        Ending::Arrived(event) => {
+    let arrow = |message: &lesson::run::trace::Message| match message.outcome {
+        MessageOutcome::Arrived(event) => {
             format!("{} → {}", names[message.sent_by as usize], names[event as usize])
         }
         _ => panic!("{message:?}"),
@@ -73,13 +73,15 @@ fn arrows(execution: &Execution) -> Vec<String> {
 fn notes(execution: &Execution) -> Vec<String> {
     let notes = execution.notes.iter();
     let prefix = |is_wrong: bool| if is_wrong { "! " } else { "" };
-    notes.map(|note| format!("{}{}: {}", prefix(note.is_wrong), note.line, note.text)).collect()
+    notes
+        .map(|note| format!("{}{}: {}", prefix(note.is_contradiction), note.line, note.text))
+        .collect()
 }
 
 /// Asserts that causes precede their effects and that times never decrease.
 fn assert_consistent(execution: &Execution) {
     let trace = &execution.trace;
-    assert_eq!(execution.told.len(), trace.records.len());
+    assert_eq!(execution.event_details.len(), trace.records.len());
     assert!(trace.records.is_sorted_by_key(|record| record.time));
     assert!(trace.messages.is_sorted_by_key(|message| message.sent_by));
     for at in 0..=trace.last() {

@@ -21,7 +21,7 @@ fn the_output_of_compose_up_is_read_from_its_containers() {
         let order = format!("shop{suffix}   | order N placed\nqueue{suffix}  | order N stored");
         let log = open(format!("{preamble}Attaching to queue, shop\n{}", lines(&order, 3)));
         assert_eq!((hosts(&log).len(), events(&log).len()), (2, 6), "{:?}", log.notes);
-        assert_eq!(log.told.last().unwrap().line as usize, preamble.lines().count() + 7);
+        assert_eq!(log.event_details.last().unwrap().line as usize, preamble.lines().count() + 7);
         assert!(has_note(&log, "left out"));
     }
 }

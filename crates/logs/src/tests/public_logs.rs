@@ -80,7 +80,7 @@ fn assert_same_graph(ours: &Execution, theirs: &Graph, name: &str) {
     }
     // One TLC trace starts with a state whose host is not in its own clock.
     let uncounted = theirs.keys().filter(|(_, own)| *own == 0).count();
-    let contradictions = ours.notes.iter().filter(|note| note.is_wrong).count();
+    let contradictions = ours.notes.iter().filter(|note| note.is_contradiction).count();
     assert_eq!(contradictions, uncounted, "{name}: {:?}", notes(ours));
 }
 

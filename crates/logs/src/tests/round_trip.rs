@@ -9,7 +9,7 @@ use lesson::SortedSet;
 use lesson::link::Link;
 use lesson::run::clocks::ClockHistory;
 use lesson::run::imported::ImportedRun;
-use lesson::run::trace::{Ending, RecordKind, Trace};
+use lesson::run::trace::{MessageOutcome, RecordKind, Trace};
 use view::{Axis, SpacetimeOptions, spacetime};
 
 /// Returns the default link of every pattern, with the trace of its run.
@@ -40,9 +40,14 @@ fn a_document_comes_back_as_the_same_diagram() {
         let trace = without_pattern_details(trace);
         // A simulated run draws the events after the cursor as future, but an imported one does
         // not. So for cursors before the end, compare with a copy that counts as imported.
-        let as_imported = ImportedRun::of(&trace).trace();
+        let as_imported = ImportedRun::from_trace(&trace).into_trace();
         for axis in [Axis::Time, Axis::Steps] {
-            let options = SpacetimeOptions { axis, to: 0.4, clocks: true, ..Default::default() };
+            let options = SpacetimeOptions {
+                axis,
+                to: 0.4,
+                shows_logical_clocks: true,
+                ..Default::default()
+            };
             for (run, cursor) in
                 [(&as_imported, 0), (&as_imported, trace.last() / 3), (&trace, trace.last())]
             {
@@ -74,12 +79,12 @@ fn a_log_for_shiviz_comes_back_with_its_events_and_messages() {
             assert!(record.text.starts_with(&theirs.text), "{link}: event {at}");
         }
         let ends = |trace: &Trace, name: &dyn Fn(u32) -> u32| -> SortedSet<(u32, u32)> {
-            let end = |ending: Ending| match ending {
-                Ending::Arrived(event) => Some(event),
+            let end = |ending: MessageOutcome| match ending {
+                MessageOutcome::Arrived(event) => Some(event),
                 _ => None,
             };
             let messages = trace.messages.iter();
-            messages.filter_map(|it| Some((name(it.sent_by), name(end(it.ending)?)))).collect()
+            messages.filter_map(|it| Some((name(it.sent_by), name(end(it.outcome)?)))).collect()
         };
         let theirs = ends(&trace, &|at| at);
         let drawn = ends(ours, &|at| events[at as usize]);
@@ -99,8 +104,11 @@ fn a_saved_document_keeps_the_lines_and_times_of_a_log() {
     let log =
         only_execution("time,host,event,level\n10:00:01,a,asks,info\n10:00:03,b,fails,error\n");
     let again = only_execution(&crate::export::json(&log).expect("a document"));
-    assert_eq!((again.told[2].line, again.told[2].when.as_str()), (3, "10:00:03"));
-    assert_eq!((again.name, again.told), (log.name, log.told));
+    assert_eq!(
+        (again.event_details[2].line, again.event_details[2].when.as_str()),
+        (3, "10:00:03")
+    );
+    assert_eq!((again.name, again.event_details), (log.name, log.event_details));
 }
 
 #[test]
@@ -109,12 +117,12 @@ fn every_export_keeps_an_order_whose_sending_event_was_not_logged() {
         "x\na {\"a\":1}\ny\na {\"a\":3}\nv\nc {\"c\":1}\nw\nc {\"c\":3}\n\
          z\nb {\"a\":2,\"b\":1,\"c\":2}\n",
     );
-    for export in [crate::export::shiviz, crate::export::table, crate::export::json] {
+    for export in [crate::export::shiviz, crate::export::csv, crate::export::json] {
         let text = export(&log).expect("an export");
         let trace = only_execution(&text).trace;
         let event = |name: &str| (0..=trace.last()).find(|at| trace.record(*at).text == name);
         let precedes_z =
-            |name: &str| trace.past(event("z").unwrap()).contains(&event(name).unwrap());
+            |name: &str| trace.causal_past(event("z").unwrap()).contains(&event(name).unwrap());
         assert_eq!(["x", "y", "v", "w"].map(precedes_z), [true, false, true, false], "{text}");
     }
 }

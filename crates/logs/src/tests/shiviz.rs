@@ -5,7 +5,7 @@ use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
 use crate::{Execution, Expressions};
 use lesson::run::trace::Relation;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 
 const THREE_HOSTS: &str = r#"asks
 alice {"alice":1}
@@ -29,7 +29,7 @@ fn only_direct_messages_get_arrows() {
     assert_eq!(trace.relation(1, 4), Relation::Before);
     assert_eq!(trace.relation(4, 5), Relation::Concurrent);
     assert_eq!(trace.clock_text(4).as_deref(), Some("[1, 2, 1]"));
-    assert_eq!(execution.told[4].line, 7);
+    assert_eq!(execution.event_details[4].line, 7);
 }
 
 #[test]
@@ -41,7 +41,7 @@ fn an_event_may_receive_several_messages() {
     let trace = &execution.trace;
     assert_eq!((trace.relation(1, 3), trace.relation(2, 3)), (Relation::Before, Relation::Before));
     assert_eq!(trace.relation(1, 2), Relation::Concurrent);
-    assert_eq!(trace.past(3).len(), 4);
+    assert_eq!(trace.causal_past(3).len(), 4);
 }
 
 #[test]
@@ -65,7 +65,7 @@ fn a_log_can_carry_its_own_expression() {
 fn separators_split_executions() {
     let run = "starts\na {\"a\":1}\nhears\nb {\"a\":1, \"b\":1}\n";
     let names = |text: &str, between: &str| {
-        let typed = Expressions { event: String::new(), between: between.to_string() };
+        let typed = Expressions { event: String::new(), execution_separator: between.to_string() };
         let log = log(text, &typed).expect("a log");
         let names = log.executions.iter().map(|it: &Execution| it.name.clone());
         names.collect::<Vec<String>>()
@@ -80,7 +80,8 @@ fn separators_split_executions() {
 
 #[test]
 fn an_expression_that_does_not_fit_is_reported() {
-    let typed = |event: &str| Expressions { event: event.to_string(), between: String::new() };
+    let typed =
+        |event: &str| Expressions { event: event.to_string(), execution_separator: String::new() };
     let why = |event: &str| log(THREE_HOSTS, &typed(event)).expect_err("no log");
     assert!(why("(?<host>.*)").contains("(?<event>…)"), "{}", why("(?<host>.*)"));
     assert!(why("nothing (?<event>.*) (?<host>.*)").contains("finds no event"));
@@ -94,12 +95,12 @@ type ClockedEvent = (usize, [u64; 5]);
 
 /// Returns a random execution in which each event receives messages from up to two earlier events.
 fn random_execution(seed: u64) -> Vec<ClockedEvent> {
-    let mut rng = Random::stream(seed, Tag::Test, [0; 3]);
+    let mut rng = Random::stream(seed, StreamPurpose::Test, [0; 3]);
     let (mut events, mut clocks) = (Vec::<ClockedEvent>::new(), [[0; 5]; 5]);
     for count in 0..30 {
-        let host = below(&mut rng, 5) as usize;
-        for _ in 0..below(&mut rng, 3).min(count) {
-            let (_, sender_clock) = events[below(&mut rng, count) as usize];
+        let host = uniform_below(&mut rng, 5) as usize;
+        for _ in 0..uniform_below(&mut rng, 3).min(count) {
+            let (_, sender_clock) = events[uniform_below(&mut rng, count) as usize];
             clocks[host].iter_mut().zip(sender_clock).for_each(|(own, it)| *own = it.max(*own));
         }
         clocks[host][host] += 1;

@@ -162,7 +162,9 @@ fn a_reply_precedes_the_next_call_even_if_its_span_is_still_open() {
     let expected = ["db 2 → web 2", "db 5 → web 4", "web 1 → db 1", "web 3 → db 3"];
     assert_eq!(arrows(&execution), expected);
     assert!(events(&execution).contains(&"db: replies to x".to_string()));
-    assert!(!has_note(&execution, "clocks") && execution.notes.iter().all(|it| !it.is_wrong));
+    assert!(
+        !has_note(&execution, "clocks") && execution.notes.iter().all(|it| !it.is_contradiction)
+    );
 }
 
 #[test]

@@ -2,8 +2,8 @@
 
 use super::helpers::{log, only_execution};
 use super::{arrows, assert_consistent, notes};
-use crate::compare::{compare, flagged};
-use crate::search::{matching_events, next};
+use crate::compare::{compare, trace_with_flags};
+use crate::search::{adjacent_match, matching_events};
 use crate::{Expressions, export, text_of};
 use sim::time::Time;
 
@@ -60,7 +60,7 @@ fn the_newest_event_may_be_first() {
     lines[1..].reverse();
     let execution = only_execution(&lines.join("\n"));
     assert_eq!(arrows(&execution), ["shop 1 → stock 1", "stock 2 → shop 2"]);
-    assert_eq!(execution.told[1].line, 5);
+    assert_eq!(execution.event_details[1].line, 5);
 }
 
 #[test]
@@ -104,11 +104,11 @@ fn clocks_in_a_cell_have_many_forms() {
 fn exports_round_trip() {
     let text = ORDERS.replace("receives it", "=1+1");
     let execution = only_execution(&text);
-    let table = export::table(&execution).expect("a table");
+    let table = export::csv(&execution).expect("a table");
     assert!(table.contains(",'=1+1,"), "no formula: {table}");
     assert!(table.starts_with('\u{feff}'), "a byte order mark: {table}");
     let wide =
-        export::table(&only_execution(&ORDERS.replace("receives it", "＝1"))).expect("a table");
+        export::csv(&only_execution(&ORDERS.replace("receives it", "＝1"))).expect("a table");
     assert!(wide.contains(",'＝1,"), "no formula: {wide}");
     assert!(
         only_execution(&wide).trace.records.iter().any(|record| record.text == "＝1"),
@@ -135,9 +135,9 @@ fn search_covers_text_host_and_fields() {
     assert_eq!(matching_events(&execution, " "), Vec::<u32>::new());
     let all = [3, 7];
     let steps = [(3, false), (7, false), (7, true), (3, true), (5, true)];
-    let steps = steps.map(|(at, is_back)| next(&all, at, is_back));
+    let steps = steps.map(|(at, is_back)| adjacent_match(&all, at, is_back));
     assert_eq!(steps, [Some(7), Some(3), Some(3), Some(7), Some(3)]);
-    assert_eq!(next(&[], 3, true), None);
+    assert_eq!(adjacent_match(&[], 3, true), None);
 }
 
 #[test]
@@ -145,10 +145,13 @@ fn two_executions_are_compared_event_by_event() {
     let one = only_execution(ORDERS);
     let other = super::helpers::only_execution(&ORDERS.replace("receives “yes”", "gives up"));
     let difference = compare(&one, &other);
-    assert_eq!((&difference.first[..], &difference.second[..]), (&[4][..], &[4][..]));
-    assert_eq!(difference.shared, 3);
-    let marked = flagged(&one, &difference.first);
+    assert_eq!(
+        (&difference.only_in_first[..], &difference.only_in_second[..]),
+        (&[4][..], &[4][..])
+    );
+    assert_eq!(difference.shared_count, 3);
+    let marked = trace_with_flags(&one, &difference.only_in_first);
     let flags = marked.records.iter().flat_map(|record| &record.notes);
     assert_eq!(flags.filter(|note| note.flag.is_some()).count(), 1);
-    assert_eq!(compare(&one, &one).first, Vec::<u32>::new());
+    assert_eq!(compare(&one, &one).only_in_first, Vec::<u32>::new());
 }

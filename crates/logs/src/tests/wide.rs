@@ -39,7 +39,7 @@ fn a_wide_record_keeps_a_limited_number_of_fields() {
     ] {
         let execution = open(text);
         assert_eq!(events(&execution), ["a: up"]);
-        assert_eq!(execution.told[1].fields.len(), FIELDS_MAX - 2);
+        assert_eq!(execution.event_details[1].fields.len(), FIELDS_MAX - 2);
         assert!(has_note(&execution, "fields are left out"));
     }
 }

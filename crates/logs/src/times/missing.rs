@@ -8,11 +8,12 @@ use crate::notes::Notes;
 /// Returns the time of each entry in nanoseconds, with `None` for a missing or unreadable one.
 /// Returns `None` altogether if too few times can be read to order the log by them.
 pub(crate) async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<Vec<Option<i64>>> {
-    let written = entries.iter().filter(|entry| !is_blank(&entry.when)).count();
+    let written = entries.iter().filter(|entry| !is_blank(&entry.timestamp)).count();
     if written == 0 {
         return None;
     }
-    let texts: Vec<(u32, &str)> = entries.iter().map(|it| (it.line, it.when.as_str())).collect();
+    let texts: Vec<(u32, &str)> =
+        entries.iter().map(|it| (it.line, it.timestamp.as_str())).collect();
     let mut guesses = Notes::default();
     let times = read(&texts, &mut guesses).await;
     let known = times.iter().flatten().count();
@@ -21,11 +22,11 @@ pub(crate) async fn read_times(entries: &[Entry], notes: &mut Notes) -> Option<V
     let is_usable = 2 * known > written && 3 * known >= entries.len();
     let missing = entries.iter().zip(&times).filter(|(_, time)| time.is_none());
     for (entry, _) in missing {
-        let problem = || match entry.when.as_str() {
+        let problem = || match entry.timestamp.as_str() {
             when if is_blank(when) => "this event has no time".to_string(),
             when => format!("the time “{}” cannot be read", excerpt(when)),
         };
-        let (kind, result) = match (is_blank(&entry.when), is_usable) {
+        let (kind, result) = match (is_blank(&entry.timestamp), is_usable) {
             (true, true) => ("no time", "it stays after the event before it"),
             (false, true) => ("bad time", "the event stays after the one before it"),
             (_, false) => ("no times", "all events are drawn in the order of the file"),

@@ -20,7 +20,9 @@ mod tally;
 use lesson::link::Link;
 use lesson::run::Summary;
 use lesson::statement::violation_by_title;
-use lesson::{AnyLesson, Kind, MetricKind, Params, Plot, Spacing, Sweep, Theory, Value, Values};
+use lesson::{
+    AnyLesson, AxisScale, Kind, MetricKind, Params, Plot, Sweep, TheoreticalMean, Value, Values,
+};
 use sim::sorted::{SortedMap, sort_by_key};
 pub use tally::Tally;
 use tally::seeded;
@@ -38,7 +40,7 @@ pub struct Survey {
     /// The varied parameter, if any.
     pub over: Option<VariedParam>,
     /// The requested number of runs per row.
-    pub runs: u32,
+    pub runs_per_row: u32,
     /// The results. There is at least one line.
     pub lines: Vec<SurveyLine>,
 }
@@ -51,7 +53,7 @@ pub struct VariedParam {
     /// Its label in the settings form.
     pub label: &'static str,
     /// Whether its values are spaced linearly or logarithmically on a chart's axis.
-    pub spacing: Spacing,
+    pub spacing: AxisScale,
 }
 
 /// One curve of a survey: runs that differ only in the varied parameter and the seed.
@@ -71,16 +73,16 @@ pub struct SurveyRow {
     /// The value, as text; empty when nothing is varied.
     pub value: String,
     /// The value as a number, in microseconds for a duration. `None` if it is not numeric.
-    pub amount: Option<i64>,
+    pub numeric_value: Option<i64>,
     /// Number of completed runs.
-    pub done: u32,
+    pub completed_runs: u32,
     /// All measured values, by metric.
     pub samples: SortedMap<&'static str, Sample>,
     /// Maps the title of each broken guarantee to the number of runs that broke it and the lowest
     /// seed among those runs.
-    pub broken: SortedMap<&'static str, (u32, u32)>,
+    pub broken_guarantees: SortedMap<&'static str, (u32, u32)>,
     /// The theoretical predictions. Empty before the first run.
-    pub theory: Vec<Theory>,
+    pub theory: Vec<TheoreticalMean>,
     link: Link,
     /// The inclusive ranges of seeds that have been run, in ascending order.
     finished_seeds: Vec<(u32, u32)>,
@@ -124,17 +126,17 @@ impl Survey {
         let (over, texts) = match found {
             Some((param, texts)) => {
                 let spacing = match param.kind {
-                    Kind::Span => Spacing::Log,
-                    _ => Spacing::Linear,
+                    Kind::Span => AxisScale::Log,
+                    _ => AxisScale::Linear,
                 };
                 (Some(VariedParam { name: param.name, label: param.label, spacing }), texts)
             }
             None => (None, vec![String::new()]),
         };
-        let link = link.experiment();
+        let link = link.run_inputs();
         let rows = texts.into_iter().map(|text| SurveyRow::new(&params, &link, over, text));
         let lines = vec![SurveyLine { name: "", link: link.clone(), rows: rows.collect() }];
-        Survey { link, over, runs: runs.clamp(1, RUNS_MAX), lines }
+        Survey { link, over, runs_per_row: runs.clamp(1, RUNS_MAX), lines }
     }
 
     /// Creates the survey for a sweep that `lesson` declares.
@@ -143,33 +145,33 @@ impl Survey {
     ///
     /// Panics if the varied parameter does not exist. That is a bug in the pattern, which a test
     /// catches.
-    pub fn declared(lesson: &dyn AnyLesson, sweep: &Sweep) -> Survey {
+    pub fn from_sweep(lesson: &dyn AnyLesson, sweep: &Sweep) -> Survey {
         let (params, pattern) = (lesson.params(), lesson.about().name);
         let param = params.get(sweep.over).expect("a sweep over a parameter of the pattern");
         let over =
-            Some(VariedParam { name: param.name, label: param.label, spacing: sweep.spacing });
+            Some(VariedParam { name: param.name, label: param.label, spacing: sweep.x_scale });
         let line = |setting| {
             let link = sweep.link(pattern, setting);
             let row = |text: &&str| SurveyRow::new(&params, &link, over, text.to_string());
             let rows = sweep.values.iter().map(row).collect();
             SurveyLine { name: setting.name, link, rows }
         };
-        let link = Link::parse(&format!("{pattern}?{}", sweep.base));
-        let lines = sweep.settings().iter().map(line).collect();
-        Survey { link, over, runs: sweep.seeds.clamp(1, RUNS_MAX), lines }
+        let link = Link::parse(&format!("{pattern}?{}", sweep.base_query));
+        let lines = sweep.series().iter().map(line).collect();
+        Survey { link, over, runs_per_row: sweep.seeds.clamp(1, RUNS_MAX), lines }
     }
 
     /// Returns a link that measures the pattern under a workload instead of the story's script.
     /// `measure` is the query that selects the workload, such as `workload=probe`. The result is
     /// `link` with those settings, and without interventions or skipped script lines. Returns
     /// `None` if `measure` changes no setting.
-    pub fn bare(link: &Link, measure: &str) -> Option<Link> {
+    pub fn workload_link(link: &Link, measure: &str) -> Option<Link> {
         let workload = Link::parse(&format!("{}?{measure}", link.pattern)).params;
         let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
-        let bare = workload.iter().fold(link.experiment(), set);
+        let bare = workload.iter().fold(link.run_inputs(), set);
         (bare.params != link.params).then(|| Link {
             interventions: Vec::new(),
-            skips: Vec::new(),
+            skipped_script_lines: Vec::new(),
             ..bare
         })
     }
@@ -178,9 +180,10 @@ impl Survey {
     /// partial results cover all of them.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let rows = self.rows().enumerate();
-        let pending =
-            rows.filter_map(|(at, row)| Some((at, row, row.pending_seeds(self.runs).next()?.0)));
-        let Some((at, row, seed)) = pending.min_by_key(|(_, row, _)| row.done) else {
+        let pending = rows.filter_map(|(at, row)| {
+            Some((at, row, row.pending_seeds(self.runs_per_row).next()?.0))
+        });
+        let Some((at, row, seed)) = pending.min_by_key(|(_, row, _)| row.completed_runs) else {
             return false;
         };
         let tally = Tally::of(lesson, &row.link, (seed, seed), || false);
@@ -191,7 +194,7 @@ impl Survey {
     /// Splits the pending runs into batches for about `workers` workers.
     pub fn batches(&self, workers: usize) -> Vec<Batch> {
         let pending = self.rows().enumerate().flat_map(|(at, row)| {
-            row.pending_seeds(self.runs).map(move |(from, to)| (at, row, from, to))
+            row.pending_seeds(self.runs_per_row).map(move |(from, to)| (at, row, from, to))
         });
         let pending: Vec<_> = pending.collect();
         let parts = workers.div_ceil(pending.len().max(1)) as u32;
@@ -220,7 +223,7 @@ impl Survey {
     pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<Finding> {
         let mut all: Vec<Finding> = Vec::new();
         for row in self.rows() {
-            for (title, &(count, seed)) in &row.broken {
+            for (title, &(count, seed)) in &row.broken_guarantees {
                 let statement = violation_by_title(lesson, title);
                 match all.iter_mut().find(|known| known.statement == statement) {
                     Some(known) => known.count += count,
@@ -234,8 +237,8 @@ impl Survey {
 
     /// Returns the fraction of runs completed, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let done: u32 = self.rows().map(|row| row.done).sum();
-        f64::from(done) / (f64::from(self.runs) * self.rows().count().max(1) as f64)
+        let done: u32 = self.rows().map(|row| row.completed_runs).sum();
+        f64::from(done) / (f64::from(self.runs_per_row) * self.rows().count().max(1) as f64)
     }
 
     /// Returns a metric's display label, which is empty until the metric is first measured.
@@ -244,11 +247,11 @@ impl Survey {
         labels.into_iter().next().unwrap_or_default()
     }
 
-    /// Returns the formulas or references (`Theory::source`) behind a metric's theoretical
+    /// Returns the formulas or references (`TheoreticalMean::source`) behind a metric's theoretical
     /// predictions, without duplicates.
-    pub fn sources(&self, metric: &str) -> Vec<&'static str> {
+    pub fn theory_sources(&self, metric: &str) -> Vec<&'static str> {
         let mut all: Vec<&str> = Vec::new();
-        for theory in self.rows().filter_map(|row| row.expected(metric)) {
+        for theory in self.rows().filter_map(|row| row.prediction_for(metric)) {
             if !all.contains(&theory.source) {
                 all.push(theory.source);
             }
@@ -258,14 +261,14 @@ impl Survey {
 
     /// Whether `link` is one of the survey's runs, ignoring the seed.
     pub fn has(&self, link: &Link) -> bool {
-        let plain = |link: &Link| link.experiment().with_param("seed", None);
+        let plain = |link: &Link| link.run_inputs().with_param("seed", None);
         let wanted = plain(link);
         self.rows().any(|row| plain(&row.link) == wanted)
     }
 
     /// Returns the names of the parameters that can be varied under the current `values`.
-    pub fn varying(params: &Params, values: &Values) -> Vec<&'static str> {
-        super::variants::Variants::choices(params, values)
+    pub fn variable_params(params: &Params, values: &Values) -> Vec<&'static str> {
+        super::variants::Variants::comparable_params(params, values)
     }
 }
 
@@ -276,19 +279,28 @@ impl SurveyRow {
             None => line.clone(),
         };
         let (values, _) = params.resolve(&link.params);
-        let amount = over.and_then(|over| match values.get(over.name) {
-            Value::Number(amount) => Some(amount),
+        let numeric_value = over.and_then(|over| match values.get(over.name) {
+            Value::Number(numeric_value) => Some(numeric_value),
             Value::Span(span) => i64::try_from(span.0).ok(),
             _ => None,
         });
-        SurveyRow { value, amount, ..SurveyRow::of(link) }
+        SurveyRow { value, numeric_value, ..SurveyRow::of(link) }
     }
 
     /// Creates a row for the runs of `link`, with nothing varied.
     pub fn of(link: Link) -> SurveyRow {
-        let (samples, broken) = (SortedMap::new(), SortedMap::new());
+        let (samples, broken_guarantees) = (SortedMap::new(), SortedMap::new());
         let (value, theory, finished_seeds) = (String::new(), Vec::new(), Vec::new());
-        SurveyRow { value, amount: None, done: 0, samples, broken, theory, link, finished_seeds }
+        SurveyRow {
+            value,
+            numeric_value: None,
+            completed_runs: 0,
+            samples,
+            broken_guarantees,
+            theory,
+            link,
+            finished_seeds,
+        }
     }
 
     /// Returns the link to the run with this seed.
@@ -299,19 +311,19 @@ impl SurveyRow {
     /// Returns the summary statistics for `plot`, or `None` if no run had its metric.
     pub fn summary(&self, plot: &Plot) -> Option<Summary> {
         let figures = &self.samples.get(plot.metric)?.figures;
-        match plot.figures {
+        match plot.metric_kind {
             MetricKind::Amounts => Summary::of(figures),
             MetricKind::Shares => Summary::proportion(figures),
         }
     }
 
     /// Returns the link of the run whose value for the metric of `plot` is closest to the mean.
-    pub fn typical(&self, plot: &Plot) -> Option<Link> {
-        self.nearest(plot, self.summary(plot)?.mean)
+    pub fn typical_run(&self, plot: &Plot) -> Option<Link> {
+        self.run_nearest_to(plot, self.summary(plot)?.mean)
     }
 
     /// Returns the link of the run whose value for the metric of `plot` is closest to `figure`.
-    pub fn nearest(&self, plot: &Plot, figure: f64) -> Option<Link> {
+    pub fn run_nearest_to(&self, plot: &Plot, figure: f64) -> Option<Link> {
         let sample = self.samples.get(plot.metric)?;
         let all = sample.figures.iter().zip(&sample.seeds);
         let distance = |(value, _): &(&f64, &u32)| (**value - figure).abs();
@@ -320,7 +332,7 @@ impl SurveyRow {
     }
 
     /// Returns the theoretical prediction for the mean of `metric`.
-    pub fn expected(&self, metric: &str) -> Option<&Theory> {
+    pub fn prediction_for(&self, metric: &str) -> Option<&TheoreticalMean> {
         self.theory.iter().find(|theory| theory.metric == metric)
     }
 }
@@ -337,9 +349,9 @@ pub fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec
             let offered = words.filter(|word| param.offers(values, Value::Choice(word)));
             return Some(offered.map(str::to_string).collect());
         }
-        Kind::Several(_) => {
+        Kind::Subset(_) => {
             let chosen = param.text(values.get(name));
-            let mut texts = vec![param.text(Value::Several(0)), chosen];
+            let mut texts = vec![param.text(Value::Subset(0)), chosen];
             texts.dedup();
             return Some(texts);
         }
@@ -358,7 +370,7 @@ pub fn values_to_try(params: &Params, values: &Values, name: &str) -> Option<Vec
         }
     };
     let mut texts: Vec<String> =
-        amounts.into_iter().map(|amount| param.text(param.of(amount))).collect();
+        amounts.into_iter().map(|amount| param.text(param.value_from_amount(amount))).collect();
     texts.dedup();
     (!texts.is_empty()).then_some(texts)
 }

@@ -20,11 +20,11 @@ impl Survey {
             let name = if line.name.is_empty() { "measured" } else { line.name };
             writeln!(out, "{name}: {}", line.link)?;
         }
-        writeln!(out, "Seeds 1 to {}. Mean, 95 % interval; = theory", self.runs)?;
+        writeln!(out, "Seeds 1 to {}. Mean, 95 % interval; = theory", self.runs_per_row)?;
         for plot in sweep.plots {
             writeln!(out, "\n{}", self.label(plot.metric))?;
             self.write_plot(plot, out)?;
-            for source in self.sources(plot.metric) {
+            for source in self.theory_sources(plot.metric) {
                 writeln!(out, "theory: {source}")?;
             }
         }
@@ -60,7 +60,10 @@ impl Survey {
 /// theoretical value if there is one. Returns a dash if no run had the metric.
 fn cell(row: &SurveyRow, plot: &Plot) -> String {
     let Some(summary) = row.summary(plot) else { return "–".to_string() };
-    let [mean, low, high] = [summary.mean, summary.band.0, summary.band.1].map(format_rounded);
-    let theory = row.expected(plot.metric).map(|it| format!(" = {}", format_rounded(it.mean)));
+    let [mean, low, high] =
+        [summary.mean, summary.confidence_interval.0, summary.confidence_interval.1]
+            .map(format_rounded);
+    let theory =
+        row.prediction_for(plot.metric).map(|it| format!(" = {}", format_rounded(it.mean)));
     format!("{mean} ({low}–{high}){}", theory.unwrap_or_default())
 }

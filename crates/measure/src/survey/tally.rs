@@ -6,7 +6,7 @@ use super::{Sample, SurveyRow};
 use lesson::kit::trade_offs::Source;
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
-use lesson::{AnyLesson, Measured, Theory};
+use lesson::{AnyLesson, RunMeasurements, TheoreticalMean};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::cell::RefCell;
@@ -51,7 +51,8 @@ impl Tally {
         let mut tally = Tally { seeds: (first, first), ..Tally::default() };
         if first == 1 {
             let theory = lesson.theory(&lesson.params().resolve(&link.params).0);
-            let serialize = |it: &Theory| (it.metric.into(), it.mean.to_bits(), it.source.into());
+            let serialize =
+                |it: &TheoreticalMean| (it.metric.into(), it.mean.to_bits(), it.source.into());
             tally.theory = theory.iter().map(serialize).collect();
         }
         lesson.measure_each(link, (first, last), &mut |seed, run| {
@@ -110,7 +111,7 @@ impl Tally {
         self.measures[at].figures.push(value.to_bits());
     }
 
-    fn add(&mut self, seed: u32, run: &Measured) {
+    fn add(&mut self, seed: u32, run: &RunMeasurements) {
         for metric in &run.metrics {
             let Some(value) = metric.value else { continue };
             self.push(metric.name, || (metric.name.into(), metric.label.into()), seed, value);
@@ -155,7 +156,7 @@ impl SurveyRow {
             }
             joins
         });
-        self.done += last - first + 1;
+        self.completed_runs += last - first + 1;
         for Measure { name, label, seeds, figures } in tally.measures {
             let sample: &mut Sample = self.samples.entry(intern(name)).or_default();
             sample.label = intern(label);
@@ -165,10 +166,10 @@ impl SurveyRow {
         }
         for (metric, mean, source) in tally.theory {
             let (metric, source) = (intern(metric), intern(source));
-            self.theory.push(Theory { metric, mean: f64::from_bits(mean), source });
+            self.theory.push(TheoreticalMean { metric, mean: f64::from_bits(mean), source });
         }
         for (title, count, seed) in tally.broken {
-            let broken = self.broken.entry(intern(title)).or_insert((0, seed));
+            let broken = self.broken_guarantees.entry(intern(title)).or_insert((0, seed));
             *broken = (broken.0 + count, broken.1.min(seed));
         }
     }

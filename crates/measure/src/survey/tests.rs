@@ -43,7 +43,7 @@ fn measurements_match_the_theory() {
 #[test]
 fn a_pattern_is_measured_without_its_story() {
     let bare = |query: &str, measure: &str| {
-        Survey::bare(&Link::parse(query), measure).map(|link| link.to_string())
+        Survey::workload_link(&Link::parse(query), measure).map(|link| link.to_string())
     };
     let probe = Some("/quorum?n=3&workload=probe".to_string());
     assert_eq!(bare("quorum?n=3&do=12ms.crash.B&skip=2&at=4", "workload=probe"), probe);
@@ -59,7 +59,7 @@ fn rows_advance_round_robin_until_done() {
     let values: Vec<&str> = survey.rows().map(|row| row.value.as_str()).collect();
     assert_eq!(values, ["1", "2", "3"]);
     assert!(survey.advance(lesson) && survey.advance(lesson));
-    let done: Vec<u32> = survey.rows().map(|row| row.done).collect();
+    let done: Vec<u32> = survey.rows().map(|row| row.completed_runs).collect();
     assert_eq!(done, [1, 1, 0]);
     let steps = std::iter::from_fn(|| survey.advance(lesson).then_some(())).count();
     assert_eq!((steps, survey.progress()), (4, 1.0));
@@ -71,12 +71,12 @@ const SWEEP: Sweep = Sweep {
     name: "latency",
     title: "What a larger quorum costs",
     watch: "",
-    claim: 7,
-    base: "workload=probe&latency=exponential&n=4&do=1ms.crash.D&r=1",
+    claim_number: 7,
+    base_query: "workload=probe&latency=exponential&n=4&do=1ms.crash.D&r=1",
     over: "w",
     values: &["1", "2", "4"],
-    spacing: Spacing::Linear,
-    lines: &[
+    x_scale: AxisScale::Linear,
+    declared_series: &[
         Setting { name: "as it is", link: "" },
         Setting { name: "n = 5", link: "n=5&do=1ms.crash.E" },
     ],
@@ -90,7 +90,7 @@ const SWEEP: Sweep = Sweep {
 fn a_declared_survey_is_made_of_links() {
     let catalog = catalog();
     let lesson = catalog.get("quorum").expect("a pattern");
-    let mut survey = Survey::declared(lesson, &SWEEP);
+    let mut survey = Survey::from_sweep(lesson, &SWEEP);
     assert_eq!(survey.label("fresh"), "", "nothing is known before the first run");
     while survey.advance(lesson) {}
     let metrics = lesson.run(&Link::parse("quorum?workload=probe")).metrics;
@@ -108,7 +108,7 @@ fn a_declared_survey_is_made_of_links() {
         };
         let measured: Vec<f64> = (1..=9).filter_map(|seed| figure(seed, "fresh")).collect();
         assert_eq!(row.samples.get("fresh").map_or(&[][..], |one| &one.figures), measured);
-        if let Some(typical) = row.typical(&SWEEP.plots[0]) {
+        if let Some(typical) = row.typical_run(&SWEEP.plots[0]) {
             let all: Vec<f64> =
                 (1..=9).filter_map(|seed| figure(seed, "write_latency_ms")).collect();
             let mean = all.iter().sum::<f64>() / all.len() as f64;
@@ -123,7 +123,7 @@ fn a_declared_survey_is_made_of_links() {
         }
     }
     assert!(!survey.has(&Link::parse("quorum?n=4")));
-    let mut again = Survey::declared(lesson, &SWEEP);
+    let mut again = Survey::from_sweep(lesson, &SWEEP);
     while again.advance(lesson) {}
     assert_eq!(survey, again, "the same seeds give the same results");
 }

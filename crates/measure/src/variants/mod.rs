@@ -21,7 +21,7 @@ mod table;
 pub mod values;
 
 use lesson::link::Link;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use lesson::statement::violation_by_title;
 use lesson::{AnyLesson, Group, Kind, Param, Params, Tone, Value, Values};
 use serde::{Deserialize, Serialize};
@@ -35,9 +35,9 @@ pub struct Variants {
     /// The link of the current run, without its view state.
     pub link: Link,
     /// The parameter's name in links.
-    pub name: &'static str,
+    pub param_name: &'static str,
     /// The parameter's label in the settings form.
-    pub label: &'static str,
+    pub param_label: &'static str,
     /// One variant per value, in declared or ascending order.
     pub all: Vec<Variant>,
 }
@@ -50,7 +50,7 @@ pub struct Variant {
     /// The description of this value if the parameter is a choice. Otherwise empty.
     pub about: &'static str,
     /// Whether the current run has this value.
-    pub here: bool,
+    pub is_current: bool,
     /// The link of the run with this value.
     pub link: Link,
     amount: Value,
@@ -104,40 +104,42 @@ impl Variants {
     pub fn new(lesson: &dyn AnyLesson, link: &Link, name: &str) -> Option<Variants> {
         let params = lesson.params();
         let param = params.get(name)?;
-        let values = values::of(param, &params.resolve(&link.params).0);
+        let values = values::values_to_compare(param, &params.resolve(&link.params).0);
         (values.len() > 1).then(|| Variants::with_values(&params, link, param, values))
     }
 
     /// Returns the comparison of the same parameter for a new current run, `link`. Keeps the
     /// columns if the value in `link` is one of them, and reuses finished runs.
-    pub fn again(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
+    pub fn for_new_run(&self, lesson: &dyn AnyLesson, link: &Link) -> Option<Variants> {
         let params = lesson.params();
-        let param = params.get(self.name)?;
+        let param = params.get(self.param_name)?;
         let values: Vec<Value> = self.all.iter().map(|variant| variant.amount).collect();
-        let present = params.resolve(&link.params).0.get(self.name);
+        let present = params.resolve(&link.params).0.get(self.param_name);
         let mut next = if values.contains(&present) {
             Variants::with_values(&params, link, param, values)
         } else {
-            Variants::new(lesson, link, self.name)?
+            Variants::new(lesson, link, self.param_name)?
         };
         for variant in &mut next.all {
-            let known = self.all.iter().find(|old| old.link.same_experiment(&variant.link));
+            let known = self.all.iter().find(|old| old.link.same_run(&variant.link));
             variant.outcome = known.and_then(|old| old.outcome.clone());
         }
         Some(next)
     }
 
     fn with_values(params: &Params, link: &Link, param: &Param, values: Vec<Value>) -> Variants {
-        let (link, name) = (link.experiment(), param.name);
+        let (link, param_name) = (link.run_inputs(), param.name);
         let (present, complaints) = params.resolve(&link.params);
-        let default = params.resolve(&link.clone().with_param(name, None).params).0.get(name);
+        let default =
+            params.resolve(&link.clone().with_param(param_name, None).params).0.get(param_name);
         let variant = |amount: Value| {
-            let here = amount == present.get(name);
+            let is_current = amount == present.get(param_name);
             let value = param.text(amount);
             let typed = (amount != default).then_some(value.as_str());
-            let link = if here { link.clone() } else { link.clone().with_param(name, typed) };
+            let link =
+                if is_current { link.clone() } else { link.clone().with_param(param_name, typed) };
             let (values, new) = params.resolve(&link.params);
-            let others = params.iter().filter(|other| other.name != name);
+            let others = params.iter().filter(|other| other.name != param_name);
             let changed = others.filter(|other| values.get(other.name) != present.get(other.name));
             let dependent_changes = changed.map(|other| {
                 let part = format!("{}=", other.name);
@@ -148,16 +150,16 @@ impl Variants {
             });
             let dependent_changes = dependent_changes.collect();
             let about = choice_description(param, &value);
-            Variant { value, about, here, link, amount, dependent_changes, outcome: None }
+            Variant { value, about, is_current, link, amount, dependent_changes, outcome: None }
         };
         let all = values.into_iter().map(variant).collect();
-        Variants { link, name, label: param.label, all }
+        Variants { link, param_name, param_label: param.label, all }
     }
 
     /// Simulates one more variant, starting with the current value. Returns false if none is left.
     pub fn advance(&mut self, lesson: &dyn AnyLesson) -> bool {
         let pending = self.all.iter_mut().filter(|variant| variant.outcome.is_none());
-        let Some(next) = pending.min_by_key(|variant| !variant.here) else { return false };
+        let Some(next) = pending.min_by_key(|variant| !variant.is_current) else { return false };
         next.outcome = Some(Outcome::of(&next.link, &lesson.run(&next.link)));
         true
     }
@@ -165,9 +167,9 @@ impl Variants {
     /// Returns the index and link of each variant that has not been run yet, starting with the
     /// current value.
     pub fn pending_runs(&self) -> Vec<(usize, Link)> {
-        let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.done());
+        let open = self.all.iter().enumerate().filter(|(_, variant)| !variant.is_finished());
         let mut open: Vec<_> = open.map(|(at, it)| (at, it.link.clone())).collect();
-        sort_by_key(&mut open, |(at, _)| !self.all[*at].here);
+        sort_by_key(&mut open, |(at, _)| !self.all[*at].is_current);
         open
     }
 
@@ -179,30 +181,30 @@ impl Variants {
     }
 
     /// Returns the number of finished runs.
-    pub fn done(&self) -> usize {
-        self.all.iter().filter(|variant| variant.done()).count()
+    pub fn finished_count(&self) -> usize {
+        self.all.iter().filter(|variant| variant.is_finished()).count()
     }
 
     /// Returns the parameters that can be compared, given `values`. The seed is excluded, because
     /// it is held constant.
-    pub fn choices(params: &Params, values: &Values) -> Vec<&'static str> {
+    pub fn comparable_params(params: &Params, values: &Values) -> Vec<&'static str> {
         // A multi-select parameter is compared with the empty selection, so there is nothing to
         // compare unless something is selected.
-        let chosen = |param: &&Param| values.get(param.name) != Value::Several(0);
-        let names = params.applying(values).filter(chosen).map(|param| param.name);
+        let chosen = |param: &&Param| values.get(param.name) != Value::Subset(0);
+        let names = params.applicable(values).filter(chosen).map(|param| param.name);
         names.filter(|name| *name != "seed").collect()
     }
 
     /// Returns the parameter to compare by default. Among those that apply under `values`, it
     /// prefers `declared`, the pattern's suggestion. Next comes the first choice parameter of
     /// `Group::Pattern`, and then any parameter of that group.
-    pub fn first(
+    pub fn default_param(
         params: &Params,
         values: &Values,
         declared: Option<&'static str>,
     ) -> Option<&'static str> {
-        let own = || params.applying(values).filter(|param| param.group == Group::Pattern);
-        let declared = declared.filter(|name| params.applying(values).any(|p| p.name == *name));
+        let own = || params.applicable(values).filter(|param| param.group == Group::Pattern);
+        let declared = declared.filter(|name| params.applicable(values).any(|p| p.name == *name));
         let choice = own().find(|param| matches!(param.kind, Kind::Choice(_)));
         declared.or(choice.or(own().next()).map(|param| param.name))
     }
@@ -225,7 +227,7 @@ impl Variants {
     /// Returns a sentence for each guarantee that is broken with at least one value. Guarantees
     /// that are broken with every value come last. Empty until every run is finished.
     pub fn findings(&self, lesson: &dyn AnyLesson) -> Vec<String> {
-        if self.done() < self.all.len() {
+        if self.finished_count() < self.all.len() {
             return Vec::new();
         }
         let (mut some, mut every) = (Vec::new(), Vec::new());
@@ -234,7 +236,7 @@ impl Variants {
             let broken =
                 cells.filter(|(_, cell)| cell.as_ref().is_some_and(|it| it.tone == Tone::Bad));
             let values: Vec<&str> = broken.map(|(variant, _)| variant.value.as_str()).collect();
-            let (label, statement) = (self.label, violation_by_title(lesson, &line.label));
+            let (label, statement) = (self.param_label, violation_by_title(lesson, &line.label));
             match values.as_slice() {
                 [] => {}
                 all if all.len() == self.all.len() => {
@@ -253,7 +255,7 @@ impl Variants {
 
     fn line(&self, key: &(Topic, String)) -> Line {
         let cells: Vec<Option<Cell>> = self.all.iter().map(|one| one.cell(key)).collect();
-        let texts = self.all.iter().zip(&cells).filter(|(variant, _)| variant.done());
+        let texts = self.all.iter().zip(&cells).filter(|(variant, _)| variant.is_finished());
         let mut texts = texts.map(|(_, cell)| cell.as_ref().map(|cell| &cell.text));
         let first = texts.next();
         let differs = texts.any(|text| Some(text) != first);
@@ -262,19 +264,20 @@ impl Variants {
     }
 
     /// Returns the index of the variant that has the current value.
-    pub fn here(&self) -> Option<usize> {
-        self.all.iter().position(|variant| variant.here)
+    pub fn current_index(&self) -> Option<usize> {
+        self.all.iter().position(|variant| variant.is_current)
     }
 
     /// Returns the remarks on a variant: dependent parameters that changed, and interventions that
     /// had no effect.
     pub fn remarks(&self, variant: &Variant) -> Vec<String> {
-        let own = self.here().and_then(|at| self.all[at].outcome.as_ref());
+        let own = self.current_index().and_then(|at| self.all[at].outcome.as_ref());
         let own: &[_] = own.map_or(&[], |outcome| &outcome.unused);
         let unused = variant.outcome.iter().flat_map(|outcome| &outcome.unused);
         // Always report the link's own interventions that had no effect. Leave out a scripted one
         // if it has no effect in the current run either.
-        let reported = unused.filter(|one| matches!(one.0, Source::Link(_)) || !own.contains(one));
+        let reported =
+            unused.filter(|one| matches!(one.0, InterventionSource::Link(_)) || !own.contains(one));
         variant
             .dependent_changes
             .iter()
@@ -286,7 +289,7 @@ impl Variants {
 
 impl Variant {
     /// Whether its run is finished.
-    pub fn done(&self) -> bool {
+    pub fn is_finished(&self) -> bool {
         self.outcome.is_some()
     }
 

@@ -6,7 +6,7 @@ use super::{Cell, Topic};
 use export::json::end_word;
 use lesson::link::Link;
 use lesson::link::intervention::{self, AnyIntervention};
-use lesson::run::trace::{PlannedIntervention, Source, Trace, Verdict, VerdictStatus};
+use lesson::run::trace::{InterventionSource, PlannedIntervention, Trace, Verdict, VerdictStatus};
 use lesson::{Tone, format_number};
 use serde::{Deserialize, Serialize};
 use sim::time::NodeId;
@@ -18,7 +18,7 @@ pub struct Outcome {
     pub(super) facts: Vec<Fact>,
     /// The interventions from the script or the link that had no effect, each with its source and
     /// an explanation.
-    pub(super) unused: Vec<(Source, String)>,
+    pub(super) unused: Vec<(InterventionSource, String)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize)]
@@ -49,7 +49,7 @@ impl Outcome {
         let lasts_ms = trace.record(trace.last()).time.0 as f64 / 1_000.0;
         facts.push(fact(Topic::End, "events", plain(trace.last().to_string())));
         facts.push(fact(Topic::End, "lasts, ms", plain(format_number(Some(lasts_ms)))));
-        facts.push(fact(Topic::End, "ends", plain(end_word(trace.end).to_string())));
+        facts.push(fact(Topic::End, "ends", plain(end_word(trace.end_reason).to_string())));
         let unused = trace.interventions.iter().filter_map(|intervention| {
             Some((intervention.source, unused(link, trace, intervention)?))
         });
@@ -82,7 +82,7 @@ fn verdict_cell(verdict: &Verdict) -> Cell {
 /// the badge of the node's card, or the card's summary line if there is no badge. If the state is
 /// bad, it shows both. It also says if the node is down or paused.
 fn final_state(trace: &Trace, node: NodeId) -> Option<Cell> {
-    let stage = trace.stage();
+    let stage = trace.state_queries();
     let card = &stage.card(trace.last(), node);
     let word = if card.badge.is_empty() { &card.line } else { &card.badge };
     let status = match stage.statuses(trace.last())[node.index()] {
@@ -104,14 +104,17 @@ fn unused(link: &Link, trace: &Trace, planned: &PlannedIntervention) -> Option<S
         return None;
     }
     let typed = match planned.source {
-        Source::Link(index) => link.interventions.get(index as usize).map(String::as_str),
-        Source::Given(index) => link.given.get(index as usize).map(String::as_str),
-        Source::Script(_) => None,
+        InterventionSource::Link(index) => {
+            link.interventions.get(index as usize).map(String::as_str)
+        }
+        InterventionSource::Given(index) => link.given.get(index as usize).map(String::as_str),
+        InterventionSource::Script(_) => None,
     };
     // A fault on a message that does not exist yet is not rejected: it waits for that message to be
     // sent. So check separately whether the message was ever sent.
-    let unsent =
-        typed.is_some_and(|text| intervention::message(text).is_some() && !is_sent(trace, text));
+    let unsent = typed.is_some_and(|text| {
+        intervention::targeted_message(text).is_some() && !is_sent(trace, text)
+    });
     let why = match (&planned.parse_error, planned.no_effect, planned.event) {
         (Some(why), ..) => why.as_str(),
         (None, Some(why), _) => why,

@@ -13,7 +13,7 @@ impl fmt::Display for Variants {
         let (lines, all) = (self.lines(), &self.all);
         let heads: Vec<String> = all
             .iter()
-            .map(|one| if one.here { format!("{}*", one.value) } else { one.value.clone() })
+            .map(|one| if one.is_current { format!("{}*", one.value) } else { one.value.clone() })
             .collect();
         let differing: Vec<&Line> = lines.iter().filter(|line| line.differs).collect();
         let widest = |at: usize| {
@@ -35,9 +35,9 @@ impl fmt::Display for Variants {
         writeln!(
             f,
             "{}\n\nOther values of {} with the same seed (* current value)\n",
-            self.link, self.name
+            self.link, self.param_name
         )?;
-        row(f, self.label, &heads)?;
+        row(f, self.param_label, &heads)?;
         for line in differing {
             let cells: Vec<String> = line.cells.iter().map(|cell| text(cell.as_ref())).collect();
             row(f, &line.label, &cells)?;

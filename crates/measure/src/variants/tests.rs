@@ -11,7 +11,7 @@ fn compared(query: &str, name: &str) -> Variants {
     let count = variants.all.len();
     for made in 1..=count {
         assert!(variants.advance(lesson));
-        assert_eq!(variants.done(), made);
+        assert_eq!(variants.finished_count(), made);
     }
     assert!(!variants.advance(lesson), "every run is made once");
     variants
@@ -23,7 +23,7 @@ fn values(query: &str, name: &str) -> String {
     let found = catalog.get(&link.pattern).and_then(|it| Variants::new(it, &link, name));
     let all = found.map_or_else(Vec::new, |variants| variants.all);
     let text =
-        |one: &Variant| if one.here { format!("[{}]", one.value) } else { one.value.clone() };
+        |one: &Variant| if one.is_current { format!("[{}]", one.value) } else { one.value.clone() };
     all.iter().map(text).collect::<Vec<_>>().join(" ")
 }
 
@@ -61,8 +61,8 @@ fn every_column_is_the_run_of_its_link() {
     ] {
         let variants = compared(query, name);
         let lines = variants.lines();
-        let own = variants.here().expect("the present value is among them");
-        assert!(variants.all[own].link.same_experiment(&Link::parse(query)), "{query}");
+        let own = variants.current_index().expect("the present value is among them");
+        assert!(variants.all[own].link.same_run(&Link::parse(query)), "{query}");
         for (at, variant) in variants.all.iter().enumerate() {
             let trace = catalog.get("quorum").expect("it").run(&variant.link);
             let cell_of = |label: &str| {
@@ -71,7 +71,7 @@ fn every_column_is_the_run_of_its_link() {
             };
             let sent = trace.costs.messages.to_string();
             assert_eq!(cell_of("messages sent"), Some((sent.as_str(), None)), "{}", variant.link);
-            let badge = trace.stage().cards(trace.last())[0].badge.clone();
+            let badge = trace.state_queries().cards(trace.last())[0].badge.clone();
             let first = cell_of(&format!("{} at the end", trace.cast[0].name));
             assert!(first.is_some_and(|(text, _)| text.starts_with(&badge)), "{first:?}");
             for verdict in &trace.verdicts {
@@ -148,15 +148,16 @@ fn switching_columns_reuses_the_runs() {
     let (catalog, first) = (catalog(), compared("quorum", "delay"));
     let lesson = catalog.get("quorum").expect("it");
     let there = first.all[3].link.clone();
-    let mut second = first.again(lesson, &there).expect("the same parameter");
+    let mut second = first.for_new_run(lesson, &there).expect("the same parameter");
     assert!(!second.advance(lesson), "everything is known already");
-    assert_eq!(second.here(), Some(3));
+    assert_eq!(second.current_index(), Some(3));
     let values = |of: &Variants| of.all.iter().map(|one| one.value.clone()).collect::<Vec<_>>();
     assert_eq!(values(&first), values(&second));
     assert_eq!(first.lines(), second.lines());
     assert!(second.remarks(&second.all[2]) != first.remarks(&first.all[2]), "the timeout follows");
-    let other = first.again(lesson, &Link::parse("quorum?seed=2")).expect("the same parameter");
-    assert_eq!(other.done(), 0, "another seed is another experiment");
+    let other =
+        first.for_new_run(lesson, &Link::parse("quorum?seed=2")).expect("the same parameter");
+    assert_eq!(other.finished_count(), 0, "another seed is another experiment");
 }
 
 #[test]
@@ -165,8 +166,11 @@ fn a_pattern_can_choose_the_default_parameter() {
     let lesson = catalog.get("quorum").expect("it");
     let params = lesson.params();
     let values = params.resolve(&[]).0;
-    assert_eq!(Variants::first(&params, &values, lesson.study().compare), lesson.study().compare);
-    assert_eq!(Variants::first(&params, &values, None), Some("read_repair"));
-    let all = Variants::choices(&params, &values);
+    assert_eq!(
+        Variants::default_param(&params, &values, lesson.study().compared_setting),
+        lesson.study().compared_setting
+    );
+    assert_eq!(Variants::default_param(&params, &values, None), Some("read_repair"));
+    let all = Variants::comparable_params(&params, &values);
     assert!(all.contains(&"mistake") && !all.contains(&"seed"));
 }

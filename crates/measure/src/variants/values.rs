@@ -11,15 +11,15 @@ const PICKED_MAX: usize = 5;
 
 /// Returns the values of `param` to compare. `present` holds the current settings. If the setting
 /// can be switched off, `off` comes first.
-pub fn of(param: &Param, present: &Values) -> Vec<Value> {
+pub fn values_to_compare(param: &Param, present: &Values) -> Vec<Value> {
     if let Kind::Choice(words) = param.kind {
         let words = words.iter().map(|(word, _)| Value::Choice(word));
         let now = present.get(param.name);
         return words.filter(|word| *word == now || param.offers(present, *word)).collect();
     }
-    if let Kind::Several(_) = param.kind {
+    if let Kind::Subset(_) = param.kind {
         // Compare a multi-select parameter's current selection with the empty one.
-        let mut all = vec![Value::Several(0), present.get(param.name)];
+        let mut all = vec![Value::Subset(0), present.get(param.name)];
         all.dedup();
         return all;
     }
@@ -27,7 +27,7 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
     let now = match present.get(param.name) {
         Value::Number(amount) => Some(amount),
         Value::Span(span) => i64::try_from(span.0).ok(),
-        Value::Choice(_) | Value::Off | Value::Several(_) => None,
+        Value::Choice(_) | Value::Off | Value::Subset(_) => None,
     };
     let amounts = match now {
         _ if most.saturating_sub(least) < FULL_RANGE_MAX => (least..=most).collect(),
@@ -36,7 +36,9 @@ pub fn of(param: &Param, present: &Values) -> Vec<Value> {
         None => powers(least.max(1), most),
     };
     let off = param.can_be_off.then_some(Value::Off);
-    off.into_iter().chain(amounts.into_iter().map(|amount| param.of(amount))).collect()
+    off.into_iter()
+        .chain(amounts.into_iter().map(|amount| param.value_from_amount(amount)))
+        .collect()
 }
 
 /// Returns the internal integer that stands for one displayed unit. For a duration this is 1,000,
@@ -45,7 +47,7 @@ fn unit(param: &Param) -> i64 {
     match param.kind {
         Kind::Number { decimals, .. } => 10_i64.pow(u32::from(decimals)),
         Kind::Span => 1_000,
-        Kind::Choice(_) | Kind::Several(_) => 1,
+        Kind::Choice(_) | Kind::Subset(_) => 1,
     }
 }
 

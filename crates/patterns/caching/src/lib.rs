@@ -23,7 +23,7 @@ use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Run, Shot, Study, Tone, Values,
+    Run, Shot, StudyDefaults, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -129,8 +129,8 @@ impl Lesson for Caching {
         checks::guarantees::violation_at_end(world, guarantee)
     }
 
-    fn study() -> Study {
-        Study { compare: Some("on_write"), measure: "" }
+    fn study() -> StudyDefaults {
+        StudyDefaults { compared_setting: Some("on_write"), many_runs_query: "" }
     }
 
     fn trade_offs() -> TradeOffs {

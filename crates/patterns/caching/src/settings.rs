@@ -20,15 +20,15 @@ settings! {
         cache: bool, default(|_| Value::Choice(Switch::On.word()));
         /// How long the cache keeps a copy, or `None` for no limit.
         ttl: Option<Span>, range(|_| (500_000, 60_000_000)),
-            default(|_| Value::Span(Span::seconds(5))), when(has_cache);
+            default(|_| Value::Span(Span::seconds(5))), applies_when(has_cache);
         /// The message to the cache after a write.
-        on_write: OnWrite, when(has_cache);
+        on_write: OnWrite, applies_when(has_cache);
         /// Whether the cache enforces its tokens.
-        leases: bool, when(has_cache);
+        leases: bool, applies_when(has_cache);
     }
     and {
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(OFF_VALUES).when(has_cache), |it| off::<Line>(&RULES, it);
+        off: Lines = Param::off(OFF_VALUES).applies_when(has_cache), |it| off::<Line>(&RULES, it);
     }
 }
 
@@ -47,6 +47,6 @@ fn has_cache(values: &Values) -> bool {
 
 impl Caching {
     pub(crate) fn is_on(&self, rule: Line) -> bool {
-        !self.off.meets(rule.into())
+        !self.off.intersects(rule.into())
     }
 }

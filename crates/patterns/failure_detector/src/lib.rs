@@ -46,8 +46,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, Chart, CommandSpec, Cue, Distribution, Lesson, MessageRole,
-    Metric, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory,
-    Tone, Values,
+    Metric, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Event, Network, NodeId, Span, Time, World};
@@ -115,7 +115,7 @@ impl Lesson for FailureDetector {
         Some(text::message_title(message))
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::STUDY
     }
 
@@ -136,7 +136,7 @@ impl Lesson for FailureDetector {
     }
 
     fn network(&self) -> Network {
-        Network { legs: self.legs(), ..Network::calm(Delay::Constant(Span(0))) }
+        Network { delays_by_class: self.legs(), ..Network::calm(Delay::Constant(Span(0))) }
     }
 
     fn settle(&self) -> Span {
@@ -325,7 +325,7 @@ impl Lesson for FailureDetector {
         }
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         match self.detector {
             Detector::Phi => checks::measures::expected(self),
             Detector::Swim => checks::swim::measures::expected(self),

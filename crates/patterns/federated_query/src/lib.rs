@@ -69,9 +69,9 @@ use lesson::inspect::NodeState;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Detail, Lesson,
-    MessageRole, Metric, Milestone, NarrationTable, Params, Phrase, Run, Shot, Study, Sweep,
-    Theory, Tone, Tree, Values,
+    About, Algorithm, AnyRunningCheck, Arg, Beat, Card, Check, CommandSpec, Cue, Lesson,
+    MessageRole, Metric, Milestone, NarrationTable, OperatorDetail, Params, Phrase, Run, Shot,
+    StudyDefaults, Sweep, TheoreticalMean, Tone, Tree, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, Time, World};
@@ -133,7 +133,7 @@ impl Lesson for Federation {
         scene::poster(shot)
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::STUDY
     }
 
@@ -145,7 +145,7 @@ impl Lesson for Federation {
         true
     }
 
-    fn begin_check(check: &Check) -> Box<dyn Checking> {
+    fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
         lesson::check::begin_timed::<Federation>(check)
     }
 
@@ -154,8 +154,11 @@ impl Lesson for Federation {
     }
 
     fn network(&self) -> Network {
-        let one = self.latency.around(self.delay);
-        Network { legs: vec![one.clone(), Delay::Constant(self.lag)], ..Network::calm(one) }
+        let one = self.latency.delay_with_mean(self.delay);
+        Network {
+            delays_by_class: vec![one.clone(), Delay::Constant(self.lag)],
+            ..Network::calm(one)
+        }
     }
 
     fn settle(&self) -> Span {
@@ -280,7 +283,7 @@ impl Lesson for Federation {
         scene::tree::tree(self, world, now)
     }
 
-    fn operator(&self, at: usize, world: &World<Self>, now: Time) -> Detail {
+    fn operator(&self, at: usize, world: &World<Self>, now: Time) -> OperatorDetail {
         scene::tree::operator(self, at, world, now)
     }
 
@@ -296,7 +299,7 @@ impl Lesson for Federation {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::theory(self)
     }
 }

@@ -28,7 +28,7 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -171,11 +171,11 @@ impl Lesson for Idempotency {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::theory::theory(self)
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::STUDY
     }
 
@@ -187,7 +187,7 @@ impl Lesson for Idempotency {
         false
     }
 
-    /// In effect, forever: `Protocol::rests` ends the run once resending can change nothing.
+    /// In effect, forever: `Protocol::settle_time` ends the run once resending can change nothing.
     fn settle(&self) -> Span {
         Span::seconds(86_400)
     }

@@ -38,7 +38,8 @@ settings! {
         work: Span, range(|_| (10_000, 10_000_000)), default(|_| Value::Span(Span::ms(300)));
         /// How long the service keeps a key, or `None` for no limit.
         key_ttl: Option<Span>, range(|_| (1_000_000, 3_600_000_000)),
-            default(|_| Value::Span(Span::seconds(60))), when(|values| values.is_on("keys"));
+            default(|_| Value::Span(Span::seconds(60))),
+                applies_when(|values| values.is_on("keys"));
         /// Number of customers, including Ana.
         customers: u32, range(|_| (1, 60)), default(|_| Value::Number(1));
         /// The scripted workload.
@@ -85,7 +86,7 @@ fn lasting_ttls(values: &Values) -> (i64, i64) {
 
 impl Idempotency {
     pub(super) fn is_on(&self, rule: Line) -> bool {
-        !self.off.meets(rule.into())
+        !self.off.intersects(rule.into())
     }
 
     pub(super) fn has_retries(&self) -> bool {

@@ -24,7 +24,7 @@ use lesson::run::digest::Release;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Run, Shot, Study, Tone, Values,
+    Run, Shot, StudyDefaults, Tone, Values,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -131,8 +131,8 @@ impl Lesson for Isolation {
         checks::measures::metrics(run)
     }
 
-    fn study() -> Study {
-        Study { compare: Some("level"), measure: "" }
+    fn study() -> StudyDefaults {
+        StudyDefaults { compared_setting: Some("level"), many_runs_query: "" }
     }
 
     fn trade_offs() -> TradeOffs {

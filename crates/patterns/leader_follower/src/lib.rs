@@ -27,8 +27,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
-    Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Event, Network, NodeId, Span, World};
@@ -58,13 +58,13 @@ impl Lesson for LeaderFollower {
     }
 
     fn network(&self) -> Network {
-        // `Protocol::leg` picks one of these two delays for each message.
-        let legs = vec![Delay::Constant(HOP), self.latency.around(self.lag)];
-        Network { legs, ..Network::calm(Delay::Constant(HOP)) }
+        // `Protocol::delay_class` picks one of these two delays for each message.
+        let delays_by_class = vec![Delay::Constant(HOP), self.latency.delay_with_mean(self.lag)];
+        Network { delays_by_class, ..Network::calm(Delay::Constant(HOP)) }
     }
 
     /// Lets a run continue for up to a day after its last intervention. No tighter limit is needed,
-    /// because `Protocol::rests` ends the run as soon as resending can change nothing more.
+    /// because `Protocol::settle_time` ends the run as soon as resending can change nothing more.
     fn settle(&self) -> Span {
         Span::seconds(86_400)
     }
@@ -206,7 +206,7 @@ impl Lesson for LeaderFollower {
         checks::measures::metrics(run.world)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::theory(self)
     }
 
@@ -214,7 +214,7 @@ impl Lesson for LeaderFollower {
         activities::experiments::SWEEPS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 }

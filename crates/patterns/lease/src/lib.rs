@@ -50,9 +50,9 @@ use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
-    About, Algorithm, Arg, Beat, Card, Check, Checking, CommandSpec, Cue, Lesson, MessageRole,
-    Metric, Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep,
-    Theory, Tone, Values,
+    About, Algorithm, AnyRunningCheck, Arg, Beat, Card, Check, CommandSpec, Cue, Lesson,
+    MessageRole, Metric, Milestone, Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot,
+    StudyDefaults, Sweep, TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -96,7 +96,7 @@ impl Lesson for Lease {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::STUDY
     }
 
@@ -108,7 +108,7 @@ impl Lesson for Lease {
         true
     }
 
-    fn begin_check(check: &Check) -> Box<dyn Checking> {
+    fn begin_check(check: &Check) -> Box<dyn AnyRunningCheck> {
         lesson::check::begin_timed::<Lease>(check)
     }
 
@@ -123,7 +123,7 @@ impl Lesson for Lease {
     fn network(&self) -> Network {
         Network {
             force: Delay::Constant(self.force),
-            ..Network::calm(self.latency.around(self.delay))
+            ..Network::calm(self.latency.delay_with_mean(self.delay))
         }
     }
 
@@ -282,7 +282,7 @@ impl Lesson for Lease {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::theory(self)
     }
 }

@@ -26,7 +26,7 @@ use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable,
-    NodeState, Params, Run, Shot, Study, Tone, Values,
+    NodeState, Params, Run, Shot, StudyDefaults, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -132,8 +132,8 @@ impl Lesson for MessageQueue {
         include_str!("activities/exercises.txt")
     }
 
-    fn study() -> Study {
-        Study { compare: Some("packers"), measure: "" }
+    fn study() -> StudyDefaults {
+        StudyDefaults { compared_setting: Some("packers"), many_runs_query: "" }
     }
 
     /// In effect no limit, because `engine/progress.rs` ends a run that cannot get further.

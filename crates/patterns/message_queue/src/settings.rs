@@ -19,11 +19,11 @@ settings! {
     /// The pattern with its settings.
     pub struct MessageQueue with LABELS {
         queue: bool, default(|_| Value::Choice(Switch::On.word()));
-        commit: Commit, when(has_queue);
-        partitions: u16, range(|_| (1, 3)), default(|_| Value::Number(2)), when(has_queue);
-        packers: u16, range(|_| (1, 3)), default(|_| Value::Number(2)), when(has_queue);
+        commit: Commit, applies_when(has_queue);
+        partitions: u16, range(|_| (1, 3)), default(|_| Value::Number(2)), applies_when(has_queue);
+        packers: u16, range(|_| (1, 3)), default(|_| Value::Number(2)), applies_when(has_queue);
         session: Span, range(|_| (1_500_000, 10_000_000)),
-            default(|_| Value::Span(Span::seconds(2))), when(has_queue);
+            default(|_| Value::Span(Span::seconds(2))), applies_when(has_queue);
         work: Span, range(|_| (100_000, 3_000_000)), default(|_| Value::Span(Span::ms(700)));
     }
     and {
@@ -46,7 +46,7 @@ fn has_queue(values: &Values) -> bool {
 
 impl MessageQueue {
     pub(crate) fn is_on(&self, rule: Line) -> bool {
-        !self.off.meets(rule.into())
+        !self.off.intersects(rule.into())
     }
 
     pub(crate) fn commits_after(&self) -> bool {

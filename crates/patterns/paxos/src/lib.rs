@@ -23,7 +23,7 @@ use lesson::kit::trade_offs::TradeOffs;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Card, CommandSpec, Cue, Lesson, Metric, Moment, NarrationTable, Params,
-    Phrase, Run, Shot, Study, Tone, Values,
+    Phrase, Run, Shot, StudyDefaults, Tone, Values,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -128,8 +128,8 @@ impl Lesson for Paxos {
         checks::measures::metrics(&self.0, run)
     }
 
-    fn study() -> Study {
-        Study { compare: Some("protocol"), measure: "" }
+    fn study() -> StudyDefaults {
+        StudyDefaults { compared_setting: Some("protocol"), many_runs_query: "" }
     }
 
     fn trade_offs() -> TradeOffs {

@@ -26,7 +26,7 @@ settings! {
         /// Number of acceptors.
         n: u16, range(|_| (1, 5)), default(|_| Value::Number(3));
         /// The size of a quorum in phase 1.
-        q1: u16, range(up_to_n), default(majority), when(is_paxos);
+        q1: u16, range(up_to_n), default(majority), applies_when(is_paxos);
         /// The size of a quorum in phase 2.
         q2: u16, range(up_to_n), default(majority);
         /// Whether a robot waits a random time after a failed ballot.
@@ -34,7 +34,7 @@ settings! {
     }
     and {
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(OFF_VALUES).when(is_paxos), switched_off;
+        off: Lines = Param::off(OFF_VALUES).applies_when(is_paxos), switched_off;
     }
 }
 
@@ -65,7 +65,7 @@ fn switched_off(values: &Values) -> Lines {
 
 impl Settings {
     pub(crate) fn is_on(&self, rule: Line) -> bool {
-        !self.off.meets(rule.into())
+        !self.off.intersects(rule.into())
     }
 
     pub(crate) fn is_paxos(&self) -> bool {

@@ -42,13 +42,14 @@ use settings::{Conflict, Contact, Handoff, Mistake, Workload};
 use engine::algorithm::Line;
 use engine::message::{Command, Message, Note};
 use lesson::draw::{Item, Room, Scene};
-use lesson::link::intervention::OptionalCommand;
+use lesson::link::intervention::SubstituteCommand;
 use lesson::live::AnyIntervention;
 use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, Outline, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone, Values,
+    Moment, NarrationTable, Outline, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -94,7 +95,7 @@ impl Lesson for Quorum {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::STUDY
     }
 
@@ -112,7 +113,7 @@ impl Lesson for Quorum {
 
     fn network(&self) -> Network {
         Network {
-            legs: engine::latency::leg_delays(self.latency, self.delay),
+            delays_by_class: engine::latency::leg_delays(self.latency, self.delay),
             ..Network::calm(Delay::Constant(Span(0)))
         }
     }
@@ -183,8 +184,8 @@ impl Lesson for Quorum {
         Command::parse(verb, args)
     }
 
-    fn optional_command() -> Option<OptionalCommand> {
-        Some(OptionalCommand {
+    fn optional_command() -> Option<SubstituteCommand> {
+        Some(SubstituteCommand {
             verb: "add",
             replaces: "write",
             guarantee: checks::guarantees::COMPLETE,
@@ -247,7 +248,7 @@ impl Lesson for Quorum {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::theory::expected(self)
     }
 }

@@ -49,10 +49,10 @@ settings! {
         workload: Workload, group(Group::More);
         /// Number of consecutive writes before the read, with `workload=probe`.
         writes: u32, group(Group::More), range(|_| (1, 20)), default(|_| Value::Number(1)),
-            when(is_probe);
+            applies_when(is_probe);
         /// Delay between the last write and the read in the probe workload.
         after: Span, group(Group::More), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span(0))), when(is_probe);
+            default(|_| Value::Span(Span(0))), applies_when(is_probe);
         /// The legacy form of `off`, kept for links from the first release. It disables one rule.
         mistake: Mistake, group(Group::Mistake);
     }

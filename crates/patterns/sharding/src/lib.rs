@@ -29,8 +29,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
-    Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use settings::Settings;
@@ -46,7 +46,7 @@ pub struct Sharding {
 
 type Io<'a> = Context<'a, Sharding>;
 
-/// The mean delay of an ordinary message, and that of a handoff. `Protocol::leg` picks one.
+/// The mean delay of an ordinary message, and that of a handoff. `Protocol::delay_class` picks one.
 const DELAYS: [Span; 2] = [Span::ms(10), Span::ms(100)];
 
 const TABLES: Tables = Tables::new(checks::guarantees::GUARANTEES)
@@ -73,8 +73,9 @@ impl Lesson for Sharding {
     }
 
     fn network(&self) -> Network {
-        let legs = DELAYS.map(|mean| self.settings.latency.around(mean)).to_vec();
-        Network { legs, ..Network::calm(Delay::Constant(Span(0))) }
+        let delays_by_class =
+            DELAYS.map(|mean| self.settings.latency.delay_with_mean(mean)).to_vec();
+        Network { delays_by_class, ..Network::calm(Delay::Constant(Span(0))) }
     }
 
     /// Lets a run continue long enough for carts to reach their new owners, even if half of all
@@ -175,7 +176,7 @@ impl Lesson for Sharding {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::theory(self)
     }
 
@@ -183,7 +184,7 @@ impl Lesson for Sharding {
         activities::experiments::SWEEPS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 

@@ -31,11 +31,11 @@ settings! {
     pub(super) struct Settings with SETTINGS {
         placement: Placement;
         nodes: u16, range(|_| (2, 7)), default(|_| Value::Number(3));
-        vnodes: u16, range(|_| (1, 256)), default(|_| Value::Number(3)), when(has_ring);
+        vnodes: u16, range(|_| (1, 256)), default(|_| Value::Number(3)), applies_when(has_ring);
         carts: u16, range(|_| (1, KEY_MAX.into())), default(|_| Value::Number(12));
         hashes: Hashes, group(Group::More),
             default(|it| Value::Choice(effective_hashes(it, Hashes::Story).word())),
-            offering(|it, word| word == Hashes::Random.word() || fits_story(it));
+            offers_when(|it, word| word == Hashes::Random.word() || fits_story(it));
         traffic: u32, group(Group::More), range(|_| (0, 100)), default(|_| Value::Number(0));
     }
     and {
@@ -78,14 +78,14 @@ fn hot_param() -> Param {
         .group(Group::More)
         .range(|_| (0, 100))
         .default(|_| Value::Number(0))
-        .when(has_traffic)
+        .applies_when(has_traffic)
 }
 
 fn cache_param() -> Param {
     Param::switch("cache", "Cache")
         .about("Whether the app server answers the traffic for the hot cart from its own copy")
         .group(Group::More)
-        .when(has_traffic)
+        .applies_when(has_traffic)
 }
 
 fn timeout_param() -> Param {

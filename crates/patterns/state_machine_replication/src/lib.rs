@@ -49,8 +49,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
-    Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, Span, World};
@@ -95,7 +95,7 @@ impl Lesson for Raft {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 
@@ -120,12 +120,12 @@ impl Lesson for Raft {
     fn network(&self) -> Network {
         Network {
             force: Delay::Constant(self.force.unwrap_or_default()),
-            ..Network::calm(self.latency.around(self.delay))
+            ..Network::calm(self.latency.delay_with_mean(self.delay))
         }
     }
 
     /// Returns an upper bound on how long a run continues after the last intervention.
-    /// `Protocol::rests` ends most runs much sooner.
+    /// `Protocol::settle_time` ends most runs much sooner.
     fn settle(&self) -> Span {
         self.longest_wait()
     }
@@ -288,7 +288,7 @@ impl Lesson for Raft {
         checks::measures::metrics(run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::expected(self)
     }
 }

@@ -20,32 +20,33 @@ settings! {
         /// Whether the nodes use Raft or act independently.
         replication: Replication;
         /// The minimum election timeout.
-        election: Span, when(replicated), range(|_| (50_000, MAX_ELECTION_US)),
+        election: Span, applies_when(replicated), range(|_| (50_000, MAX_ELECTION_US)),
             default(|_| Value::Span(Span::ms(150)));
         /// The maximum election timeout.
-        election_most: Span, when(replicated), range(election_max_range),
+        election_most: Span, applies_when(replicated), range(election_max_range),
             default(default_election_max);
         /// The heartbeat interval.
-        heartbeat: Span, when(replicated), range(heartbeat_range), default(default_heartbeat);
+        heartbeat: Span, applies_when(replicated), range(heartbeat_range),
+            default(default_heartbeat);
         /// The duration of an fsync, or `None` if writes are durable immediately.
         force: Option<Span>, range(|_| (0, 1_000_000)), default(|_| Value::Span(Span::ms(5)));
         /// A client's request timeout.
-        retry: Span, when(replicated), group(Group::More), range(|_| (10_000, 10_000_000)),
+        retry: Span, applies_when(replicated), group(Group::More), range(|_| (10_000, 10_000_000)),
             default(|values| Value::Span(values.span("election_most")));
         /// Maximum number of entries in one AppendEntries message.
-        batch: u32, when(replicated), group(Group::More), range(|_| (1, 100)),
+        batch: u32, applies_when(replicated), group(Group::More), range(|_| (1, 100)),
             default(|_| Value::Number(20));
         /// Whether a node runs a PreVote round before an election.
-        prevote: Switch, when(replicated);
+        prevote: Switch, applies_when(replicated);
         /// Whether a leader steps down when it does not hear from a majority (CheckQuorum).
-        check_quorum: Switch, when(replicated);
+        check_quorum: Switch, applies_when(replicated);
         /// Number of nodes that start as non-voters.
-        standby: u16, when(replicated), range(standby_range),
+        standby: u16, applies_when(replicated), range(standby_range),
             default(|_| Value::Number(0));
         /// The activity that runs without user input.
-        workload: Workload, offering(is_workload_offered), group(Group::More);
+        workload: Workload, offers_when(is_workload_offered), group(Group::More);
         /// The method by which a leader avoids stale reads.
-        reads: ReadsBy, when(replicated), group(Group::More);
+        reads: ReadsBy, applies_when(replicated), group(Group::More);
     }
     and {
         /// The clock drift that leases tolerate: the percentage by which one clock may be slower
@@ -60,10 +61,10 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(8))), |it: &Values| it.span("delay");
         /// The legacy way to switch off a rule. For example, `mistake=forget-vote` equals
         /// `off=vote-on-disk`.
-        mistake: Mistake = Param::mistake::<Mistake>().when(replicated),
+        mistake: Mistake = Param::mistake::<Mistake>().applies_when(replicated),
             |it: &Values| if replicated(it) { it.choice("mistake") } else { Mistake::None };
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::OFF_VALUES).when(replicated), lines_off;
+        off: Lines = Param::off(algorithm::OFF_VALUES).applies_when(replicated), lines_off;
     }
 }
 
@@ -136,7 +137,7 @@ fn drift_param() -> Param {
         .group(Group::More)
         .range(|_| (0, 90))
         .default(|_| Value::Number(10))
-        .when(leased)
+        .applies_when(leased)
 }
 
 fn lines_off(values: &Values) -> Lines {

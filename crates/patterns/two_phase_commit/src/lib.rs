@@ -52,8 +52,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Theory, Tone,
-    Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Delay, Network, NodeId, OpId, Span, World};
@@ -98,7 +98,7 @@ impl Lesson for TwoPhaseCommit {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 
@@ -121,7 +121,7 @@ impl Lesson for TwoPhaseCommit {
     fn network(&self) -> Network {
         Network {
             force: Delay::Constant(self.force),
-            ..Network::calm(self.latency.around(self.delay))
+            ..Network::calm(self.latency.delay_with_mean(self.delay))
         }
     }
 
@@ -216,7 +216,7 @@ impl Lesson for TwoPhaseCommit {
     /// forget it, whether it committed or aborted. With presumed abort, an aborted transaction ends
     /// as soon as it is decided.
     fn milestone(&self, note: &Note) -> Option<Milestone> {
-        let op = |tx: &Tx| OpId { at: COORDINATOR, number: tx.0 };
+        let op = |tx: &Tx| OpId { node: COORDINATOR, number: tx.0 };
         let is_presumed_abort = self.variant == Variant::PresumedAbort;
         match note {
             Note::Begun { tx, .. } => Some(Milestone::Begins(op(tx))),
@@ -260,7 +260,7 @@ impl Lesson for TwoPhaseCommit {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::expected(self)
     }
 }

@@ -43,7 +43,7 @@ settings! {
             |it: &Values| it.span("retry");
         /// Number of nodes that store the coordinator's decisions, including the coordinator.
         coordinators: u16 = <u16 as Setting>::param(phrase_by_id("coordinators", SETTINGS))
-            .range(|_| (1, 5)).default(|_| Value::Number(1)).when(can_be_replicated),
+            .range(|_| (1, 5)).default(|_| Value::Number(1)).applies_when(can_be_replicated),
             |it: &Values| if can_be_replicated(it) {
                 <u16 as Setting>::read(it, "coordinators")
             } else {

@@ -42,8 +42,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Tone,
-    Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, Symbol,
+    Tone, Values,
 };
 use pieces::Tables;
 use settings::USERS;
@@ -87,7 +87,7 @@ impl Lesson for VectorClocks {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 
@@ -110,7 +110,7 @@ impl Lesson for VectorClocks {
     }
 
     fn network(&self) -> Network {
-        Network::calm(self.latency.around(self.delay))
+        Network::calm(self.latency.delay_with_mean(self.delay))
     }
 
     fn settle(&self) -> Span {

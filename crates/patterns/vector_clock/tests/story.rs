@@ -90,12 +90,12 @@ const SUBJECT: Subject = Subject {
 testing::story_tests!(SUBJECT);
 
 fn announces(trace: &Trace, event: u32, prefix: &str) -> bool {
-    trace.record(event).notes.iter().any(|note| note.fact.starts_with(prefix))
+    trace.record(event).notes.iter().any(|note| note.fact_id.starts_with(prefix))
 }
 
 /// Returns the like count on each server's card.
 fn counts(trace: &Trace, event: u32) -> Vec<i128> {
-    let cards = trace.stage().cards(event);
+    let cards = trace.state_queries().cards(event);
     cards.iter().filter_map(|card| numbers(&card.line).first().copied()).collect()
 }
 
@@ -160,7 +160,7 @@ fn tell(chapter: usize, servers: u16, users: u16, merge: &str) -> (Trace, Tellin
         .with_param("users", Some(&users.to_string()))
         .with_param("merge", Some(merge));
     let values = lesson.params().resolve(&link.params).0;
-    if let Some(Some(script)) = story.scripts((chapter, None), &values).first() {
+    if let Some(Some(script)) = story.scripts_for_settings((chapter, None), &values).first() {
         link.interventions = Link::parse(&format!("{}?{script}", link.pattern)).interventions;
     }
     let trace = lesson.run(&link);
@@ -274,7 +274,7 @@ fn a_row_names_the_cause_in_its_own_run() {
         let outcomes = lesson.story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.key == key).expect(key);
-        assert_eq!(row.cell, cell, "{query}");
+        assert_eq!(row.cell_text, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }
@@ -293,7 +293,7 @@ fn a_late_first_copy_keeps_the_double_count_and_its_remedy() {
     let link = Link::parse(concat!("vector-clock?", limit_with!("0.delay.S1-S2.1.35ms")));
     let telling = lesson.story().expect("a story").tell((2, None), &lesson.run(&link));
     assert!(telling.parts.iter().any(|part| part.id == "counted-twice"));
-    assert_eq!(telling.offered, ["safe-merge"]);
+    assert_eq!(telling.offered_run_ids, ["safe-merge"]);
 }
 
 #[test]
@@ -321,7 +321,7 @@ fn servers_with_the_same_count_and_timestamp_are_not_out_of_sync() {
     let card = SUBJECT.card(problem_with!("30ms.drop.S1-S2.1"));
     let row = card.rows.iter().find(|row| row.key == "servers").expect("the servers");
     assert!(row.now == "Equal, but wrong" && !row.is_changed, "{row:?}");
-    assert!(card.broken.is_none());
+    assert!(card.broken_guarantee.is_none());
     let phone = card.rows.iter().find(|row| row.key == "phone-2").expect("the second phone");
     assert!(phone.event < row.event, "the phone does not wait for the end: {phone:?}");
 }

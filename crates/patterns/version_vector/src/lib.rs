@@ -53,8 +53,8 @@ use lesson::narration::Narration;
 use lesson::telling::Story;
 use lesson::{
     About, Algorithm, Arg, Beat, Card, CommandSpec, Cue, Lesson, MessageRole, Metric, Milestone,
-    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, Study, Sweep, Symbol, Theory,
-    Tone, Values,
+    Moment, NarrationTable, NodeState, Params, Phrase, Run, Shot, StudyDefaults, Sweep, Symbol,
+    TheoreticalMean, Tone, Values,
 };
 use pieces::Tables;
 use sim::{Network, NodeId, Span, World};
@@ -97,7 +97,7 @@ impl Lesson for VersionVectors {
         activities::experiments::TOPICS
     }
 
-    fn study() -> Study {
+    fn study() -> StudyDefaults {
         activities::experiments::study()
     }
 
@@ -121,7 +121,7 @@ impl Lesson for VersionVectors {
     }
 
     fn network(&self) -> Network {
-        Network::calm(self.latency.around(self.delay))
+        Network::calm(self.latency.delay_with_mean(self.delay))
     }
 
     fn settle(&self) -> Span {
@@ -256,7 +256,7 @@ impl Lesson for VersionVectors {
         checks::measures::metrics(self, run)
     }
 
-    fn theory(&self) -> Vec<Theory> {
+    fn theory(&self) -> Vec<TheoreticalMean> {
         checks::measures::theory(self)
     }
 }

@@ -19,7 +19,7 @@ settings! {
         /// The versioning scheme.
         scheme: Scheme, default(|_| Value::Choice(Scheme::VersionVector.word()));
         /// The conflict resolution rule.
-        resolve: Resolve, when(uses_vectors);
+        resolve: Resolve, applies_when(uses_vectors);
         /// The mean interval between periodic sync rounds, or `None` if they are off.
         sync: Option<Span>, range(|_| (50_000, 5_000_000)),
             default(|_| Value::Span(Span::seconds(1)));
@@ -31,7 +31,8 @@ settings! {
         /// Maximum number of entries in a vector, beyond which the oldest are pruned. `None` if the
         /// `prune` setting is off.
         prune: Option<u16> = number("prune").or_off().range(|_| (2, 10)).default(|_| Value::Off)
-            .when(uses_vectors), |it: &Values| it.number_or_off("prune").map(|most| most as u16);
+            .applies_when(uses_vectors),
+                |it: &Values| it.number_or_off("prune").map(|most| most as u16);
         /// Number of clerks, the clients that read and write through a warehouse.
         clerks: u16 = number("clerks").range(|_| (0, 3)).default(|_| Value::Number(0)),
             |it: &Values| it.count("clerks") as u16;
@@ -49,7 +50,7 @@ settings! {
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);
         /// The legacy way to switch off a rule. The setting `off` supersedes it.
         mistake: Mistake = Param::mistake::<Mistake>()
-            .offering(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
+            .offers_when(|values, word| Mistake::of(word).is_some_and(|it| it.matters(values))),
             |it: &Values| it.choice("mistake");
     }
     so {
@@ -147,7 +148,7 @@ impl Mistake {
                 let waits = values.choice::<Resolve>("resolve") == Resolve::KeepSiblings;
                 let off = off::<Line>(&algorithm::RULES, values);
                 let blind = values.choice::<CausalContext>("context") == CausalContext::Omit
-                    || off.meets(Line::SayWhatYouRead.into());
+                    || off.intersects(Line::SayWhatYouRead.into());
                 uses_vectors(values) && (blind || waits || values.count("clerks") > 0)
             }
             Mistake::CompareBySum => values.choice::<Scheme>("scheme") == Scheme::VersionVector,

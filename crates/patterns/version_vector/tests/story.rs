@@ -106,8 +106,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let Asked { trace, event, decided, .. } = *asked;
     let shown = || stock(trace, "B", decided);
     let kept = || writers(trace, "B", decided);
-    let is_at_b = trace.record(decided).node == trace.node("B");
-    let reports = |fact| is_at_b && trace.record(decided).notes[0].fact.starts_with(fact);
+    let is_at_b = trace.record(decided).node == trace.node_by_code("B");
+    let reports = |fact| is_at_b && trace.record(decided).notes[0].fact_id.starts_with(fact);
     match option {
         "60 items" | "90 items" | "130 items" => option == format!("{} items", shown()),
         "The stock that A wrote" => shown() == stock(trace, "A", event),
@@ -126,13 +126,16 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     assert_eq!(further_run, "coordinate");
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    let sales = notes.filter(|note| note.fact.starts_with("records")).count();
+    let sales = notes.filter(|note| note.fact_id.starts_with("records")).count();
     sales as i64 > stock(trace, "A", 0)
 }
 
 /// Returns the names and values of the rows on a warehouse's card.
 fn rows(trace: &Trace, code: &str, event: u32) -> Vec<(String, String)> {
-    let card = trace.stage().cards(event).swap_remove(trace.node(code).expect(code).index());
+    let card = trace
+        .state_queries()
+        .cards(event)
+        .swap_remove(trace.node_by_code(code).expect(code).index());
     card.rows.into_iter().map(|row| (row.name, row.value)).collect()
 }
 
@@ -173,7 +176,7 @@ fn the_chapters_fit_and_their_advice_holds_around_each_threshold_of_the_stock() 
                 assert!(telling.fits, "{link}");
                 if index == 2 {
                     assert_eq!(has_problem(&trace, "coordinate"), opening == 1, "{link}");
-                    assert_eq!(telling.offered.is_empty(), opening != 1, "{link}");
+                    assert_eq!(telling.offered_run_ids.is_empty(), opening != 1, "{link}");
                 } else {
                     assert_eq!(writers(&trace, "B", 2) == "B", opening >= 40, "{link}");
                 }
@@ -222,7 +225,7 @@ fn each_row_has_its_cell_and_names_its_cause() {
             version_vector::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(subject);
-        assert_eq!(row.cell, cell, "{query}");
+        assert_eq!(row.cell_text, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }

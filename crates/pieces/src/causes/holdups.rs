@@ -1,29 +1,29 @@
 //! Measures how long a result has waited for each fault, along the chain of events that caused it.
 
-use super::{clause, hindrance};
+use super::{clause, message_obstacle};
 use lesson::Lesson;
 use lesson::run::Trace;
 use lesson::run::trace::{FaultInterval, FaultIntervalKind, RecordKind};
-use lesson::telling::{Holdup, Obstacle, Outcome, Run};
+use lesson::telling::{FaultDelay, Obstacle, Outcome, Run};
 use sim::{NodeId, Span, Time};
 
 /// Gives the row of `outcome` [its wait](Outcome::waited) from `since` to its event, and the
 /// faults that it has waited for.
-pub fn timed<L: Lesson>(
+pub fn with_wait_and_holdups<L: Lesson>(
     run: &Run<L>,
     mut outcome: Outcome,
     since: Time,
     tolerance: Span,
 ) -> Outcome {
     let wait = run.trace.record(outcome.event).time.since(since);
-    outcome.holdups = holdups(run, since, outcome.event);
+    outcome.fault_delays = holdups(run, since, outcome.event);
     outcome.waited(wait, tolerance)
 }
 
 /// Returns the faults for which `event` has waited from `since` on, the latest first.
-pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<Holdup> {
+pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<FaultDelay> {
     let trace = run.trace;
-    let mut all: Vec<Holdup> = Vec::new();
+    let mut all: Vec<FaultDelay> = Vec::new();
     let mut peer = None;
     let mut next = Some(event);
     while let Some(step) = next.filter(|step| trace.record(*step).time > since) {
@@ -35,7 +35,7 @@ pub fn holdups<L: Lesson>(run: &Run<L>, since: Time, event: u32) -> Vec<Holdup> 
                 None => {
                     let why = clause(run, obstacle, event);
                     let sentence = format!("The wait is longer because {why}.");
-                    all.push(Holdup { obstacle, wait, sentence });
+                    all.push(FaultDelay { obstacle, wait, sentence });
                 }
             }
         }
@@ -60,22 +60,30 @@ fn wait_before<L: Lesson>(
     let node = record.node?;
     let cause = record.cause.unwrap_or(0);
     if let Some(pause) = pause_until(trace, step) {
-        return Some((Obstacle::Paused(node), pause.from.max(cause)));
+        return Some((Obstacle::Paused(node), pause.start_event.max(cause)));
     }
     let obstacle = match record.kind {
-        RecordKind::Deliver => hindrance(run, &trace.messages[record.message? as usize], step),
+        RecordKind::Deliver => {
+            message_obstacle(run, &trace.messages[record.message? as usize], step)
+        }
         RecordKind::Fsynced => {
-            let mut slow =
-                trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Slow(node));
-            let overlaps = slow.any(|it| it.from < step && it.to.is_none_or(|end| end > cause));
+            let mut slow = trace
+                .fault_intervals
+                .iter()
+                .filter(|it| it.kind == FaultIntervalKind::SlowDisk(node));
+            let overlaps =
+                slow.any(|it| it.start_event < step && it.end_event.is_none_or(|end| end > cause));
             overlaps.then_some(Obstacle::SlowDisk(node))
         }
         RecordKind::Timer => reason_for_retry(run, step, since, peer),
         _ => {
             let is_ended = |it: &&FaultInterval| {
-                it.to == Some(step) && it.kind == FaultIntervalKind::Down(node)
+                it.end_event == Some(step) && it.kind == FaultIntervalKind::Down(node)
             };
-            return Some((Obstacle::Down(node), trace.fault_intervals.iter().find(is_ended)?.from));
+            return Some((
+                Obstacle::Down(node),
+                trace.fault_intervals.iter().find(is_ended)?.start_event,
+            ));
         }
     };
     Some((obstacle?, cause))
@@ -86,7 +94,10 @@ pub(super) fn pause_until(trace: &Trace, step: u32) -> Option<&FaultInterval> {
     let record = trace.record(step);
     let kind = FaultIntervalKind::Paused(record.node?);
     let is_just_over = |end: u32| end <= step && trace.record(end).time == record.time;
-    trace.fault_intervals.iter().find(|it| it.kind == kind && it.to.is_some_and(is_just_over))
+    trace
+        .fault_intervals
+        .iter()
+        .find(|it| it.kind == kind && it.end_event.is_some_and(is_just_over))
 }
 
 /// Returns the fault that has hit a message of a timer's node while that timer ran. A message to
@@ -102,10 +113,10 @@ fn reason_for_retry<L: Lesson>(
     let mut other = None;
     for message in run.trace.messages.iter().filter(|it| running.contains(&it.sent_by)) {
         let ends = [message.name.from, message.name.to].map(Some);
-        if message.sent < since || !ends.contains(&record.node) {
+        if message.sent_at < since || !ends.contains(&record.node) {
             continue;
         }
-        let obstacle = run.obstacle_of(message, timer).and(hindrance(run, message, timer));
+        let obstacle = run.obstacle_of(message, timer).and(message_obstacle(run, message, timer));
         if obstacle.is_some() && ends.contains(&peer) {
             return obstacle;
         }

@@ -4,20 +4,20 @@
 mod holdups;
 mod wording;
 
-pub use holdups::{holdups, timed};
-pub use wording::{because, clause, clauses, noun};
+pub use holdups::{holdups, with_wait_and_holdups};
+pub use wording::{because_clause, clause, clauses, noun_for_node};
 
 use lesson::Lesson;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use lesson::telling::{Obstacle, Run};
 use sim::NodeId;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 /// Returns the first crash or pause of `node` that is in effect between two events.
 pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacle> {
-    let begun = trace.fault_intervals.iter().filter(|it| it.from <= to);
-    begun.filter(|it| it.to.is_none_or(|end| end > from)).find_map(|it| match it.kind {
+    let begun = trace.fault_intervals.iter().filter(|it| it.start_event <= to);
+    begun.filter(|it| it.end_event.is_none_or(|end| end > from)).find_map(|it| match it.kind {
         FaultIntervalKind::Down(id) if id == node => Some(Obstacle::Down(id)),
         FaultIntervalKind::Paused(id) if id == node => Some(Obstacle::Paused(id)),
         _ => None,
@@ -25,19 +25,24 @@ pub fn outage(trace: &Trace, node: NodeId, from: u32, to: u32) -> Option<Obstacl
 }
 
 /// Returns the fault that keeps two nodes from exchanging messages right after `event`.
-pub fn barrier<L: Lesson>(run: &Run<L>, a: NodeId, b: NodeId, event: u32) -> Option<Obstacle> {
-    one_way_barrier(run, a, b, event).or(one_way_barrier(run, b, a, event))
+pub fn connection_obstacle<L: Lesson>(
+    run: &Run<L>,
+    a: NodeId,
+    b: NodeId,
+    event: u32,
+) -> Option<Obstacle> {
+    one_way_obstacle(run, a, b, event).or(one_way_obstacle(run, b, a, event))
 }
 
 /// Returns the fault that would keep one message from getting through right after `event`.
-pub fn one_way_barrier<L: Lesson>(
+pub fn one_way_obstacle<L: Lesson>(
     run: &Run<L>,
     from: NodeId,
     to: NodeId,
     event: u32,
 ) -> Option<Obstacle> {
     let cut = run.is_cut_off(from, to, event).then_some(Obstacle::Cut(from, to));
-    run.stoppage(from, event).or(run.stoppage(to, event)).or(cut)
+    run.crash_or_pause(from, event).or(run.crash_or_pause(to, event)).or(cut)
 }
 
 /// Returns the wanted messages that are sent by `event`, in order.
@@ -53,40 +58,44 @@ pub fn messages<'r, L: Lesson>(
 
 /// Returns the fault that has lost or held up `message` by `event`, even if it has arrived since.
 /// A message that is only slow by chance has none. One on its way into a cut counts as lost.
-pub fn hindrance<L: Lesson>(run: &Run<L>, message: &Message, event: u32) -> Option<Obstacle> {
+pub fn message_obstacle<L: Lesson>(
+    run: &Run<L>,
+    message: &Message,
+    event: u32,
+) -> Option<Obstacle> {
     let (from, to) = (message.name.from, message.name.to);
     let delay = run.is_slowed(message, event).then_some(Obstacle::Late(from, to));
-    match message.ending {
-        Ending::Arrived(at) if at <= event => {
+    match message.outcome {
+        MessageOutcome::Arrived(at) if at <= event => {
             holdups::pause_until(run.trace, at).map(|_| Obstacle::Paused(to)).or(delay)
         }
-        Ending::Lost(at, _) if at <= event => run.obstacle_of(message, event),
-        Ending::Lost(_, Loss::Cut) if run.is_cut_off(from, to, event) => {
+        MessageOutcome::Lost(at, _) if at <= event => run.obstacle_of(message, event),
+        MessageOutcome::Lost(_, LossReason::Cut) if run.is_cut_off(from, to, event) => {
             Some(Obstacle::Cut(from, to))
         }
-        _ => run.stoppage(to, event).or(delay),
+        _ => run.crash_or_pause(to, event).or(delay),
     }
 }
 
-/// Returns the [faults](hindrance) that have hit the wanted messages by `event`, in the order of
-/// sending.
-pub fn setbacks<L: Lesson>(
+/// Returns the [faults](message_obstacle) that have hit the wanted messages by `event`, in the
+/// order of sending.
+pub fn message_obstacles<L: Lesson>(
     run: &Run<L>,
     event: u32,
     is_wanted: &dyn Fn(&Message, &L::Message) -> bool,
 ) -> Vec<Obstacle> {
     let wanted = messages(run, event, is_wanted);
-    wanted.iter().filter_map(|(message, _)| hindrance(run, message, event)).collect()
+    wanted.iter().filter_map(|(message, _)| message_obstacle(run, message, event)).collect()
 }
 
 /// Whether the latest cut of this connection by `event` has left the way back open.
-pub fn is_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
+pub fn is_cut_one_way(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     let latest = |connection: (NodeId, NodeId)| {
-        let mut begun = trace.fault_intervals.iter().filter(|it| it.from <= event);
+        let mut begun = trace.fault_intervals.iter().filter(|it| it.start_event <= event);
         begun.rfind(
             |it| matches!(&it.kind, FaultIntervalKind::Cut(all) if all.contains(&connection)),
         )
     };
     let Some(cut) = latest((from, to)) else { return false };
-    latest((to, from)).is_none_or(|back| back.to != cut.to)
+    latest((to, from)).is_none_or(|back| back.end_event != cut.end_event)
 }

@@ -1,8 +1,8 @@
 //! Words obstacles as clauses, such as "Nodes A and B are down".
 
-use super::is_one_way;
+use super::is_cut_one_way;
 use lesson::Lesson;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::Trace;
 use lesson::telling::{AnyStory, Obstacle, Run};
 use sim::NodeId;
@@ -32,15 +32,15 @@ struct Group {
 }
 
 /// Returns the name of `node` inside a sentence.
-pub fn noun<L: Lesson>(run: &Run<L>, node: NodeId) -> String {
-    let own = L::story().and_then(|story| AnyStory::noun_of(story, run.trace.name(node)));
-    own.map_or_else(|| run.trace.machine(node), String::from)
+pub fn noun_for_node<L: Lesson>(run: &Run<L>, node: NodeId) -> String {
+    let own = L::story().and_then(|story| AnyStory::noun_for_node(story, run.trace.name(node)));
+    own.map_or_else(|| run.trace.machine_name(node), String::from)
 }
 
 /// Returns a clause such as "the store is down". It is in the past tense if the fault is over at
 /// `event`.
 pub fn clause<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> String {
-    Group::of(run, obstacle, event).clause(&|node| noun(run, node))
+    Group::of(run, obstacle, event).clause(&|node| noun_for_node(run, node))
 }
 
 /// Returns the [clauses](clause) about `obstacles`, in their order. Alike crashes, pauses and cuts
@@ -53,21 +53,25 @@ pub fn clauses<L: Lesson>(run: &Run<L>, obstacles: &[Obstacle], event: u32) -> V
             groups.push(single);
         }
     }
-    groups.iter().map(|group| group.clause(&|node| noun(run, node))).collect()
+    groups.iter().map(|group| group.clause(&|node| noun_for_node(run, node))).collect()
 }
 
 /// Returns ", because" with the [`clause`], or nothing without an obstacle.
-pub fn because<L: Lesson>(run: &Run<L>, obstacle: Option<Obstacle>, event: u32) -> String {
+pub fn because_clause<L: Lesson>(run: &Run<L>, obstacle: Option<Obstacle>, event: u32) -> String {
     obstacle.map(|it| format!(", because {}", clause(run, it, event))).unwrap_or_default()
 }
 
 impl Group {
     fn of<L: Lesson>(run: &Run<L>, obstacle: Obstacle, event: u32) -> Group {
         let lasts = match obstacle {
-            Obstacle::Down(id) | Obstacle::Paused(id) => run.stoppage(id, event) == Some(obstacle),
+            Obstacle::Down(id) | Obstacle::Paused(id) => {
+                run.crash_or_pause(id, event) == Some(obstacle)
+            }
             Obstacle::Cut(from, to) => run.is_cut_off(from, to, event),
             Obstacle::Lost(..) | Obstacle::Late(..) => false,
-            Obstacle::SlowDisk(id) => run.trace.stage().disks(event)[id.index()].is_some(),
+            Obstacle::SlowDisk(id) => {
+                run.trace.state_queries().fsync_latencies(event)[id.index()].is_some()
+            }
         };
         let (kind, node, peer) = classify(run.trace, obstacle, event);
         Group { kind, lasts, nodes: vec![node], peers: Vec::from_iter(peer) }
@@ -120,7 +124,7 @@ fn classify(trace: &Trace, obstacle: Obstacle, event: u32) -> (Kind, NodeId, Opt
         Obstacle::Down(id) => (Kind::Down, id, None),
         Obstacle::Paused(id) => (Kind::Paused, id, None),
         Obstacle::SlowDisk(id) => (Kind::SlowDisk, id, None),
-        Obstacle::Cut(from, to) if is_one_way(trace, from, to, event) => {
+        Obstacle::Cut(from, to) if is_cut_one_way(trace, from, to, event) => {
             (Kind::OneWayCut, from, Some(to))
         }
         Obstacle::Cut(from, to) => (Kind::Cut, from, Some(to)),
@@ -136,7 +140,7 @@ fn classify(trace: &Trace, obstacle: Obstacle, event: u32) -> (Kind, NodeId, Opt
 fn has_held_message(trace: &Trace, from: NodeId, to: NodeId, event: u32) -> bool {
     let now = trace.record(event).time;
     let mut sent = trace.messages.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
-    sent.any(|message| message.held.is_some_and(|since| since <= now))
+    sent.any(|message| message.held_at.is_some_and(|since| since <= now))
 }
 
 fn insert(sorted: &mut Vec<NodeId>, node: NodeId) {
@@ -152,7 +156,7 @@ fn enumeration(nodes: &[NodeId], noun: &dyn Fn(NodeId) -> String) -> String {
     let rests = names.iter().filter_map(|name| name.strip_prefix(role)?.strip_prefix(' '));
     let labels: Vec<&str> = rests.filter(|rest| rest.len() == 1).collect();
     if names.len() > 1 && labels.len() == names.len() {
-        return format!("{role}s {}", listed(&labels));
+        return format!("{role}s {}", english_list(&labels));
     }
-    listed(&names)
+    english_list(&names)
 }

@@ -7,7 +7,7 @@ use sim::{Fault, MessageFault, MessageName, NodeId, Outcome, Protocol, Time};
 
 /// The crashes, pauses and cuts that are not repaired.
 #[derive(Clone, Default)]
-pub struct Outages(Vec<Outage>);
+pub struct OpenOutages(Vec<Outage>);
 
 #[derive(Clone)]
 struct Outage {
@@ -17,7 +17,7 @@ struct Outage {
     node: Option<NodeId>,
 }
 
-impl Outages {
+impl OpenOutages {
     /// Whether everything is repaired.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -45,13 +45,13 @@ impl Outages {
         if !matches!(fault, Fault::Cut(_)) {
             for outage in self.0.extract_if(.., |it| it.node == fault.node()) {
                 let lasted = duration(now.step.time.since(outage.began));
-                journal.tell(outage.entry, &format!("The outage lasted {lasted}."));
+                journal.add_sentence(outage.entry, &format!("The outage lasted {lasted}."));
             }
         }
-        let entry = journal.action();
-        journal.tell(entry, &text);
+        let entry = journal.current_action_entry();
+        journal.add_sentence(entry, &text);
         if let Some(state) = state {
-            journal.pend(entry, state);
+            journal.set_pending(entry, state);
             self.0.push(Outage { entry, began: now.step.time, node: fault.node() });
         }
     }
@@ -59,9 +59,9 @@ impl Outages {
 
 /// The faults for messages that have not been sent yet.
 #[derive(Clone, Default)]
-pub struct MessageFaults(Vec<(MessageName, EntryId, MessageFault)>);
+pub struct PendingMessageFaults(Vec<(MessageName, EntryId, MessageFault)>);
 
-impl MessageFaults {
+impl PendingMessageFaults {
     /// Returns the faults that hit a message in this step, each with its entry in the feed. Until
     /// then, an entry shows the state that `waiting` returns.
     pub fn observe<'m, P: Protocol>(
@@ -71,18 +71,19 @@ impl MessageFaults {
         waiting: fn(MessageName) -> &'static str,
     ) -> Vec<(EntryId, &'m P::Message, MessageFault)> {
         let mut hits = Vec::new();
-        if let (Some((name, fault)), Some(entry)) = (now.step.message_fault, journal.action())
+        if let (Some((name, fault)), Some(entry)) =
+            (now.step.message_fault, journal.current_action_entry())
             && now.step.applied.outcome == Outcome::Done
         {
-            match now.step.envelope {
+            match now.step.envelope_index {
                 Some(id) => hits.push((entry, &now.envelopes[id as usize].message, fault)),
                 None => {
-                    journal.pend(entry, waiting(name));
+                    journal.set_pending(entry, waiting(name));
                     self.0.push((name, entry, fault));
                 }
             }
         }
-        for sent in now.step.sent.iter().map(|id| &now.envelopes[*id as usize]) {
+        for sent in now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]) {
             let due = self.0.extract_if(.., |(name, ..)| *name == sent.name);
             hits.extend(due.map(|(_, entry, fault)| (entry, &sent.message, fault)));
         }

@@ -4,8 +4,8 @@
 mod faults;
 mod requests;
 
-pub use faults::{MessageFaults, Outages};
-pub use requests::{Batch, Finished, Verdict};
+pub use faults::{OpenOutages, PendingMessageFaults};
+pub use requests::{Batch, FinishedRequest, RequestResult};
 
 use lesson::live::{Button, Journal};
 use lesson::{Lesson, Moment};
@@ -13,28 +13,28 @@ use requests::Requests;
 use sim::{MessageFault, NodeId, OpId, Span, Status};
 
 /// A pattern's sentences for the [`Observer`].
-pub struct Wording<L: Lesson> {
+pub struct FeedWording<L: Lesson> {
     /// Returns the consequence of a node's crash.
     pub crash: fn(&Moment<'_, L>, NodeId) -> String,
     /// Returns the consequence of restarting or resuming a node.
-    pub recovery: fn(&Moment<'_, L>, NodeId) -> String,
+    pub recovery_consequence: fn(&Moment<'_, L>, NodeId) -> String,
     /// Returns the consequence of a fault that has hit this message.
     pub message_fault: fn(&Moment<'_, L>, &L::Message, MessageFault) -> String,
     /// Returns the state of the request that this note begins: "Waiting for the price".
-    pub waiting: fn(&L::Note) -> &'static str,
+    pub waiting_status: fn(&L::Note) -> &'static str,
     /// Returns the result of the request that this note completes after the given wait.
-    pub result: fn(&Moment<'_, L>, &L::Note, Span) -> Verdict,
+    pub request_result: fn(&Moment<'_, L>, &L::Note, Span) -> RequestResult,
     /// Returns the reason why an open request will never complete, if there is one.
-    pub lost: fn(&Moment<'_, L>, OpId) -> Option<String>,
+    pub loss_reason: fn(&Moment<'_, L>, OpId) -> Option<String>,
     /// Returns the result of an action that began several requests at once.
-    pub batch: fn(&Batch) -> String,
+    pub batch_result: fn(&Batch) -> String,
 }
 
 /// Follows outages, message faults, and the requests that [`Lesson::milestone`] reports.
 #[derive(Clone, Default)]
 pub struct Observer {
-    outages: Outages,
-    message_faults: MessageFaults,
+    outages: OpenOutages,
+    message_faults: PendingMessageFaults,
     requests: Requests,
 }
 
@@ -44,18 +44,18 @@ impl Observer {
         &mut self,
         now: &Moment<'_, L>,
         journal: &mut Journal,
-        wording: &Wording<L>,
-    ) -> Vec<Finished> {
-        self.outages.observe(now, journal, wording.crash, wording.recovery);
+        wording: &FeedWording<L>,
+    ) -> Vec<FinishedRequest> {
+        self.outages.observe(now, journal, wording.crash, wording.recovery_consequence);
         let hits = self.message_faults.observe(now, journal, |_| "Waiting for the next message");
         for (entry, message, fault) in hits {
-            journal.tell(entry, &(wording.message_fault)(now, message, fault));
+            journal.add_sentence(entry, &(wording.message_fault)(now, message, fault));
         }
         self.requests.observe(now, journal, wording)
     }
 }
 
 /// Disables `button` while the node called `name` is down.
-pub fn unless_down(button: Button, status: Status, name: &str) -> Button {
+pub fn disable_if_down(button: Button, status: Status, name: &str) -> Button {
     if status == Status::Down { button.unavailable(format!("{name} is down")) } else { button }
 }

@@ -1,34 +1,34 @@
 //! Follows each request of free play from its first milestone to its result. Requests that one
 //! command begins, in its own step or in later steps at the same time, share its entry in the feed.
 
-use super::Wording;
-use lesson::live::{EntryId, Journal, Request};
+use super::FeedWording;
+use lesson::live::{EntryId, Journal, ScoredRequest};
 use lesson::{Lesson, Milestone, Moment};
 use sim::{OpId, Span, Time};
 
 /// The result of a request, as a sentence for the feed.
 #[derive(Clone, Debug)]
-pub struct Verdict {
+pub struct RequestResult {
     text: String,
     is_bad: bool,
 }
 
-impl Verdict {
+impl RequestResult {
     /// Reports a request that went well.
-    pub fn good(text: impl Into<String>) -> Verdict {
-        Verdict { text: text.into(), is_bad: false }
+    pub fn good(text: impl Into<String>) -> RequestResult {
+        RequestResult { text: text.into(), is_bad: false }
     }
 
     /// Reports a request that failed or had a wrong result.
-    pub fn bad(text: impl Into<String>) -> Verdict {
-        Verdict { text: text.into(), is_bad: true }
+    pub fn bad(text: impl Into<String>) -> RequestResult {
+        RequestResult { text: text.into(), is_bad: true }
     }
 }
 
 /// A request that has completed or is lost.
 #[derive(Copy, Clone, Debug)]
 #[non_exhaustive]
-pub struct Finished {
+pub struct FinishedRequest {
     /// The request's id.
     pub op: OpId,
     /// The time since it began.
@@ -46,7 +46,7 @@ pub struct Batch {
     /// Number of requests.
     pub count: u32,
     /// Number of those that are lost or have a bad result.
-    pub bad: u32,
+    pub bad_count: u32,
     /// The time until the last one finished.
     pub wait: Span,
 }
@@ -72,30 +72,39 @@ impl Requests {
         &mut self,
         now: &Moment<'_, L>,
         journal: &mut Journal,
-        wording: &Wording<L>,
-    ) -> Vec<Finished> {
+        wording: &FeedWording<L>,
+    ) -> Vec<FinishedRequest> {
         let time = now.step.time;
         if now.command().is_some() {
-            self.command = journal.action().map(|entry| (time, entry));
+            self.command = journal.current_action_entry().map(|entry| (time, entry));
         }
         let mut finished = Vec::new();
         for (_, note) in now.notes() {
             match now.protocol.milestone(note) {
                 Some(Milestone::Begins(op)) => {
-                    self.begin(op, time, (wording.waiting)(note), journal);
+                    self.begin(op, time, (wording.waiting_status)(note), journal);
                 }
                 Some(Milestone::Completes(op)) => {
                     let Some(index) = self.open.iter().position(|it| it.op == op) else { continue };
-                    let verdict = (wording.result)(now, note, time.since(self.open[index].began));
-                    finished.push(self.finish(index, time, &verdict, wording.batch, journal));
+                    let verdict =
+                        (wording.request_result)(now, note, time.since(self.open[index].began));
+                    finished.push(self.finish(
+                        index,
+                        time,
+                        &verdict,
+                        wording.batch_result,
+                        journal,
+                    ));
                 }
                 None => {}
             }
         }
         let mut index = 0;
         while let Some(request) = self.open.get(index) {
-            match (wording.lost)(now, request.op).map(Verdict::bad) {
-                Some(why) => finished.push(self.finish(index, time, &why, wording.batch, journal)),
+            match (wording.loss_reason)(now, request.op).map(RequestResult::bad) {
+                Some(why) => {
+                    finished.push(self.finish(index, time, &why, wording.batch_result, journal))
+                }
                 None => index += 1,
             }
         }
@@ -109,8 +118,8 @@ impl Requests {
         match self.batches.last_mut().filter(|(last, _)| *last == entry) {
             Some((_, batch)) => batch.count += 1,
             None => {
-                journal.pend(entry, state);
-                self.batches.push((entry, Batch { count: 1, bad: 0, wait: Span(0) }));
+                journal.set_pending(entry, state);
+                self.batches.push((entry, Batch { count: 1, bad_count: 0, wait: Span(0) }));
             }
         }
     }
@@ -120,24 +129,24 @@ impl Requests {
         &mut self,
         index: usize,
         time: Time,
-        verdict: &Verdict,
+        verdict: &RequestResult,
         summarize: fn(&Batch) -> String,
         journal: &mut Journal,
-    ) -> Finished {
+    ) -> FinishedRequest {
         let Open { op, began, entry } = self.open.remove(index);
         let wait = time.since(began);
         let is_bad = verdict.is_bad;
-        journal.request(Request { wait, is_bad });
+        journal.record_request(ScoredRequest { wait, is_bad });
         if let Some(at) = self.batches.iter().position(|(id, _)| Some(*id) == entry) {
             let batch = &mut self.batches[at].1;
-            batch.bad += u32::from(is_bad);
+            batch.bad_count += u32::from(is_bad);
             batch.wait = wait;
             if !self.open.iter().any(|other| other.entry == entry) {
                 let text = if batch.count == 1 { verdict.text.clone() } else { summarize(batch) };
-                journal.tell(entry, &text);
+                journal.add_sentence(entry, &text);
                 self.batches.remove(at);
             }
         }
-        Finished { op, wait, is_bad, is_traffic: entry.is_none() }
+        FinishedRequest { op, wait, is_bad, is_traffic: entry.is_none() }
     }
 }

@@ -1,7 +1,7 @@
 //! Draws the connection between two nodes: its track, its cut, and its messages in both directions.
 
 use lesson::Shot;
-use lesson::draw::{CapsuleContent, Point, Progress, Scene, Track};
+use lesson::draw::{CapsuleContent, DeliveryProgress, Point, Scene, Track};
 use sim::{NodeId, Protocol};
 
 /// A track that two nodes share for both directions.
@@ -35,9 +35,9 @@ impl Connection {
         if shot.is_cut(a, b) {
             scene.add_cut(&key, &self.track);
         } else {
-            scene.add(self.track.idle(key));
+            scene.add(self.track.dotted_item(key));
         }
-        let flights = shot.flights();
+        let flights = shot.visible_messages();
         for (ends, track) in [([a, b], self.track.clone()), ([b, a], self.track.clone().reversed())]
         {
             let here = flights.iter().filter(|(_, sent)| [sent.from, sent.to] == ends);
@@ -49,12 +49,12 @@ impl Connection {
             let hides_arrival = oncoming
                 .any(|(it, sent)| it.is_in_transit() && !capsule(sent.message).label.is_empty());
             for ((flight, content), mut count) in groups {
-                if flight.progress == Progress::Arrived {
+                if flight.progress == DeliveryProgress::Arrived {
                     count = arrivals_now(shot, ends).filter(|it| capsule(it) == content).count();
                 }
                 let content = with_count(content, count);
                 if hides_arrival || content.label.is_empty() {
-                    scene.deliver(flight, track.clone(), content);
+                    scene.add_absorbed_message(flight, track.clone(), content);
                 } else {
                     scene.send(flight, track.clone(), content);
                 }
@@ -79,8 +79,8 @@ fn with_count(content: CapsuleContent, count: usize) -> CapsuleContent {
         return content;
     }
     let label = format!("{} ×{count}", content.label);
-    let short = format!("{} ×{count}", content.short);
-    CapsuleContent { label, short, ..content }
+    let short_label = format!("{} ×{count}", content.short_label);
+    CapsuleContent { label, short_label, ..content }
 }
 
 /// Groups the entries that are alike. Returns the first entry and the size of each group.

@@ -23,7 +23,7 @@ impl Grid {
         let down = (self.area.height + self.gap) / self.rows as f64;
         let x = across * (index % self.columns) as f64;
         let y = down * (index / self.columns) as f64;
-        self.area.part(x, y, across - self.gap, down - self.gap)
+        self.area.sub_rect(x, y, across - self.gap, down - self.gap)
     }
 
     /// Returns as many of the last entries of `all` as there are cells, each with its frame.

@@ -19,13 +19,13 @@ use sim::{NodeId, Protocol, Status};
 /// [`Color::Edge`].
 pub fn panel(key: &str, frame: Rect, room: Room, title: &str, border: Color) -> (Item, Rect) {
     let (top, bottom) = if room == Room::Narrow { (26.0, 3.0) } else { (36.0, 10.0) };
-    let body = frame.part(12.0, top, frame.width - 24.0, frame.height - top - bottom);
-    (things::inset(key, frame, title, border), body)
+    let body = frame.sub_rect(12.0, top, frame.width - 24.0, frame.height - top - bottom);
+    (things::titled_panel(key, frame, title, border), body)
 }
 
 /// Returns the outline of a node, dashed and colored while the node is not running.
 pub fn casing(shape: Shape, status: Status) -> Shape {
-    match things::outage(status) {
+    match things::outage_label(status) {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
         None => shape,
     }
@@ -35,7 +35,7 @@ pub fn casing(shape: Shape, status: Status) -> Shape {
 /// " Cache: crashed."
 pub fn outages<P: Protocol>(shot: &Shot<'_, P>, nodes: impl IntoIterator<Item = NodeId>) -> String {
     let sentence = |node: NodeId| {
-        let (word, ..) = things::outage(shot.status(node))?;
+        let (word, ..) = things::outage_label(shot.status(node))?;
         Some(format!(" {}: {word}.", shot.trace.name(node)))
     };
     nodes.into_iter().filter_map(sentence).collect()

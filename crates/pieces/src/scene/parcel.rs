@@ -6,7 +6,7 @@ use lesson::draw::{Color, Dash, Point, Rect, Shape};
 /// Returns a parcel, 30 × 24 units at scale 1.
 pub fn parcel(center: Point, scale: f64, color: Color) -> [Shape; 2] {
     let frame = Rect::around(center, 30.0 * scale, 24.0 * scale);
-    let tape = frame.part(12.0 * scale, 0.0, 6.0 * scale, 10.0 * scale);
+    let tape = frame.sub_rect(12.0 * scale, 0.0, 6.0 * scale, 10.0 * scale);
     let width = if color == Color::Ink { 1.4 } else { 2.2 };
     [
         Shape::rect(frame, 2.0).fill(Color::WOOD).stroke(color, width),

@@ -11,8 +11,8 @@ use lesson::link::Link;
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
 pub enum Recorded {
     Saved,
-    /// The run came with its address, and waits for [`Tab::own_run`].
-    Withheld,
+    /// The run came with its address, and waits for [`Tab::claim_run`].
+    AwaitingClaim,
     /// The work on the screen is not that of the worksheet's student, or adds nothing.
     Ignored,
 }
@@ -32,23 +32,23 @@ pub fn lab_link(sheet: &Worksheet, work: &Submission, at: usize) -> Option<Link>
         }
         Answer::Solution(link) if is_solved => Some((**link).clone()),
         Answer::Solution(link) if work.has_attempted(sheet, at) => {
-            Some(Link { at: None, ..(**link).clone() })
+            Some(Link { cursor_event: None, ..(**link).clone() })
         }
-        _ if item.is_per_student() => item.link_for(&normalize_id(&work.student).ok()?),
+        _ if item.is_per_student() => item.link_for(&normalize_id(&work.student_id).ok()?),
         _ => item.link().cloned(),
     }
 }
 
 impl Tab {
     /// Notes that the learner has changed the run on the screen, or has said that it is theirs.
-    pub fn own_run(&self) {
+    pub fn claim_run(&self) {
         self.is_own_run.set(true);
     }
 
     /// Saves the work on the screen as the answer to the item at index `at`.
     pub fn record(&self, sheet: &Worksheet, at: usize, answer: Answer) -> Recorded {
         let fingerprint = sheet.fingerprint();
-        if self.student_sheet().as_ref() != Some(&fingerprint) || self.is_gone() {
+        if self.student_sheet().as_ref() != Some(&fingerprint) || self.is_work_removed() {
             return Recorded::Ignored;
         }
         self.restore(&fingerprint);
@@ -59,9 +59,9 @@ impl Tab {
         if let Answer::Solution(run) = &answer
             && challenge::name(run).is_none()
             && !self.is_own_run.get()
-            && !matches!(&work.answers[at], Answer::Solution(own) if own.same_experiment(run))
+            && !matches!(&work.answers[at], Answer::Solution(own) if own.same_run(run))
         {
-            return Recorded::Withheld;
+            return Recorded::AwaitingClaim;
         }
         self.edit_submission(sheet, |work| work.record(sheet, at, answer));
         Recorded::Saved

@@ -2,7 +2,7 @@
 //! with their owner's progress. Code that came with a link is saved only once the learner chooses
 //! **Edit a copy**.
 
-use super::{Slot, Tab};
+use super::{StorageKey, Tab};
 use crate::progress::{Attempt, Progress};
 use challenges::{Challenge, challenge_of, source_of, texts, with_code};
 use course::challenge::hand_in;
@@ -37,19 +37,19 @@ pub fn is_too_long(source: &str) -> bool {
 }
 
 fn starter(challenge: Challenge) -> &'static str {
-    texts::task(challenge.name()).map_or("", |task| task.starter)
+    texts::task(challenge.name()).map_or("", |task| task.starter_code)
 }
 
 impl Draft {
     /// Whether `running`, the code of the link, is another person's. It then hides the draft.
-    pub fn is_foreign(&self, running: &str) -> bool {
+    pub fn is_others_code(&self, running: &str) -> bool {
         let is_own = (*self.attempt).as_ref().is_some_and(|it| it.owns(running));
         !(is_own || running.is_empty() || running == starter(self.challenge))
     }
 
     /// Returns the code to show beside a run of the code `running`.
     pub fn text<'a>(&'a self, running: &'a str) -> &'a str {
-        let own = (*self.attempt).as_ref().filter(|_| !self.is_foreign(running));
+        let own = (*self.attempt).as_ref().filter(|_| !self.is_others_code(running));
         own.map_or(running, |own| &own.draft)
     }
 }
@@ -57,13 +57,13 @@ impl Draft {
 impl Tab {
     /// Returns the work on `challenge` of the owner on the screen.
     pub fn draft(&self, challenge: Challenge) -> Draft {
-        let suffix = self.suffix();
-        let is_at_risk = self.get(Slot::UnsavedCode(challenge.name(), &suffix)).is_some();
+        let suffix = self.storage_key_suffix();
+        let is_at_risk = self.get(StorageKey::UnsavedCode(challenge.name(), &suffix)).is_some();
         Draft { challenge, attempt: Rc::new(self.attempt(challenge, &suffix)), is_at_risk }
     }
 
     fn unsaved_attempt(&self, challenge: Challenge, suffix: &str) -> Option<Attempt> {
-        serde_json::from_str(&self.get(Slot::UnsavedCode(challenge.name(), suffix))?).ok()
+        serde_json::from_str(&self.get(StorageKey::UnsavedCode(challenge.name(), suffix))?).ok()
     }
 
     /// Adds the drafts that the storage has refused. The saved ones become earlier versions.
@@ -86,15 +86,15 @@ impl Tab {
             return link;
         }
         let challenge = challenge_of(&link);
-        let attempt = self.attempt(challenge, &self.next_suffix());
+        let attempt = self.attempt(challenge, &self.next_storage_key_suffix());
         let attempt = attempt.filter(|attempt| !is_too_long(&attempt.draft));
         with_code(link, attempt.as_ref().map_or(starter(challenge), |it| &it.draft))
     }
 
     /// Saves a change to `draft`, which the editor shows beside a run of the code `running`.
     pub fn change_draft(&self, draft: &Draft, running: &str, change: Change) {
-        let is_foreign = draft.is_foreign(running);
-        if is_foreign && !matches!(change, Change::Replace(_)) || self.is_gone() {
+        let is_foreign = draft.is_others_code(running);
+        if is_foreign && !matches!(change, Change::Replace(_)) || self.is_work_removed() {
             return;
         }
         self.student_sheet().iter().for_each(|sheet| self.restore(sheet));
@@ -127,14 +127,14 @@ impl Tab {
         } else {
             serde_json::to_string(attempt).unwrap_or_default()
         };
-        self.set(Slot::UnsavedCode(&attempt.challenge, &self.suffix()), &unsaved);
+        self.set(StorageKey::UnsavedCode(&attempt.challenge, &self.storage_key_suffix()), &unsaved);
     }
 
     /// Returns the draft for the challenge in `link` as an answer to a worksheet, if there is a
     /// draft. The answer is blank if the draft is empty, too long or the starter.
     pub fn drafted_answer(&self, link: &Link) -> Option<Answer> {
         let challenge = challenge_of(link);
-        let code = self.attempt(challenge, &self.suffix())?.draft;
+        let code = self.attempt(challenge, &self.storage_key_suffix())?.draft;
         if ["", starter(challenge).trim()].contains(&code.trim()) || is_too_long(&code) {
             return Some(Answer::Blank);
         }
@@ -145,7 +145,7 @@ impl Tab {
     /// `None` for another person's code.
     pub fn passed_answer(&self, link: &Link) -> Option<Answer> {
         let code = source_of(link)?.ok()?;
-        self.attempt(challenge_of(link), &self.suffix()).filter(|it| it.owns(&code))?;
+        self.attempt(challenge_of(link), &self.storage_key_suffix()).filter(|it| it.owns(&code))?;
         Some(Answer::Solution(Box::new(hand_in(link)?)))
     }
 }

@@ -4,17 +4,17 @@
 //! has entered their ID in this tab. Any other is practice. An entry whose work was deleted or put
 //! aside leads to the worksheet instead.
 
-use super::{Slot, Tab};
+use super::{StorageKey, Tab};
 use crate::progress::hash;
-use course::worksheet::{NAME, Worksheet};
+use course::worksheet::{PAGE_NAME, Worksheet};
 use course::{challenge, exercise};
 use lesson::link::Link;
 use lesson::live::is_live;
 
 const PRACTICE: &str = "practice";
-/// The first line of [`Slot::Tasks`] for an assessed worksheet.
+/// The first line of [`StorageKey::Tasks`] for an assessed worksheet.
 const ASSESSED: &str = "assessed";
-/// Takes the item's place in [`Slot::Tab`] once the tab has turned to practice.
+/// Takes the item's place in [`StorageKey::TabPosition`] once the tab has turned to practice.
 const LEFT: &str = "left";
 
 /// An entry of the history.
@@ -73,7 +73,7 @@ fn task_of(link: &Link) -> String {
     }
 }
 
-/// Returns the number, the task's hash and the worksheet of a line of [`Slot::Deletions`].
+/// Returns the number, the task's hash and the worksheet of a line of [`StorageKey::Deletions`].
 fn read_deletion(line: &str) -> Option<(u32, u32, &str)> {
     let (number, rest) = line.split_once(' ')?;
     let (task, sheet) = rest.split_once(' ')?;
@@ -82,8 +82,8 @@ fn read_deletion(line: &str) -> Option<(u32, u32, &str)> {
 
 impl Tab {
     /// Starts the visit to an entry with this address, and returns its owner. `known` is empty for
-    /// a new entry. The entry must have no [way out](Tab::way_out).
-    pub fn enter(&self, known: &str, address: &str) -> String {
+    /// a new entry. The entry must have no [way out](TabPosition::redirect_address).
+    pub fn begin_visit(&self, known: &str, address: &str) -> String {
         let link = Link::parse(address);
         // These lists show the progress of practice, so their links must lead there.
         if [challenge::LIST_PAGE, exercise::LIST_PAGE].contains(&link.pattern.as_str()) {
@@ -113,7 +113,7 @@ impl Tab {
         if is_practiced || !self.is_signed_in(&sheet) || !self.lists(&sheet, task) {
             return None;
         }
-        let token = self.get(Slot::Token(&sheet));
+        let token = self.get(StorageKey::Token(&sheet));
         Some(Visit { sheet: Some(sheet), token, deletion: 0, task: task.to_string() })
     }
 
@@ -121,9 +121,12 @@ impl Tab {
     fn practice(&self, entry: Visit) -> Visit {
         let (last, task) = (self.next.borrow(), entry.task);
         // Version 0.4.0 stored no tasks.
-        let may_list = |it: &String| self.get(Slot::Tasks(it)).is_none() || self.lists(it, &task);
-        let latest = || self.get(Slot::Latest).filter(|it| task.contains(' ') && may_list(it));
-        let lost = || entry.sheet.filter(|it| self.get(Slot::Token(it)).is_none());
+        let may_list =
+            |it: &String| self.get(StorageKey::Tasks(it)).is_none() || self.lists(it, &task);
+        let latest = || {
+            self.get(StorageKey::LastOpenedSheet).filter(|it| task.contains(' ') && may_list(it))
+        };
+        let lost = || entry.sheet.filter(|it| self.get(StorageKey::Token(it)).is_none());
         let sheet = if last.task == task {
             last.sheet.clone()
         } else {
@@ -133,18 +136,18 @@ impl Tab {
     }
 
     fn lists(&self, sheet: &str, task: &str) -> bool {
-        let tasks = self.get(Slot::Tasks(sheet)).unwrap_or_default();
+        let tasks = self.get(StorageKey::Tasks(sheet)).unwrap_or_default();
         !task.is_empty() && tasks.lines().skip(1).any(|it| it == task)
     }
 
     /// Whether `owner` is a student whose work was cleared from the browser's storage. Such an
     /// entry opens as practice, and shows only what its address holds.
     pub fn is_orphan(&self, owner: &str) -> bool {
-        owner.split_once('-').is_some_and(|(sheet, _)| self.get(Slot::Token(sheet)).is_none())
+        owner.split_once('-').is_some_and(|(sheet, _)| self.get(StorageKey::Token(sheet)).is_none())
     }
 
     /// Puts the current entry on the screen.
-    pub fn arrive(&self) {
+    pub fn show_current_entry(&self) {
         self.shown.replace(self.next.borrow().clone());
         self.is_own_run.set(false);
         self.drop_cleared_backup();
@@ -152,40 +155,41 @@ impl Tab {
     }
 
     /// If an entry may no longer show its work, returns the address that takes its place.
-    pub fn way_out(&self, owner: &str, address: &str) -> Option<String> {
+    pub fn redirect_address(&self, owner: &str, address: &str) -> Option<String> {
         if owner.is_empty() {
             return None;
         }
         self.way_out_of(&Visit::read(owner, task_of(&Link::parse(address))))
     }
 
-    /// Like [`Tab::way_out`], for the entry on the screen.
-    pub fn shown_way_out(&self) -> Option<String> {
+    /// Like [`TabPosition::redirect_address`], for the entry on the screen.
+    pub fn shown_redirect_address(&self) -> Option<String> {
         self.way_out_of(&self.shown.borrow())
     }
 
     fn way_out_of(&self, visit: &Visit) -> Option<String> {
         let sheet = match visit.sheet.as_ref().zip(visit.token.as_ref()) {
             Some((sheet, token)) => {
-                let is_own = self.get(Slot::Token(sheet))? == *token && self.is_signed_in(sheet);
+                let is_own =
+                    self.get(StorageKey::Token(sheet))? == *token && self.is_signed_in(sheet);
                 (!is_own).then(|| sheet.clone())?
             }
             None => {
-                let all = self.get(Slot::Deletions)?;
+                let all = self.get(StorageKey::Deletions)?;
                 let mut later = all.lines().filter_map(read_deletion);
                 later.find(|it| it.0 > visit.deletion && it.1 == hash(&visit.task))?.2.to_string()
             }
         };
-        Some(format!("#{}", self.get(Slot::Sheet(&sheet)).unwrap_or_default()))
+        Some(format!("#{}", self.get(StorageKey::Sheet(&sheet)).unwrap_or_default()))
     }
 
     /// Whether the work on the screen was deleted or put aside, so that nothing may be saved.
-    pub fn is_gone(&self) -> bool {
-        self.shown_way_out().is_some()
+    pub fn is_work_removed(&self) -> bool {
+        self.shown_redirect_address().is_some()
     }
 
     fn latest_deletion(&self) -> u32 {
-        let all = self.get(Slot::Deletions).unwrap_or_default();
+        let all = self.get(StorageKey::Deletions).unwrap_or_default();
         all.lines().find_map(read_deletion).map_or(0, |it| it.0)
     }
 
@@ -194,25 +198,25 @@ impl Tab {
         // The name of a variant holds the student's ID, so only its hash is stored.
         let task = hash(&task_of(link));
         let mut all = format!("{} {task} {sheet}\n", self.latest_deletion() + 1);
-        let earlier = self.get(Slot::Deletions).unwrap_or_default();
+        let earlier = self.get(StorageKey::Deletions).unwrap_or_default();
         let is_other = |line: &&str| read_deletion(line).is_some_and(|it| it.1 != task);
         all.extend(earlier.split_inclusive('\n').filter(is_other));
-        self.set(Slot::Deletions, &all);
+        self.set(StorageKey::Deletions, &all);
     }
 
     /// Returns the end of the storage keys of the work on the screen.
-    pub fn suffix(&self) -> String {
+    pub fn storage_key_suffix(&self) -> String {
         self.shown.borrow().suffix()
     }
 
-    /// Like [`Tab::suffix`], for the entry that is being opened.
-    pub fn next_suffix(&self) -> String {
+    /// Like [`TabPosition::storage_key_suffix`], for the entry that is being opened.
+    pub fn next_storage_key_suffix(&self) -> String {
         self.next.borrow().suffix()
     }
 
     /// Whether the entry that is being opened has another owner than the one on the screen.
-    pub fn is_changing(&self) -> bool {
-        self.suffix() != self.next_suffix()
+    pub fn is_owner_changing(&self) -> bool {
+        self.storage_key_suffix() != self.next_storage_key_suffix()
     }
 
     /// Returns the fingerprint of the worksheet to which the work on the screen belongs.
@@ -226,7 +230,7 @@ impl Tab {
     }
 
     fn is_assessed_sheet(&self, sheet: &str) -> bool {
-        self.get(Slot::Tasks(sheet)).is_some_and(|it| it.starts_with(ASSESSED))
+        self.get(StorageKey::Tasks(sheet)).is_some_and(|it| it.starts_with(ASSESSED))
     }
 
     /// Whether the work on the screen belongs to an assessed worksheet.
@@ -243,7 +247,8 @@ impl Tab {
         let task = task_of(&link);
         let mut sheets = self.student_sheet().into_iter().chain(self.own_sheet());
         // A worksheet that has lost its storage may have been assessed.
-        let is_lost = self.nearby_sheet().is_some_and(|it| self.get(Slot::Sheet(&it)).is_none());
+        let is_lost =
+            self.nearby_sheet().is_some_and(|it| self.get(StorageKey::Sheet(&it)).is_none());
         if is_lost || sheets.any(|it| self.is_assessed_sheet(&it) && self.lists(&it, &task)) {
             return link.with_param("code", None);
         }
@@ -252,7 +257,7 @@ impl Tab {
 
     /// Whether the item on the screen is the last one. Returns `None` outside a worksheet.
     pub fn is_last_item(&self) -> Option<bool> {
-        let tasks = self.get(Slot::Tasks(&self.student_sheet()?))?;
+        let tasks = self.get(StorageKey::Tasks(&self.student_sheet()?))?;
         let task = &self.shown.borrow().task;
         let opened = self.position().and_then(|(_, item)| item);
         // The first line is no item, and the last one is the hand-in.
@@ -265,23 +270,23 @@ impl Tab {
     /// Stores the tasks that `sheet` sets the student with this ID.
     pub(super) fn publish(&self, sheet: &Worksheet, student: &str) {
         let fingerprint = sheet.fingerprint();
-        let mut tasks = String::from(if sheet.is_assessed { ASSESSED } else { NAME });
+        let mut tasks = String::from(if sheet.is_assessed { ASSESSED } else { PAGE_NAME });
         for item in &sheet.items {
             tasks.push('\n');
             tasks.extend(item.link_for(student).as_ref().map(task_of));
         }
-        self.set(Slot::Tasks(&fingerprint), &format!("{tasks}\n{NAME} {fingerprint}"));
+        self.set(StorageKey::Tasks(&fingerprint), &format!("{tasks}\n{PAGE_NAME} {fingerprint}"));
     }
 
     /// Returns the fingerprint of the worksheet that this tab has opened, even if it has left it.
     fn own_sheet(&self) -> Option<String> {
-        Some(self.get(Slot::Tab)?.split_once(' ')?.0.to_string())
+        Some(self.get(StorageKey::TabPosition)?.split_once(' ')?.0.to_string())
     }
 
     /// Returns the fingerprint of the worksheet that this tab works on, and the index of the item
     /// that it opened last.
     pub fn position(&self) -> Option<(String, Option<usize>)> {
-        let text = self.get(Slot::Tab)?;
+        let text = self.get(StorageKey::TabPosition)?;
         let (sheet, item) = text.split_once(' ').filter(|(_, item)| *item != LEFT)?;
         Some((sheet.to_string(), item.parse().ok()))
     }
@@ -289,11 +294,11 @@ impl Tab {
     /// Makes this tab work on `sheet`. `item` is the index of the current item.
     pub fn activate(&self, sheet: &Worksheet, item: Option<usize>) {
         let fingerprint = sheet.fingerprint();
-        self.set(Slot::Sheet(&fingerprint), &sheet.to_link());
-        self.publish(sheet, &self.current_answers(sheet).student);
-        self.set(Slot::Latest, &fingerprint);
+        self.set(StorageKey::Sheet(&fingerprint), &sheet.to_link());
+        self.publish(sheet, &self.current_answers(sheet).student_id);
+        self.set(StorageKey::LastOpenedSheet, &fingerprint);
         let item = item.map_or_else(String::new, |at| at.to_string());
-        self.set(Slot::Tab, &format!("{fingerprint} {item}"));
+        self.set(StorageKey::TabPosition, &format!("{fingerprint} {item}"));
         self.add_missing_drafts(sheet);
         self.back_up(&fingerprint);
     }
@@ -308,13 +313,13 @@ impl Tab {
     /// Makes new entries of this tab practice, with a way back to its worksheet.
     pub fn turn_to_practice(&self) {
         if let Some(sheet) = self.student_sheet().or_else(|| self.own_sheet()) {
-            self.set(Slot::Tab, &format!("{sheet} {LEFT}"));
+            self.set(StorageKey::TabPosition, &format!("{sheet} {LEFT}"));
         }
     }
 
     /// Stops offering the way back from this practice, and from any that is no worksheet's task.
     pub fn dismiss_worksheet(&self) {
-        self.set(Slot::Tab, "");
+        self.set(StorageKey::TabPosition, "");
         for visit in [&self.shown, &self.next] {
             visit.borrow_mut().sheet = None;
         }
@@ -323,19 +328,19 @@ impl Tab {
     /// Makes this the author's tab, and ends any preview: the runs that a lecturer opens to prepare
     /// items are no student's work.
     pub fn open_builder(&self) {
-        self.set(Slot::Author, "yes");
-        self.set(Slot::Latest, "");
-        self.set(Slot::Tab, "");
+        self.set(StorageKey::Author, "yes");
+        self.set(StorageKey::LastOpenedSheet, "");
+        self.set(StorageKey::TabPosition, "");
     }
 
     /// Whether `sheet` is the builder's draft, in a tab that came from the builder. Any other tab
     /// may be a student's, and gets no link to the model answers.
     pub fn is_preview(&self, sheet: &Worksheet) -> bool {
-        self.get(Slot::Author).is_some() && self.builder_draft().to_link() == sheet.to_link()
+        self.get(StorageKey::Author).is_some() && self.builder_draft().to_link() == sheet.to_link()
     }
 
     /// Returns the worksheet with this fingerprint, if it has been opened in this browser.
     pub fn sheet(&self, fingerprint: &str) -> Option<Worksheet> {
-        Worksheet::from_link(&self.get(Slot::Sheet(fingerprint))?).ok()
+        Worksheet::from_link(&self.get(StorageKey::Sheet(fingerprint))?).ok()
     }
 }

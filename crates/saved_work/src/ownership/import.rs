@@ -28,7 +28,7 @@ impl Tab {
         let damaged = saved.filter(|text| Progress::read(text).is_none());
         let is_backed_up = damaged.as_ref().is_none_or(|text| self.back_up_damaged(text));
         progress.merge(self.progress());
-        if !is_backed_up || !self.write_progress(&self.suffix(), &progress) {
+        if !is_backed_up || !self.write_progress(&self.storage_key_suffix(), &progress) {
             Import::Refused
         } else if damaged.is_some() {
             Import::ReplacedDamaged
@@ -39,7 +39,8 @@ impl Tab {
 
     /// Copies damaged progress, whose code may still be legible. Returns whether that succeeded.
     fn back_up_damaged(&self, text: &str) -> bool {
-        let key = format!("patternscope-damaged-{}-progress{}", hash(text), self.suffix());
+        let key =
+            format!("patternscope-damaged-{}-progress{}", hash(text), self.storage_key_suffix());
         self.storage.set(Area::Browser, &key, text)
     }
 }

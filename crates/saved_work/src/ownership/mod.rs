@@ -26,8 +26,8 @@ pub use answers::{Recorded, lab_link};
 pub use drafts::{Change, Draft, is_too_long};
 pub use import::Import;
 pub use replies::{OpenReply, Unsaved};
-pub use storage::{Area, Slot, Storage};
-pub use students::PracticeCode;
+pub use storage::{Area, Storage, StorageKey};
+pub use students::PracticeCodePolicy;
 
 use history::Visit;
 use std::cell::{Cell, RefCell};

@@ -37,7 +37,7 @@ impl Tab {
 
     /// Returns the text under the main key of the owner on the screen.
     pub fn progress_text(&self) -> Option<String> {
-        self.progress_text_of(&self.suffix())
+        self.progress_text_of(&self.storage_key_suffix())
     }
 
     pub(super) fn progress_text_of(&self, suffix: &str) -> Option<String> {
@@ -46,7 +46,7 @@ impl Tab {
 
     /// Returns the progress of the owner on the screen, which is empty if storage is blocked.
     pub fn progress(&self) -> Progress {
-        self.progress_of(&self.suffix())
+        self.progress_of(&self.storage_key_suffix())
     }
 
     pub(super) fn progress_of(&self, suffix: &str) -> Progress {
@@ -68,16 +68,17 @@ impl Tab {
 
     /// Returns the progress file of the owner on the screen. Unreadable progress is left as it is.
     pub fn progress_file(&self) -> String {
-        let whole = self.whole_progress_of(&self.suffix()).map(|progress| progress.text());
+        let whole =
+            self.whole_progress_of(&self.storage_key_suffix()).map(|progress| progress.text());
         whole.or_else(|| self.progress_text()).unwrap_or_default()
     }
 
     /// Saves `position`. The page's main file calls this, so it must not use JSON.
     pub fn save_position_as_text(&self, position: &Position<'_>) {
-        if self.is_gone() {
+        if self.is_work_removed() {
             return;
         }
-        let suffix = self.suffix();
+        let suffix = self.storage_key_suffix();
         let lines = self.read_key(POSITIONS, &suffix).unwrap_or_default();
         let Some(lines) = position.appended_to(&lines) else { return };
         // The home page and the list of students tell by the main key that there is progress.
@@ -94,8 +95,8 @@ impl Tab {
     /// Updates the progress of the owner on the screen. Does nothing if the saved text cannot be
     /// read, so that progress written by a newer version of the page is not overwritten.
     pub fn change_progress(&self, change: impl FnOnce(&mut Progress)) {
-        if !self.is_gone() {
-            self.change_progress_of(&self.suffix(), change);
+        if !self.is_work_removed() {
+            self.change_progress_of(&self.storage_key_suffix(), change);
         }
     }
 

@@ -1,7 +1,7 @@
 //! Saves replies to interview questions with their owner's progress. A reply that is too long, or
 //! that the browser refuses, stays in the tab.
 
-use super::{Slot, Tab};
+use super::{StorageKey, Tab};
 use crate::progress::{Progress, Reply};
 use serde::{Deserialize, Serialize};
 
@@ -26,7 +26,7 @@ pub struct OpenReply {
 impl Tab {
     /// Returns the reply to `question` of the owner on the screen.
     pub fn open_reply(&self, question: &str) -> OpenReply {
-        let unsaved = self.get(Slot::UnsavedReply(question, &self.suffix()));
+        let unsaved = self.get(StorageKey::UnsavedReply(question, &self.storage_key_suffix()));
         unsaved.and_then(|text| serde_json::from_str(&text).ok()).unwrap_or_else(|| {
             let reply = self.progress().reply(question);
             OpenReply { base: reply.clone(), reply }
@@ -45,7 +45,10 @@ impl Tab {
         self.change_progress(|progress| progress.save_reply(fitting));
         open.base = self.progress().reply(&question);
         let unsaved = serde_json::to_string(open).ok().filter(|_| open.reply != open.base);
-        self.set(Slot::UnsavedReply(&question, &self.suffix()), &unsaved.unwrap_or_default());
+        self.set(
+            StorageKey::UnsavedReply(&question, &self.storage_key_suffix()),
+            &unsaved.unwrap_or_default(),
+        );
     }
 
     /// Returns why `open` would be lost with this tab, if it would.

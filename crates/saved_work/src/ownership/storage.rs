@@ -1,7 +1,7 @@
 //! The keys in the browser's storage. A key that holds a learner's work ends with its owner's
 //! suffix: `-TOKEN` for a student, and nothing for practice.
 //!
-//! If the storage is blocked or full, a [`Slot`] is kept in the tab instead.
+//! If the storage is blocked or full, a [`StorageKey`] is kept in the tab instead.
 
 use super::Tab;
 use crate::progress::hash;
@@ -31,7 +31,7 @@ pub trait Storage {
 /// A key under which one string is stored. Unless noted, its field is a worksheet's fingerprint,
 /// which is a hash of the title and the questions.
 #[derive(Copy, Clone)]
-pub enum Slot<'s> {
+pub enum StorageKey<'s> {
     /// The worksheet that the lecturer is editing in the builder, in the file format.
     Draft,
     /// A backup of the draft for undo, made before the draft is replaced or an item is removed.
@@ -45,21 +45,21 @@ pub enum Slot<'s> {
     /// The current student's token.
     Token(&'s str),
     /// A token that changes whenever the current student does, even to an earlier one.
-    Turn(&'s str),
+    StudentSwitchToken(&'s str),
     /// The other students, one on each line: a token, a space and the answers.
-    Aside(&'s str),
+    OtherStudents(&'s str),
     /// Whether the worksheet is assessed, the task of each item, and that of a hand-in, one on each
     /// line. It spares the page's first download the parser of worksheets.
     Tasks(&'s str),
     /// The practice drafts of version 0.4.0 that were copied to the student with this token.
-    Inherited(&'s str),
+    InheritedDrafts(&'s str),
     /// The tasks whose practice was deleted, one on each line, the latest first: the number of the
     /// deletion, the task's hash and the worksheet's fingerprint.
     Deletions,
     /// The fingerprint of the worksheet that was opened last in any tab.
-    Latest,
+    LastOpenedSheet,
     /// In the tab: its worksheet's fingerprint, and the index of the item that was opened last.
-    Tab,
+    TabPosition,
     /// In the tab: the token and the turn of the student who entered their ID there.
     Claim(&'s str),
     /// In the tab: set once it has shown the builder.
@@ -72,26 +72,26 @@ pub enum Slot<'s> {
     UnsavedReply(&'s str, &'s str),
 }
 
-impl Slot<'_> {
+impl StorageKey<'_> {
     fn key(self) -> String {
         let (name, end) = match self {
-            Slot::Draft => ("draft", ""),
-            Slot::PreviousDraft => ("previous-draft", ""),
-            Slot::HandedOut => ("handed-out", ""),
-            Slot::Sheet(sheet) => ("sheet-", sheet),
-            Slot::Answers(sheet) => ("answers-", sheet),
-            Slot::Token(sheet) => ("token-", sheet),
-            Slot::Turn(sheet) => ("turn-", sheet),
-            Slot::Aside(sheet) => ("aside-", sheet),
-            Slot::Tasks(sheet) => ("tasks-", sheet),
-            Slot::Inherited(token) => ("inherited-", token),
-            Slot::Deletions => ("deletions", ""),
-            Slot::Latest => ("latest", ""),
-            Slot::Tab => ("tab", ""),
-            Slot::Claim(sheet) => ("claim-", sheet),
-            Slot::Author => ("author", ""),
-            Slot::PendingLink => ("offered", ""),
-            Slot::UnsavedCode(name, suffix) | Slot::UnsavedReply(name, suffix) => {
+            StorageKey::Draft => ("draft", ""),
+            StorageKey::PreviousDraft => ("previous-draft", ""),
+            StorageKey::HandedOut => ("handed-out", ""),
+            StorageKey::Sheet(sheet) => ("sheet-", sheet),
+            StorageKey::Answers(sheet) => ("answers-", sheet),
+            StorageKey::Token(sheet) => ("token-", sheet),
+            StorageKey::StudentSwitchToken(sheet) => ("turn-", sheet),
+            StorageKey::OtherStudents(sheet) => ("aside-", sheet),
+            StorageKey::Tasks(sheet) => ("tasks-", sheet),
+            StorageKey::InheritedDrafts(token) => ("inherited-", token),
+            StorageKey::Deletions => ("deletions", ""),
+            StorageKey::LastOpenedSheet => ("latest", ""),
+            StorageKey::TabPosition => ("tab", ""),
+            StorageKey::Claim(sheet) => ("claim-", sheet),
+            StorageKey::Author => ("author", ""),
+            StorageKey::PendingLink => ("offered", ""),
+            StorageKey::UnsavedCode(name, suffix) | StorageKey::UnsavedReply(name, suffix) => {
                 return format!("patternscope-draft-{name}{suffix}");
             }
         };
@@ -104,12 +104,12 @@ impl Slot<'_> {
 
     fn area(self) -> Area {
         match self {
-            Slot::Tab
-            | Slot::Claim(_)
-            | Slot::Author
-            | Slot::PendingLink
-            | Slot::UnsavedCode(..)
-            | Slot::UnsavedReply(..) => Area::Tab,
+            StorageKey::TabPosition
+            | StorageKey::Claim(_)
+            | StorageKey::Author
+            | StorageKey::PendingLink
+            | StorageKey::UnsavedCode(..)
+            | StorageKey::UnsavedReply(..) => Area::Tab,
             _ => Area::Browser,
         }
     }
@@ -117,7 +117,7 @@ impl Slot<'_> {
 
 impl Tab {
     /// Returns the stored text, or `None` if it is missing or empty.
-    pub fn get(&self, slot: Slot<'_>) -> Option<String> {
+    pub fn get(&self, slot: StorageKey<'_>) -> Option<String> {
         let key = slot.key();
         let unsaved = self.unsaved.borrow().iter().find(|it| it.0 == key).map(|it| it.1.clone());
         let in_tab = unsaved.or_else(|| self.storage.get(Area::Tab, &key));
@@ -125,7 +125,7 @@ impl Tab {
     }
 
     /// Stores `text`. An empty text clears the slot.
-    pub fn set(&self, slot: Slot<'_>, text: &str) {
+    pub fn set(&self, slot: StorageKey<'_>, text: &str) {
         if self.storage.set(slot.area(), &slot.key(), text) {
             self.drop_unsaved(slot);
         } else {
@@ -134,7 +134,7 @@ impl Tab {
     }
 
     /// Keeps `text` in this tab, where it hides the stored value.
-    pub(super) fn keep_unsaved(&self, slot: Slot<'_>, text: &str) {
+    pub(super) fn keep_unsaved(&self, slot: StorageKey<'_>, text: &str) {
         let key = slot.key();
         if slot.area() == Area::Browser {
             self.storage.set(Area::Tab, &key, text);
@@ -148,7 +148,7 @@ impl Tab {
         unsaved.push((key, text.to_string()));
     }
 
-    fn drop_unsaved(&self, slot: Slot<'_>) {
+    fn drop_unsaved(&self, slot: StorageKey<'_>) {
         let key = slot.key();
         if slot.area() == Area::Browser {
             self.storage.set(Area::Tab, &key, "");
@@ -158,24 +158,24 @@ impl Tab {
     }
 
     /// Returns the value that other tabs see.
-    pub(super) fn stored(&self, slot: Slot<'_>) -> Option<String> {
+    pub(super) fn stored(&self, slot: StorageKey<'_>) -> Option<String> {
         self.storage.get(Area::Browser, &slot.key())
     }
 
     /// Removes the value that other tabs see.
-    pub(super) fn remove_stored(&self, slot: Slot<'_>) {
+    pub(super) fn remove_stored(&self, slot: StorageKey<'_>) {
         self.storage.set(Area::Browser, &slot.key(), "");
     }
 
     /// Whether another tab has stored a value that this tab's unsaved one hides.
-    fn has_conflict(&self, slot: Slot<'_>) -> bool {
+    fn has_conflict(&self, slot: StorageKey<'_>) -> bool {
         let Some(base) = self.storage.get(Area::Tab, &slot.base_key()) else { return false };
         self.stored(slot).is_some_and(|stored| hash(&stored).to_string() != base)
     }
 
     /// Stores all of `values` for every tab, or none of them. Returns whether that succeeded.
     #[must_use]
-    pub(super) fn try_set_all(&self, values: &[(Slot<'_>, String)]) -> bool {
+    pub(super) fn try_set_all(&self, values: &[(StorageKey<'_>, String)]) -> bool {
         let writes: Vec<_> = values.iter().map(|(slot, text)| (slot.key(), &**text)).collect();
         if values.iter().any(|(slot, _)| self.has_conflict(*slot)) || !self.write_all(&writes) {
             return false;
@@ -185,7 +185,7 @@ impl Tab {
     }
 
     /// Stores all of `values`, or else keeps them all in this tab.
-    pub(super) fn set_all(&self, values: &[(Slot<'_>, String)]) {
+    pub(super) fn set_all(&self, values: &[(StorageKey<'_>, String)]) {
         if !self.try_set_all(values) {
             values.iter().for_each(|(slot, text)| self.keep_unsaved(*slot, text));
         }
@@ -220,12 +220,12 @@ impl Tab {
     }
 
     /// Whether the value of `slot` outlasts this tab.
-    pub(super) fn is_durable(&self, slot: Slot<'_>) -> bool {
+    pub(super) fn is_durable(&self, slot: StorageKey<'_>) -> bool {
         self.stored(slot) == self.get(slot)
     }
 
     /// Whether the browser has refused to store some value, which would be lost with this tab.
-    pub fn is_failing(&self) -> bool {
+    pub fn has_failed_write(&self) -> bool {
         !self.unsaved.borrow().is_empty()
             || self.storage.keys(Area::Tab).iter().any(|key| key.starts_with(BASE_PREFIX))
     }

@@ -17,7 +17,9 @@ impl Tab {
         let name = own.name.to_lowercase();
         self.others(sheet).into_iter().find(|other| {
             let has_name = !name.is_empty() && other.work.name.to_lowercase() == name;
-            has_name || other.has_id(&own.student) || normalize_id(&other.work.student).is_err()
+            has_name
+                || other.has_id(&own.student_id)
+                || normalize_id(&other.work.student_id).is_err()
         })
     }
 
@@ -59,7 +61,7 @@ impl Tab {
 /// Joins two texts, and otherwise takes the better answer. On a tie, `own` keeps its answer.
 fn merge_answers(sheet: &Worksheet, own: &mut Submission, stray: &Submission) {
     // An answer counts only for the variant of this student's ID.
-    let other = Submission { student: own.student.clone(), ..stray.clone() };
+    let other = Submission { student_id: own.student_id.clone(), ..stray.clone() };
     for (at, answer) in other.answers.iter().enumerate() {
         let rank = |it: &Submission| {
             (it.has_answered(sheet, at), it.has_attempted(sheet, at), !it.answers[at].is_blank())
@@ -82,10 +84,11 @@ fn merge_answers(sheet: &Worksheet, own: &mut Submission, stray: &Submission) {
 /// Returns the finished answers for which `merged` has no place, such as the solution to another
 /// variant. They stay under their ID, without the name, so that they are not offered again.
 fn leftovers(sheet: &Worksheet, merged: &Submission, stray: &Student) -> Option<Submission> {
-    if stray.has_id(&merged.student) || normalize_id(&stray.work.student).is_err() {
+    if stray.has_id(&merged.student_id) || normalize_id(&stray.work.student_id).is_err() {
         return None;
     }
-    let mut rest = Submission { student: stray.work.student.clone(), ..Submission::new(sheet) };
+    let mut rest =
+        Submission { student_id: stray.work.student_id.clone(), ..Submission::new(sheet) };
     for (at, answer) in stray.work.answers.iter().enumerate() {
         let is_joined = matches!(answer, Answer::Text(_)) || code_of(answer).is_some();
         let is_taken = merged.has_answered(sheet, at) && merged.answers[at] == *answer;

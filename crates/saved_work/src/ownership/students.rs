@@ -6,7 +6,7 @@
 //! else's has been entered in any tab since.
 
 use super::history::suffix_of;
-use super::{Slot, Tab};
+use super::{StorageKey, Tab};
 use crate::progress::{Attempt, Progress};
 use challenges::source_of;
 use course::challenge;
@@ -15,7 +15,7 @@ use course::worksheet::{Answer, Item, Submission, Worksheet};
 
 /// The fate of the practice code for a worksheet's challenges when the answers are deleted.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum PracticeCode {
+pub enum PracticeCodePolicy {
     Keep,
     Delete,
 }
@@ -29,10 +29,17 @@ pub(super) struct Backup {
     values: Vec<String>,
 }
 
-fn backed_up(sheet: &str) -> [Slot<'_>; 7] {
-    let of_sheet = [Slot::Sheet, Slot::Tasks, Slot::Answers, Slot::Claim, Slot::Turn, Slot::Token];
+fn backed_up(sheet: &str) -> [StorageKey<'_>; 7] {
+    let of_sheet = [
+        StorageKey::Sheet,
+        StorageKey::Tasks,
+        StorageKey::Answers,
+        StorageKey::Claim,
+        StorageKey::StudentSwitchToken,
+        StorageKey::Token,
+    ];
     let [link, tasks, answers, claim, turn, token] = of_sheet.map(|slot| slot(sheet));
-    [Slot::Tab, link, tasks, answers, claim, turn, token]
+    [StorageKey::TabPosition, link, tasks, answers, claim, turn, token]
 }
 
 pub(super) struct Student {
@@ -52,12 +59,12 @@ pub(super) struct Roster {
 impl Roster {
     /// Lists the slots in the order of writing. Other tabs react at once, so they must lose their
     /// claim before the answers change.
-    pub fn slots(self, sheet: &str) -> [(Slot<'_>, String); 4] {
+    pub fn slots(self, sheet: &str) -> [(StorageKey<'_>, String); 4] {
         [
-            (Slot::Aside(sheet), self.aside),
-            (Slot::Turn(sheet), self.turn),
-            (Slot::Token(sheet), self.token),
-            (Slot::Answers(sheet), self.answers),
+            (StorageKey::OtherStudents(sheet), self.aside),
+            (StorageKey::StudentSwitchToken(sheet), self.turn),
+            (StorageKey::Token(sheet), self.token),
+            (StorageKey::Answers(sheet), self.answers),
         ]
     }
 
@@ -73,7 +80,7 @@ impl Roster {
 
 impl Student {
     pub fn has_id(&self, id: &str) -> bool {
-        normalize_id(&self.work.student).is_ok_and(|own| Ok(own) == normalize_id(id))
+        normalize_id(&self.work.student_id).is_ok_and(|own| Ok(own) == normalize_id(id))
     }
 }
 
@@ -104,12 +111,16 @@ fn challenge_of(item: &Item) -> Option<&str> {
 
 impl Tab {
     fn current_claim(&self, sheet: &str) -> Option<String> {
-        Some(format!("{} {}", self.get(Slot::Token(sheet))?, self.get(Slot::Turn(sheet))?))
+        Some(format!(
+            "{} {}",
+            self.get(StorageKey::Token(sheet))?,
+            self.get(StorageKey::StudentSwitchToken(sheet))?
+        ))
     }
 
     pub(super) fn is_signed_in(&self, sheet: &str) -> bool {
         let Some(claim) = self.current_claim(sheet) else { return false };
-        claim == self.backup.borrow().claim || Some(claim) == self.get(Slot::Claim(sheet))
+        claim == self.backup.borrow().claim || Some(claim) == self.get(StorageKey::Claim(sheet))
     }
 
     pub(super) fn back_up(&self, sheet: &str) {
@@ -122,7 +133,7 @@ impl Tab {
     /// Stores this tab's student again if the storage was cleared, so that new work has an owner.
     pub(super) fn restore(&self, sheet: &str) {
         let backup = self.backup.borrow();
-        if backup.sheet == sheet && self.get(Slot::Token(sheet)).is_none() {
+        if backup.sheet == sheet && self.get(StorageKey::Token(sheet)).is_none() {
             for (slot, value) in backed_up(sheet).into_iter().zip(&backup.values) {
                 self.set(slot, value);
             }
@@ -131,7 +142,7 @@ impl Tab {
 
     /// Drops the backup if the storage was cleared. The student has moved on without typing.
     pub(super) fn drop_cleared_backup(&self) {
-        if self.get(Slot::Token(&self.backup.borrow().sheet)).is_none() {
+        if self.get(StorageKey::Token(&self.backup.borrow().sheet)).is_none() {
             self.backup.take();
         }
     }
@@ -143,9 +154,9 @@ impl Tab {
 
     /// Returns the current answers as stored. After an interrupted switch, they are still aside.
     fn answers_text(&self, sheet: &str) -> Option<String> {
-        self.get(Slot::Answers(sheet)).or_else(|| {
-            let start = format!("{} ", self.get(Slot::Token(sheet))?);
-            let aside = self.get(Slot::Aside(sheet))?;
+        self.get(StorageKey::Answers(sheet)).or_else(|| {
+            let start = format!("{} ", self.get(StorageKey::Token(sheet))?);
+            let aside = self.get(StorageKey::OtherStudents(sheet))?;
             aside.lines().find_map(|line| line.strip_prefix(&start)).map(str::to_string)
         })
     }
@@ -165,10 +176,10 @@ impl Tab {
     pub(super) fn roster(&self, sheet: &str) -> Roster {
         let text = |slot| self.get(slot).unwrap_or_default();
         Roster {
-            aside: text(Slot::Aside(sheet)),
-            turn: text(Slot::Turn(sheet)),
+            aside: text(StorageKey::OtherStudents(sheet)),
+            turn: text(StorageKey::StudentSwitchToken(sheet)),
             answers: self.answers_text(sheet).unwrap_or_default(),
-            token: text(Slot::Token(sheet)),
+            token: text(StorageKey::Token(sheet)),
         }
     }
 
@@ -185,11 +196,11 @@ impl Tab {
 
     pub(super) fn current(&self, sheet: &Worksheet) -> Student {
         let work = self.current_answers(sheet);
-        if let Some(token) = self.get(Slot::Token(&work.worksheet)) {
+        if let Some(token) = self.get(StorageKey::Token(&work.worksheet)) {
             return Student { token, work };
         }
         let student = Student { token: self.storage.new_token(), work };
-        self.set(Slot::Token(&student.work.worksheet), &student.token);
+        self.set(StorageKey::Token(&student.work.worksheet), &student.token);
         self.inherit_drafts(&student);
         student
     }
@@ -197,14 +208,18 @@ impl Tab {
     /// Returns the students who are put aside, the latest first.
     pub(super) fn others(&self, sheet: &Worksheet) -> Vec<Student> {
         let fingerprint = sheet.fingerprint();
-        let current = self.get(Slot::Token(&fingerprint));
+        let current = self.get(StorageKey::Token(&fingerprint));
         let read = |line: &str| {
             let (token, link) =
                 line.split_once(' ').filter(|it| Some(it.0) != current.as_deref())?;
             let work = Submission::from_draft(link).ok().filter(|work| work.is_for(sheet))?;
             Some(Student { token: token.to_string(), work })
         };
-        self.get(Slot::Aside(&fingerprint)).unwrap_or_default().lines().filter_map(read).collect()
+        self.get(StorageKey::OtherStudents(&fingerprint))
+            .unwrap_or_default()
+            .lines()
+            .filter_map(read)
+            .collect()
     }
 
     fn has_work(&self, student: &Student) -> bool {
@@ -214,7 +229,7 @@ impl Tab {
     }
 
     fn new_student(&self, sheet: &Worksheet, id: &str) -> Student {
-        let work = Submission { student: id.to_string(), ..Submission::new(sheet) };
+        let work = Submission { student_id: id.to_string(), ..Submission::new(sheet) };
         Student { token: self.storage.new_token(), work }
     }
 
@@ -236,7 +251,7 @@ impl Tab {
     }
 
     fn begin_turn(&self, sheet: &Worksheet, student: &Student) {
-        self.publish(sheet, &student.work.student);
+        self.publish(sheet, &student.work.student_id);
         self.backup.take();
     }
 
@@ -250,7 +265,7 @@ impl Tab {
             let answers = self.answers_text(fingerprint);
             roster.put_aside(&current.token, &answers.unwrap_or_else(|| current.work.to_link()));
         }
-        let was_durable = self.is_durable(Slot::Answers(fingerprint));
+        let was_durable = self.is_durable(StorageKey::Answers(fingerprint));
         // Clear the answers in between, so that they are never stored beside another's token.
         let [aside, turn, token, answers] = roster.slots(fingerprint);
         let slots = [aside, turn, (answers.0, String::new()), token, answers];
@@ -276,10 +291,13 @@ impl Tab {
         let is_current = current.has_id(id) && (known.is_none() || self.has_work(&current));
         if !is_current {
             self.switch_to(sheet, &known.unwrap_or_else(|| self.new_student(sheet, id)))?;
-        } else if self.get(Slot::Turn(&fingerprint)).is_none() {
+        } else if self.get(StorageKey::StudentSwitchToken(&fingerprint)).is_none() {
             self.make_current(sheet, &current);
         }
-        self.set(Slot::Claim(&fingerprint), &self.current_claim(&fingerprint).unwrap_or_default());
+        self.set(
+            StorageKey::Claim(&fingerprint),
+            &self.current_claim(&fingerprint).unwrap_or_default(),
+        );
         self.activate(sheet, None);
         Ok(())
     }
@@ -299,7 +317,7 @@ impl Tab {
         if self.others(sheet).iter().any(|other| other.has_id(id)) {
             return Err("this browser has other work under that ID, so yours keeps its ID".into());
         }
-        self.edit_submission(sheet, |work| work.student = id.to_string());
+        self.edit_submission(sheet, |work| work.student_id = id.to_string());
         self.activate(sheet, None);
         Ok(())
     }
@@ -308,30 +326,31 @@ impl Tab {
     pub fn practiced_items(&self, sheet: &Worksheet) -> Vec<usize> {
         let practice = self.progress_of("");
         let has_code = |name: &str| {
-            practice.attempt(name).is_some() || self.get(Slot::UnsavedCode(name, "")).is_some()
+            practice.attempt(name).is_some()
+                || self.get(StorageKey::UnsavedCode(name, "")).is_some()
         };
         let is_practiced = |at: &usize| challenge_of(&sheet.items[*at]).is_some_and(has_code);
         (0..sheet.items.len()).filter(is_practiced).collect()
     }
 
     /// Deletes the ID, the name, the answers and all other work on `sheet` of this tab's student.
-    pub fn delete(&self, sheet: &Worksheet, practice: PracticeCode) {
+    pub fn delete_student_work(&self, sheet: &Worksheet, practice: PracticeCodePolicy) {
         self.drop_cleared_backup();
         if !self.is_signed_in(&sheet.fingerprint()) {
             return;
         }
         let Student { token, work } = self.current(sheet);
         // A storage that refuses the next student still lets the answers be removed.
-        if self.stored(Slot::Token(&work.worksheet)).is_none_or(|stored| stored == token) {
-            self.remove_stored(Slot::Turn(&work.worksheet));
-            self.remove_stored(Slot::Answers(&work.worksheet));
+        if self.stored(StorageKey::Token(&work.worksheet)).is_none_or(|stored| stored == token) {
+            self.remove_stored(StorageKey::StudentSwitchToken(&work.worksheet));
+            self.remove_stored(StorageKey::Answers(&work.worksheet));
         }
         self.make_current(sheet, &self.new_student(sheet, ""));
         self.withdraw_drafts(&token);
         self.erase(&suffix_of(&token));
         let kept = match practice {
-            PracticeCode::Keep => self.practiced_items(sheet),
-            PracticeCode::Delete => Vec::new(),
+            PracticeCodePolicy::Keep => self.practiced_items(sheet),
+            PracticeCodePolicy::Delete => Vec::new(),
         };
         for (at, item) in sheet.items.iter().enumerate() {
             if item.kind.is_graded() && !kept.contains(&at) {
@@ -341,12 +360,12 @@ impl Tab {
     }
 
     fn delete_practice(&self, item: &Item, work: &Submission) {
-        if let Some(link) = item.link_for(&work.student) {
+        if let Some(link) = item.link_for(&work.student_id) {
             self.close_practice(&work.worksheet, &link);
         }
         if let Some(name) = challenge_of(item) {
             self.change_progress_of("", |all| all.challenges.retain(|it| it.challenge != name));
-            self.set(Slot::UnsavedCode(name, ""), "");
+            self.set(StorageKey::UnsavedCode(name, ""), "");
         }
     }
 
@@ -358,7 +377,7 @@ impl Tab {
     }
 
     /// Version 0.4.0 kept a worksheet's code as practice drafts. Copies those from which the
-    /// answers came, and lists them for [`Tab::withdraw_drafts`].
+    /// answers came, and lists them for [`TabPosition::withdraw_drafts`].
     fn inherit_drafts(&self, student: &Student) {
         let (practice, mut copied) = (self.progress_of(""), Progress::default());
         let draft_of = |(name, code): (&str, String)| {
@@ -371,20 +390,21 @@ impl Tab {
         }
         let list = copied.text();
         let is_copied = self.change_progress_of(&suffix_of(&student.token), |it| it.merge(copied));
-        if is_copied && self.is_durable(Slot::Token(&student.work.worksheet)) {
-            self.set(Slot::Inherited(&student.token), &list);
+        if is_copied && self.is_durable(StorageKey::Token(&student.work.worksheet)) {
+            self.set(StorageKey::InheritedDrafts(&student.token), &list);
         }
     }
 
     /// Removes the practice drafts that were copied to this student, unless they were edited since.
     fn withdraw_drafts(&self, token: &str) {
-        let Some(copied) = self.get(Slot::Inherited(token)).and_then(|it| Progress::read(&it))
+        let Some(copied) =
+            self.get(StorageKey::InheritedDrafts(token)).and_then(|it| Progress::read(&it))
         else {
             return;
         };
         let is_copied =
             |it: &Attempt| copied.attempt(&it.challenge).is_some_and(|copy| copy.draft == it.draft);
         self.change_progress_of("", |practice| practice.challenges.retain(|it| !is_copied(it)));
-        self.set(Slot::Inherited(token), "");
+        self.set(StorageKey::InheritedDrafts(token), "");
     }
 }

@@ -36,7 +36,7 @@ mod replies;
 
 pub use attempts::Attempt;
 pub(crate) use attempts::hash;
-pub use position::{Kind as PositionKind, Position};
+pub use position::{Position, PositionKind};
 pub use replies::{Point, Reply};
 
 use course::unknown_fields::UnknownFields;

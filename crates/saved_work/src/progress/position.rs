@@ -10,7 +10,7 @@ use sim::sorted::sort_by_key;
 
 /// The kind of part at a [`Position`].
 #[derive(Copy, Clone, PartialEq, Eq)]
-pub enum Kind {
+pub enum PositionKind {
     /// The first part of a chapter.
     First,
     /// A later part of a chapter.
@@ -23,17 +23,23 @@ pub enum Kind {
     End,
 }
 
-impl Kind {
-    const ALL: [Kind; 5] = [Kind::First, Kind::Inside, Kind::Changed, Kind::Story, Kind::End];
+impl PositionKind {
+    const ALL: [PositionKind; 5] = [
+        PositionKind::First,
+        PositionKind::Inside,
+        PositionKind::Changed,
+        PositionKind::Story,
+        PositionKind::End,
+    ];
 
     /// Returns the name that is stored.
     fn name(self) -> &'static str {
         match self {
-            Kind::First => "first",
-            Kind::Inside => "inside",
-            Kind::Changed => "changed",
-            Kind::Story => "story",
-            Kind::End => "end",
+            PositionKind::First => "first",
+            PositionKind::Inside => "inside",
+            PositionKind::Changed => "changed",
+            PositionKind::Story => "story",
+            PositionKind::End => "end",
         }
     }
 }
@@ -44,10 +50,10 @@ pub struct Position<'a> {
     /// The part, counted from 1 through all chapters.
     pub part: u32,
     /// The total number of parts.
-    pub of: u32,
-    pub kind: Kind,
+    pub total_parts: u32,
+    pub kind: PositionKind,
     /// The index of the chapter whose last part this is.
-    pub ends: Option<usize>,
+    pub ends_chapter: Option<usize>,
     /// The link to a chapter's part. Empty outside chapters.
     pub link: String,
 }
@@ -56,23 +62,24 @@ impl Position<'_> {
     /// Returns `lines` with this position appended, or `None` if they have it. The list thus stays
     /// about as long as the stories.
     pub(crate) fn appended_to(&self, lines: &str) -> Option<String> {
-        let Position { pattern, part, of, kind, ends, link } = self;
-        let ends = ends.map_or_else(|| "-".to_string(), |index| index.to_string());
-        let start = format!("{pattern} {part} {of} {} {ends} ", kind.name());
+        let Position { pattern, part, total_parts, kind, ends_chapter, link } = self;
+        let ends_chapter = ends_chapter.map_or_else(|| "-".to_string(), |index| index.to_string());
+        let start = format!("{pattern} {part} {total_parts} {} {ends_chapter} ", kind.name());
         let is_listed = lines.lines().any(|line| line.starts_with(&start));
         (!is_listed).then(|| format!("{lines}{start}{link}\n"))
     }
 
     pub(crate) fn parse(line: &str) -> Option<Position<'_>> {
         let words: Vec<&str> = line.split(' ').collect();
-        let [pattern, part, of, kind, ends, link] = words[..] else { return None };
-        let (part, of) = renumbered(pattern, part.parse().ok()?, of.parse().ok()?);
+        let [pattern, part, total_parts, kind, ends, link] = words[..] else { return None };
+        let (part, total_parts) =
+            renumbered(pattern, part.parse().ok()?, total_parts.parse().ok()?);
         Some(Position {
             pattern,
             part,
-            of,
-            kind: Kind::ALL.into_iter().find(|it| it.name() == kind)?,
-            ends: ends.parse().ok(),
+            total_parts,
+            kind: PositionKind::ALL.into_iter().find(|it| it.name() == kind)?,
+            ends_chapter: ends.parse().ok(),
             link: link.to_string(),
         })
     }
@@ -81,18 +88,18 @@ impl Position<'_> {
 impl Progress {
     /// Records that the reader is at `position`, if that counts as progress.
     pub fn reach(&mut self, position: &Position<'_>) {
-        let Position { pattern, part, of, kind, ends, ref link } = *position;
-        if matches!(kind, Kind::Story | Kind::End) {
-            let is_done = kind == Kind::End || part == of && self.story(pattern).is_some();
+        let Position { pattern, part, total_parts: of, kind, ends_chapter, ref link } = *position;
+        if matches!(kind, PositionKind::Story | PositionKind::End) {
+            let is_done = kind == PositionKind::End || part == of && self.story(pattern).is_some();
             return self.record_part(pattern, (part, of), is_done);
         }
         let known = self.bookmark(pattern).map_or(0, |bookmark| bookmark.part);
         // Following a link into the middle of a chapter does not count as reading up to there.
-        let is_next = part <= known.saturating_add(1) || kind == Kind::Changed;
-        if is_next || kind == Kind::First {
+        let is_next = part <= known.saturating_add(1) || kind == PositionKind::Changed;
+        if is_next || kind == PositionKind::First {
             self.advance(Bookmark { pattern: pattern.to_string(), part, of, link: link.clone() });
         }
-        if let Some(index) = ends.filter(|_| is_next) {
+        if let Some(index) = ends_chapter.filter(|_| is_next) {
             self.record_chapter(pattern, index);
         }
         // The last part finishes a story that was begun, even if the reader has skipped parts.

@@ -3,7 +3,7 @@
 use wasmi::{Config, Global, Instance, Memory, Module, Store, TypedFunc};
 
 use super::LOADED;
-use crate::{Engine, Exit, Operation};
+use crate::{Engine, Operation, OperationResult};
 
 // The engine counts only the calls that can recurse. These limits leave room for all the others,
 // so that the engine's own limit always comes first, as it does in a browser.
@@ -75,9 +75,9 @@ impl Engine for Interpreted {
         }
     }
 
-    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> Exit {
+    fn run(&mut self, operation: Operation, node: u32, input: &str, fuel: u32) -> OperationResult {
         self.is_used = true;
         let output = self.output(operation, node, input, fuel);
-        Exit { output, fuel: self.fuel.get(&self.store).i32().unwrap_or_default() }
+        OperationResult { output, fuel: self.fuel.get(&self.store).i32().unwrap_or_default() }
     }
 }

@@ -16,7 +16,7 @@ pub(super) fn default_steps() -> u64 {
     if compiled::is_ready() { 0 } else { INTERPRETED_STEPS }
 }
 
-pub struct Tiered {
+pub struct TieredEngine {
     tier: Tier,
     /// Number of steps until the switch.
     steps_left: u64,

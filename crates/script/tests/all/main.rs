@@ -21,7 +21,8 @@ const GO: Input = Input::Message { kind: "go", from: "c1", fields: r#"{"id":7}"#
 /// Runs one handler on A, in its initial state. Every `random(n)` gives `n - 1`.
 fn handle_at(program: &Program, input: Input, now: i64) -> Result<Rc<Step>, Error> {
     let outline = program.outline(0)?;
-    let call = Call { node: 0, disk: &outline.disk, memory: &outline.memory, now, input };
+    let call =
+        Call { node: 0, disk: &outline.initial_disk, memory: &outline.initial_memory, now, input };
     program.step(&call, &mut |sides| sides - 1)
 }
 

@@ -3,7 +3,7 @@
 //! been read, and only the newest of them are told. A rewind or a changed setting is silent.
 
 use crate::Session;
-use lesson::live::{FeedItem, Outcome, Style};
+use lesson::live::{ActionStyle, FeedItem, Outcome};
 use sim::time::Time;
 
 /// Number of the feed's newest entries that are followed.
@@ -33,7 +33,7 @@ impl Announcements {
         let mut announcements = Announcements::caught_up(session);
         announcements
             .heard
-            .retain(|item| !item.is_own() || item.time < session.intervention_time());
+            .retain(|item| !item.is_learner_action() || item.time < session.intervention_time());
         announcements
     }
 
@@ -55,9 +55,10 @@ impl Announcements {
         self.time = session.intervention_time();
         self.wait_ms = self.wait_ms.saturating_sub(elapsed_ms as usize);
         let mut feed = session.feed(ENTRIES_MAX);
-        let own = feed.iter().rev().filter(|item| item.is_own());
+        let own = feed.iter().rev().filter(|item| item.is_learner_action());
         let mut sentences: Vec<String> = own.filter_map(|item| self.news(item)).collect();
-        let has_acted = feed.iter().any(|item| item.is_own() && self.as_heard(item).is_none());
+        let has_acted =
+            feed.iter().any(|item| item.is_learner_action() && self.as_heard(item).is_none());
         // With reduced motion, free play starts paused, and an outcome would never come.
         if has_acted && !session.playing {
             sentences.push("The clock is paused until you press Play.".to_string());
@@ -65,7 +66,7 @@ impl Announcements {
         if sentences.is_empty() && self.wait_ms == 0 {
             sentences = self.report(session, &feed);
         } else {
-            feed.retain(|item| item.is_own() || self.as_heard(item).is_some());
+            feed.retain(|item| item.is_learner_action() || self.as_heard(item).is_some());
         }
         self.heard = feed;
         if sentences.is_empty() {
@@ -92,13 +93,13 @@ impl Announcements {
     /// and the newest incident with its reason.
     fn report(&mut self, session: &Session, feed: &[FeedItem]) -> Vec<String> {
         let new = || feed.iter().filter(|item| self.as_heard(item).is_none());
-        let incident = new().find(|item| item.style == Style::Incident);
+        let incident = new().find(|item| item.style == ActionStyle::Incident);
         let mut sentences = Vec::new();
         let mut titles = 0;
         for item in new() {
             if Some(item) == incident {
                 sentences.extend(self.news(item));
-            } else if item.style != Style::Incident && titles < TITLES_MAX {
+            } else if item.style != ActionStyle::Incident && titles < TITLES_MAX {
                 sentences.push(item.title.to_string());
                 titles += 1;
             }
@@ -110,7 +111,7 @@ impl Announcements {
         // Some patterns show a failed request of Traffic only on the scoreboard.
         let (bad, all) = requests(session);
         let has_traffic =
-            session.trace.live().is_some_and(|it| it.journal.switches_at(self.time)[0]);
+            session.trace.live().is_some_and(|it| it.journal.traffic_and_chaos_at(self.time)[0]);
         if has_traffic && bad > self.bad_requests && incident.is_none() {
             sentences.push(format!("Recent requests that went wrong: {bad} of {all}."));
         }
@@ -120,8 +121,8 @@ impl Announcements {
 }
 
 fn told(item: &FeedItem) -> impl Iterator<Item = &str> {
-    item.outcomes.iter().filter_map(|outcome| match outcome {
-        Outcome::Told(text) => Some(&**text),
+    item.lines.iter().filter_map(|outcome| match outcome {
+        Outcome::Sentence(text) => Some(&**text),
         Outcome::Pending(..) => None,
     })
 }

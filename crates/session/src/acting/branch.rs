@@ -6,8 +6,8 @@ use super::free_play::time_text;
 use crate::{SPEEDS, Session};
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
-use lesson::live::{self, FeedItem, MODE, Outcome, Style};
-use lesson::run::trace::Source;
+use lesson::live::{self, ActionStyle, FeedItem, LIVE_MODE_PARAM, Outcome};
+use lesson::run::trace::InterventionSource;
 use sim::time::Time;
 use std::rc::Rc;
 use what_if::timed_line;
@@ -15,7 +15,7 @@ use what_if::timed_line;
 /// A branch plays so slowly that its whole story would take this long on the screen, in ms.
 const STORY_MS: u64 = 12_000;
 /// The speed, in percent, for a story that is too quick even at the lowest of `SPEEDS`.
-pub const CRAWL: u16 = 10;
+pub const CRAWL_SPEED_PERCENT: u16 = 10;
 
 const GREETING: &str = "Free play took over from the story.";
 const GREETING_DETAIL: &str = "The story’s later requests and faults do not happen here.";
@@ -23,7 +23,7 @@ const GREETING_DETAIL: &str = "The story’s later requests and faults do not ha
 impl Session {
     /// Whether acting on the scene leads to free play. Otherwise it changes this run.
     pub fn can_branch(&self) -> bool {
-        self.follows() && !self.embedded() && !self.trace.is_imported()
+        self.follows_story() && !self.embedded() && !self.trace.is_imported()
     }
 
     /// Whether this is a live run that branched off from a story.
@@ -33,9 +33,9 @@ impl Session {
 
     /// Returns the live link whose run equals this one up to `event`, and has no commands or faults
     /// after it.
-    pub fn live_until(&self, event: u32) -> Link {
+    pub fn live_link_until(&self, event: u32) -> Link {
         let now = self.trace.record(event).time;
-        let mut link = Link { at: Some(time_text(now)), ..Link::of(&self.link.pattern) };
+        let mut link = Link { cursor_event: Some(time_text(now)), ..Link::of(&self.link.pattern) };
         link.params.clone_from(&self.link.params);
         let mut is_script_used = false;
         for planned in &self.trace.interventions {
@@ -43,42 +43,45 @@ impl Session {
             let is_past = planned.event.is_some_and(|at| at <= event)
                 || planned.time.is_some_and(|time| time < now) && !planned.skipped;
             match planned.source {
-                Source::Script(line) if is_past => {
+                InterventionSource::Script(line) if is_past => {
                     is_script_used = true;
                     let is_own = |skip: &&String| timed_line(skip).is_some_and(|it| it.0 == line);
-                    link.skips.extend(self.link.skips.iter().filter(is_own).cloned());
+                    link.skipped_script_lines
+                        .extend(self.link.skipped_script_lines.iter().filter(is_own).cloned());
                 }
-                Source::Script(line) => link.skips.push(line.to_string()),
+                InterventionSource::Script(line) => {
+                    link.skipped_script_lines.push(line.to_string())
+                }
                 _ if !is_past => {}
-                Source::Given(index) => {
+                InterventionSource::Given(index) => {
                     link.interventions.push(self.link.given[index as usize].clone())
                 }
-                Source::Link(index) => {
+                InterventionSource::Link(index) => {
                     link.interventions.push(self.link.interventions[index as usize].clone())
                 }
             }
         }
         if !is_script_used {
-            link.skips = vec!["all".to_string()];
+            link.skipped_script_lines = vec!["all".to_string()];
         }
-        link.with_param(MODE.0, Some(MODE.1))
+        link.with_param(LIVE_MODE_PARAM.0, Some(LIVE_MODE_PARAM.1))
     }
 
     /// Returns the link that branches off at the cursor, with `intervention` at `time`.
-    pub fn branch(&self, time: Time, intervention: &str) -> Link {
-        let mut link = self.live_until(self.cursor);
+    pub fn branch_link(&self, time: Time, intervention: &str) -> Link {
+        let mut link = self.live_link_until(self.cursor);
         link.interventions.push(format!("{}.{intervention}", time.exact()));
         link
     }
 
     /// Returns the link at which the learner left free play, if they have been there.
-    pub fn left_play(&self) -> Option<&Link> {
-        self.left.play.as_deref().map(|(link, _)| link)
+    pub fn last_free_play_link(&self) -> Option<&Link> {
+        self.left.free_play.as_deref().map(|(link, _)| link)
     }
 
     /// Returns the link at which the learner left the story for free play.
     pub(crate) fn left_story(&self) -> Link {
-        self.left.story.as_deref().cloned().unwrap_or_else(|| self.story_link())
+        self.left.changed_story_link.as_deref().cloned().unwrap_or_else(|| self.story_link())
     }
 
     /// Returns at most `most` entries of free play's feed, newest first. In a branch, the story is
@@ -90,24 +93,24 @@ impl Session {
             return self.credit_others(feed(most));
         }
         // A link with nothing of a story but its settings may have begun in free play.
-        let is_certain = self.has_story_past() || self.left.part.is_some();
+        let is_certain = self.has_story_past() || self.left.last_part_link.is_some();
         let Some(inherited) = self.inherited.filter(|_| is_certain) else { return feed(most) };
         let mut items = feed(usize::MAX);
         items.retain(|item| item.id > 0);
-        let actions = items.iter_mut().rev().filter(|item| item.is_own());
+        let actions = items.iter_mut().rev().filter(|item| item.is_learner_action());
         for item in actions.take(inherited) {
-            item.credit("The story");
+            item.attribute_to("The story");
         }
-        let own = items.iter().rposition(FeedItem::is_own);
+        let own = items.iter().rposition(FeedItem::is_learner_action);
         if let Some(index) = own {
             let greeting = FeedItem {
                 id: 0,
                 time: items[index].time,
-                style: Style::Notice,
+                style: ActionStyle::Notice,
                 title: GREETING.into(),
-                outcomes: vec![Outcome::Told(GREETING_DETAIL.into())],
-                earlier: 0,
-                own_action: None,
+                lines: vec![Outcome::Sentence(GREETING_DETAIL.into())],
+                earlier_repeats: 0,
+                learner_action: None,
             };
             items.insert(index + 1, greeting);
         }
@@ -117,7 +120,7 @@ impl Session {
 
     /// Whether this is a branch in which the story has made a request or a fault.
     fn has_story_past(&self) -> bool {
-        let plays_script = self.link.skips.iter().all(|skip| skip != "all");
+        let plays_script = self.link.skipped_script_lines.iter().all(|skip| skip != "all");
         self.inherited.is_some_and(|count| count > 0 || plays_script)
     }
 
@@ -139,7 +142,7 @@ impl Session {
         self.live.filter(|_| !interventions.is_empty())?;
         let chapters = self.storyboard.iter().flat_map(|storyboard| storyboard.chapters);
         let experiments =
-            self.declared.experiments.iter().map(|experiment| experiment.opening(pattern));
+            self.declared.experiments.iter().map(|experiment| experiment.opening_link(pattern));
         let prepared = chapters.map(|chapter| chapter.link(pattern)).chain(experiments);
         let shared = |story: Link| {
             interventions
@@ -154,8 +157,8 @@ impl Session {
     /// may have the same ones.
     fn has_setup_of_free_play(&self) -> bool {
         let Some(run) = self.trace.live() else { return false };
-        let opening = live::opening_link(&self.link.pattern, run.setup.query);
-        self.link.skips == opening.skips
+        let opening = live::opening_link(&self.link.pattern, run.setup.opening_query);
+        self.link.skipped_script_lines == opening.skipped_script_lines
             && opening.params.iter().all(|param| self.link.params.contains(param))
     }
 
@@ -178,19 +181,21 @@ impl Session {
     /// Returns this session, which follows `before`, with the ways back to the story and to free
     /// play, and with a speed that suits its run.
     pub(crate) fn with_ways_back(mut self, before: &Session) -> Session {
-        self.left.play.clone_from(&before.left.play);
-        self.left.story.clone_from(&before.left.story);
+        self.left.free_play.clone_from(&before.left.free_play);
+        self.left.changed_story_link.clone_from(&before.left.changed_story_link);
         let has_actions = !self.link.interventions.is_empty();
         match (before.live, self.live) {
-            (Some(_), None) => self.left.play = Some(Rc::new((before.moment_link(), before.speed))),
+            (Some(_), None) => {
+                self.left.free_play = Some(Rc::new((before.moment_link(), before.speed)))
+            }
             (None, Some(_)) => {
-                let is_own = before.can_branch() && !before.is_prepared();
-                self.left.story = is_own.then(|| Rc::new(before.moment_link()));
-                let left = before.left.play.as_deref();
-                let left = left.filter(|(link, _)| link.same_experiment(&self.link));
+                let is_own = before.can_branch() && !before.is_unchanged_original();
+                self.left.changed_story_link = is_own.then(|| Rc::new(before.moment_link()));
+                let left = before.left.free_play.as_deref();
+                let left = left.filter(|(link, _)| link.same_run(&self.link));
                 if self.branches_from(before) {
                     self.inherited = self.count_shared().or(Some(0));
-                    self.left.part = Some(Rc::new(before.moment_link()));
+                    self.left.last_part_link = Some(Rc::new(before.moment_link()));
                     self.speed = self.speed_to_follow(before);
                 } else if left.is_none() && !self.has_story_past() {
                     self.inherited = None;
@@ -200,7 +205,8 @@ impl Session {
                 }
             }
             (Some(_), Some(_)) if before.is_branch() && !self.is_branch() => {
-                if has_actions && self.link.skips == before.link.skips {
+                if has_actions && self.link.skipped_script_lines == before.link.skipped_script_lines
+                {
                     self.inherited = before.inherited;
                 } else {
                     self.speed = 100;
@@ -222,9 +228,10 @@ impl Session {
         let Some(live::LiveRun { setup, .. }) = self.trace.live() else { return self.speed };
         let length = story.trace.record(story.trace.last()).time;
         let is_slow_enough = |speed: &u16| {
-            *speed <= 100 && setup.screen_ms(STORY_MS * u64::from(*speed) / 100).0 <= length.0
+            *speed <= 100
+                && setup.span_of_screen_ms(STORY_MS * u64::from(*speed) / 100).0 <= length.0
         };
-        SPEEDS.into_iter().rfind(is_slow_enough).unwrap_or(CRAWL)
+        SPEEDS.into_iter().rfind(is_slow_enough).unwrap_or(CRAWL_SPEED_PERCENT)
     }
 }
 

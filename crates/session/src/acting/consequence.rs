@@ -63,8 +63,8 @@ fn feed_news(trace: &Trace, event: u32) -> Option<Rc<str>> {
     let before = feed(event.checked_sub(1)?, ENTRIES + 1);
     let news = |item: &FeedItem| {
         let old = before.iter().find(|old| old.id == item.id);
-        let told = item.outcomes.iter().rev().find_map(|outcome| match outcome {
-            Outcome::Told(text) if old.is_none_or(|it| !it.outcomes.contains(outcome)) => {
+        let told = item.lines.iter().rev().find_map(|outcome| match outcome {
+            Outcome::Sentence(text) if old.is_none_or(|it| !it.lines.contains(outcome)) => {
                 Some(text.clone())
             }
             _ => None,
@@ -108,7 +108,7 @@ impl Session {
     }
 
     /// Returns the news at the moment at which a live run is paused.
-    pub fn news(&self) -> Option<Rc<str>> {
+    pub fn pause_summary(&self) -> Option<Rc<str>> {
         let now = self.live.filter(|_| !self.playing)?.now;
         if self.clicker.visited.get(&now) == Some(&Cause::Quiet) {
             return Some("There is no further consequence so far.".into());
@@ -116,13 +116,13 @@ impl Session {
         let here = (1..=self.cursor).rev().take_while(|at| self.trace.record(*at).time == now);
         let feed = self.feed(ENTRIES);
         // A mere message says less than the outcome of the latest action.
-        let has_outcome = feed.first().is_some_and(|item| !item.outcomes.is_empty());
+        let has_outcome = feed.first().is_some_and(|item| !item.lines.is_empty());
         let readers = &READERS[..READERS.len() - usize::from(has_outcome)];
         let news =
             readers.iter().find_map(|read| here.clone().find_map(|at| read(&self.trace, at)))?;
         // The outcome of an earlier entry needs that entry's title.
         let entry =
-            feed.iter().position(|item| item.outcomes.contains(&Outcome::Told(news.clone())));
+            feed.iter().position(|item| item.lines.contains(&Outcome::Sentence(news.clone())));
         let earlier = entry.filter(|index| *index > 0);
         Some(earlier.map_or(news.clone(), |index| format!("{} {news}", feed[index].title).into()))
     }
@@ -132,7 +132,7 @@ impl Session {
     pub fn previous_stop(&self) -> Option<Time> {
         let time = |event| self.trace.record(event).time;
         let feed = if self.is_branch() { self.feed(usize::MAX) } else { Vec::new() };
-        let first = feed.iter().rfind(|item| item.is_own());
+        let first = feed.iter().rfind(|item| item.is_learner_action());
         let start = first.map_or(self.live_start(), |item| item.time);
         let now = self.intervention_time();
         let visited = self.clicker.visited.keys().copied().rfind(|it| *it < now);
@@ -185,7 +185,7 @@ impl Session {
 
     /// Like [`Session::with_stop_after`], for a live run that is presented.
     pub(crate) fn with_live_stop(mut self, before: &Session, action: &Action) -> Session {
-        if !self.link.same_experiment(&before.link) {
+        if !self.link.same_run(&before.link) {
             // An action keeps the past, but any other change replays it.
             let (is_action, now) =
                 (matches!(action, Action::AddIntervention(_)), self.intervention_time());
@@ -206,9 +206,7 @@ impl Session {
                 self.running_to_consequence()
             }
             _ if !self.playing => self.with_stop(None),
-            _ if is_stepped && !self.link.same_experiment(&before.link) => {
-                self.running_to_next_stop()
-            }
+            _ if is_stepped && !self.link.same_run(&before.link) => self.running_to_next_stop(),
             _ => self,
         }
     }
@@ -243,7 +241,8 @@ impl Session {
         if let Some(time) = visited.filter(|_| self.clicker.visited.keys().any(|it| *it <= now)) {
             return self.running_to(time);
         }
-        let link = Link { at: Some(time_text(self.intervention_time())), ..self.link.clone() };
+        let link =
+            Link { cursor_event: Some(time_text(self.intervention_time())), ..self.link.clone() };
         if let Some(trace) = self.trace.continued(&link) {
             self = self.with_trace(trace);
         }
@@ -264,8 +263,8 @@ impl Session {
     /// Returns the run of `link`, reaching `further_s` screen seconds further than it would now.
     fn run_ahead(&self, link: &Link, further_s: u64) -> Option<Trace> {
         let run = self.trace.live().filter(|_| self.trace.last() <= SEARCHED_MAX)?;
-        let time = self.intervention_time().after(run.setup.screen_ms(further_s * 1_000));
-        Some(self.lesson?.run(&Link { at: Some(time_text(time)), ..link.clone() }))
+        let time = self.intervention_time().after(run.setup.span_of_screen_ms(further_s * 1_000));
+        Some(self.lesson?.run(&Link { cursor_event: Some(time_text(time)), ..link.clone() }))
     }
 
     fn later_events(&self, trace: &Trace) -> std::ops::RangeInclusive<u32> {
@@ -279,7 +278,8 @@ impl Session {
         let (Some(run), wait) = (self.trace.live(), time.since(self.intervention_time())) else {
             return self;
         };
-        let is_quick = |speed: &u16| run.setup.screen_ms(WAIT_MS * u64::from(*speed) / 100) >= wait;
+        let is_quick =
+            |speed: &u16| run.setup.span_of_screen_ms(WAIT_MS * u64::from(*speed) / 100) >= wait;
         let speeds = [self.speed].into_iter().chain(SPEEDS);
         let speed = speeds.into_iter().find(is_quick).unwrap_or(self.speed);
         let stop = (wait.0 > 0).then_some(Stop { time, speed });

@@ -98,10 +98,10 @@ mod tests {
                     let node = record.node.expect("points are of a node");
                     let down = after.trace.fault_intervals.iter().find(|interval| {
                         interval.kind == FaultIntervalKind::Down(node)
-                            && after.trace.record(interval.from).time.0 + 1 >= record.time.0
+                            && after.trace.record(interval.start_event).time.0 + 1 >= record.time.0
                     });
                     let down = down.unwrap_or_else(|| panic!("{context}: no crash"));
-                    let crashed = after.trace.record(down.from);
+                    let crashed = after.trace.record(down.start_event);
                     let sent_before_crash = crashed.sent.len();
                     match at {
                         0 => assert!(crashed.time < record.time, "{context}"),

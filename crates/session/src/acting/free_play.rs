@@ -41,17 +41,17 @@ impl LiveClock {
 
 impl Session {
     /// Whether the clock has reached a limit of the run, so that it cannot go on.
-    pub fn is_full(&self) -> bool {
+    pub fn has_reached_limit(&self) -> bool {
         let both = self.trace.live().zip(self.live);
-        both.is_some_and(|(run, clock)| run.is_full && clock.now >= run.horizon)
+        both.is_some_and(|(run, clock)| run.reached_limit && clock.now >= run.horizon)
     }
 
     /// Returns the link that starts free play again with the same settings. A branch has a
     /// story's settings, which may switch the pattern off, so it starts with the usual ones.
     pub fn start_over(&self) -> Link {
         match self.trace.live().filter(|_| self.is_branch()) {
-            Some(run) => live::opening_link(&self.link.pattern, run.setup.query),
-            None => Link { interventions: Vec::new(), ..self.link.experiment() },
+            Some(run) => live::opening_link(&self.link.pattern, run.setup.opening_query),
+            None => Link { interventions: Vec::new(), ..self.link.run_inputs() },
         }
     }
 
@@ -74,7 +74,7 @@ impl Session {
             Action::Home => paused().at_time(self.live_start()),
             Action::End => self.clone().at_time(clock.present),
             Action::TogglePlay | Action::NextPart => {
-                Session { playing: !self.playing && !self.is_full(), ..self.clone() }
+                Session { playing: !self.playing && !self.has_reached_limit(), ..self.clone() }
             }
             Action::Part(by) => paused().at_time(self.adjacent_entry(clock, *by)?),
             Action::AddIntervention(text) => {
@@ -87,7 +87,9 @@ impl Session {
     /// Whether a step forward would change the moment.
     pub fn can_step_forward(&self) -> bool {
         let has_part = self.has_another_part_here() || self.has_next_part_elsewhere();
-        has_part || self.cursor < self.trace.last() || self.live.is_some() && !self.is_full()
+        has_part
+            || self.cursor < self.trace.last()
+            || self.live.is_some() && !self.has_reached_limit()
     }
 
     /// Whether a step back would change the moment.
@@ -116,13 +118,13 @@ impl Session {
     pub(crate) fn after_idle_step(&self, catalog: &Catalog) -> Session {
         let paused = self.update(catalog, Action::Seek(self.intervention_time()));
         let Some(run) = self.trace.live() else { return paused };
-        paused.at_time(self.intervention_time().after(run.setup.screen_ms(IDLE_STEP_MS)))
+        paused.at_time(self.intervention_time().after(run.setup.span_of_screen_ms(IDLE_STEP_MS)))
     }
 
     /// Returns the time of the feed's next entry (`by` is 1) or of its previous one (−1).
     fn adjacent_entry(&self, clock: LiveClock, by: i32) -> Option<Time> {
         let run = self.trace.live()?;
-        let mut times = run.journal.marks(clock.present).map(|(time, _)| time);
+        let mut times = run.journal.timeline_marks(clock.present).map(|(time, _)| time);
         Some(if by > 0 {
             times.find(|time| *time > clock.now).unwrap_or(clock.present)
         } else {
@@ -132,7 +134,8 @@ impl Session {
 
     /// Returns the link with `intervention` at the time on the screen, and without later actions.
     pub(crate) fn with_live_action(&self, clock: LiveClock, intervention: &str) -> Link {
-        let mut link = Link { at: Some(time_text(clock.now)), run: None, ..self.link.clone() };
+        let mut link =
+            Link { cursor_event: Some(time_text(clock.now)), run: None, ..self.link.clone() };
         link.interventions
             .retain(|text| split_time(text).is_none_or(|(time, _)| time <= clock.now));
         link.interventions.push(format!("{}.{intervention}", clock.now.exact()));
@@ -145,14 +148,14 @@ impl Session {
         let continued = if clock.is_rewound() { None } else { self.trace.continued(&link) };
         let Some(trace) = continued.or_else(|| catalog.run(&link)) else { return self.clone() };
         let live = Some(LiveClock { present: clock.now, ..clock });
-        let next = Session { link, live, previous: None, shared: None, ..self.clone() };
+        let next = Session { link, live, previous: None, digest_match: None, ..self.clone() };
         let next = next.without_note().with_trace(trace).at_time(clock.now);
         // A message of the discarded future may no longer exist.
         if clock.is_rewound() { next.with_selection(None).with_cut(None) } else { next }
     }
 
     pub(crate) fn with_trace(self, trace: Trace) -> Session {
-        trace.replaces(self.trace.clone());
+        trace.keep_for_reuse(self.trace.clone());
         Session { trace: Rc::new(trace), hovered: None, ..self }.without_stale_view()
     }
 
@@ -171,24 +174,24 @@ impl Session {
 
     pub(crate) fn with_live_clock(mut self, time: Time) -> Session {
         let (Some(run), Some(clock)) = (self.trace.live(), self.live) else { return self };
-        let margin = run.setup.screen_ms(LOOKAHEAD_S * 1_000 / 3);
-        if !run.is_full && time.after(margin) > run.horizon {
-            let link = Link { at: Some(time_text(time)), ..self.link.clone() };
+        let margin = run.setup.span_of_screen_ms(LOOKAHEAD_S * 1_000 / 3);
+        if !run.reached_limit && time.after(margin) > run.horizon {
+            let link = Link { cursor_event: Some(time_text(time)), ..self.link.clone() };
             if let Some(trace) = self.trace.continued(&link) {
                 self = self.with_trace(trace);
             }
         }
         let now = self.trace.live().map_or(time, |run| time.min(run.horizon));
         self.live = Some(LiveClock { now, present: clock.present.max(now) });
-        self.link.at = Some(time_text(now));
-        self.playing &= !self.is_full();
+        self.link.cursor_event = Some(time_text(now));
+        self.playing &= !self.has_reached_limit();
         self
     }
 
     /// Sets the clock from the link, and complains if its `at` is not a time.
     pub(crate) fn with_opening_clock(mut self) -> Session {
         let Some(run) = self.trace.live() else { return self };
-        let (clock, typed) = (LiveClock::opening(run, &self.link), self.link.at.clone());
+        let (clock, typed) = (LiveClock::opening(run, &self.link), self.link.cursor_event.clone());
         if let Some(text) = typed.as_ref().filter(|_| live::shown_time(&self.link).is_none()) {
             let why = "free play needs a time of at most a day, such as 1.5s; the start is shown";
             self.complaints.push(Complaint::new(&format!("at={text}"), why));
@@ -199,7 +202,7 @@ impl Session {
             .live
             .zip(next.trace.live())
             .map(|(clock, run)| LiveClock { present: clock.present.min(run.horizon), ..clock });
-        next.link.at = typed;
+        next.link.cursor_event = typed;
         next
     }
 

@@ -2,7 +2,7 @@
 //! hint depends on the hovered or selected item, and on what an exercise allows.
 
 use crate::Session;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use view::Target;
 
 const NODE_HINT: &str = "Click a node to act on it.";
@@ -24,11 +24,12 @@ fn gesture(verb: &str) -> Option<&'static str> {
 impl Session {
     /// Returns one sentence for each way to intervene that the exercise allows. Outside an
     /// exercise, returns only those for clicking a node and for splitting the network.
-    pub fn gestures(&self) -> Vec<&'static str> {
+    pub fn gesture_hints(&self) -> Vec<&'static str> {
         let Some(exercise) = &self.exercise else {
             return if self.offers_split() { vec![NODE_HINT, LINE_HINT] } else { vec![NODE_HINT] };
         };
-        let is_allowed = |it: &&str| exercise.may.iter().any(|one| gesture(&one.verb) == Some(*it));
+        let is_allowed =
+            |it: &&str| exercise.budget.iter().any(|one| gesture(&one.verb) == Some(*it));
         [NODE_HINT, MESSAGE_HINT, LINE_HINT, ARROW_HINT].into_iter().filter(is_allowed).collect()
     }
 
@@ -60,11 +61,13 @@ impl Session {
             (None, _) if self.cut.is_some() => {
                 "Drag a knob along its lane: no arrow may come out of the future."
             }
-            _ if self.exercise.is_some() => self.gestures().first().copied().unwrap_or_default(),
+            _ if self.exercise.is_some() => {
+                self.gesture_hints().first().copied().unwrap_or_default()
+            }
             (Some(Target::Message(at)), _) => {
-                let ending = self.trace.messages.get(at as usize).map(|message| message.ending);
+                let ending = self.trace.messages.get(at as usize).map(|message| message.outcome);
                 match ending {
-                    Some(Ending::Arrived(_)) => {
+                    Some(MessageOutcome::Arrived(_)) => {
                         "Drag its arrow's head to deliver it later; click it to hold or drop it."
                     }
                     _ => "Click it to hold it, drop it or deliver it now.",
@@ -96,7 +99,7 @@ mod tests {
         ] {
             let link = Link::parse(&format!("quorum?goal=break.fresh&may={may}"));
             let session = Session::open(&catalog(), link).expect("a pattern");
-            assert_eq!(session.gestures(), expected, "{may}");
+            assert_eq!(session.gesture_hints(), expected, "{may}");
             assert_eq!(session.hint(), expected.first().copied().unwrap_or_default(), "{may}");
         }
     }

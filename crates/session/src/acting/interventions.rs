@@ -10,7 +10,7 @@ use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{Message, PlannedIntervention, RecordKind, Source};
+use lesson::run::trace::{InterventionSource, Message, PlannedIntervention, RecordKind};
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span, Time};
 
@@ -31,7 +31,7 @@ impl Session {
 
     pub(crate) fn with_skip(&self, line: u32) -> Link {
         let mut link = self.without_skip(line);
-        link.skips.push(line.to_string());
+        link.skipped_script_lines.push(line.to_string());
         link
     }
 
@@ -40,16 +40,16 @@ impl Session {
     pub(crate) fn without_skip(&self, line: u32) -> Link {
         let mut link = self.link.clone();
         let text = line.to_string();
-        if link.skips.iter().any(|typed| typed == "all") {
+        if link.skipped_script_lines.iter().any(|typed| typed == "all") {
             let script = self.trace.interventions.iter().filter_map(|intervention| {
                 match intervention.source {
-                    Source::Script(line) => Some(line.to_string()),
-                    Source::Link(_) | Source::Given(_) => None,
+                    InterventionSource::Script(line) => Some(line.to_string()),
+                    InterventionSource::Link(_) | InterventionSource::Given(_) => None,
                 }
             });
-            link.skips = script.collect();
+            link.skipped_script_lines = script.collect();
         }
-        link.skips.retain(|typed| *typed != text);
+        link.skipped_script_lines.retain(|typed| *typed != text);
         link
     }
 
@@ -110,7 +110,9 @@ impl Session {
         let index = intervention.0 as u32;
         let next = self.rerun(catalog, self.with_intervention(intervention));
         let planned = &next.trace.interventions;
-        let own = planned.iter().find(|intervention| intervention.source == Source::Link(index));
+        let own = planned
+            .iter()
+            .find(|intervention| intervention.source == InterventionSource::Link(index));
         let Some(event) = own.and_then(|intervention| intervention.event) else {
             return next;
         };
@@ -132,11 +134,11 @@ impl Session {
     /// Interventions come after all events of their time. So a fault for a message that arrives at
     /// this very time must come a microsecond earlier.
     pub fn fault_time(&self, id: u32, message: &Message) -> Option<Time> {
-        let end = self.trace.end_time(message);
+        let end = self.trace.message_end_time(message);
         let time = if self.trace.in_flight(self.cursor).any(|(other, _)| other == id) {
-            end.filter(|end| *end == self.intervention_time() && message.held.is_none())?
+            end.filter(|end| *end == self.intervention_time() && message.held_at.is_none())?
         } else {
-            message.sent
+            message.sent_at
         };
         Some(Time(time.0.saturating_sub(u64::from(end == Some(time)))))
     }
@@ -151,12 +153,12 @@ impl Session {
     /// Returns a link in which the message with index `message` arrives at `time`, but no sooner
     /// than 1 µs after it is sent. An existing `delay` intervention for that message is replaced.
     pub(crate) fn with_arrival(&self, message: u32, time: Time) -> Link {
-        let span = time.since(self.trace.messages[message as usize].sent);
+        let span = time.since(self.trace.messages[message as usize].sent_at);
         self.with_intervention(self.delay_intervention(message, span))
     }
 
     /// Returns the actions that make the message with index `message` take `span`. Unlike
-    /// `Action::Arrive`, they play the result in an exercise.
+    /// `Action::DeliverAt`, they play the result in an exercise.
     pub fn delay_actions(&self, message: u32, span: Span) -> Vec<Action> {
         let (index, text) = self.delay_intervention(message, span);
         let earlier = (index < self.link.interventions.len())
@@ -174,14 +176,15 @@ impl Session {
         });
         (
             index,
-            AnyIntervention::Message(message.name, delay).text_at(message.sent, &self.trace.cast),
+            AnyIntervention::Message(message.name, delay)
+                .text_at(message.sent_at, &self.trace.cast),
         )
     }
 
     /// Describes an intervention for a list. A message is named by its title, if it is ever sent.
     pub fn describe_intervention(&self, planned: &PlannedIntervention) -> String {
         let with_title = || {
-            let Source::Link(index) = planned.source else { return None };
+            let InterventionSource::Link(index) = planned.source else { return None };
             let text = self.link.interventions.get(index as usize)?;
             let (_, intervention) =
                 AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;

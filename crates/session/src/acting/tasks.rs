@@ -4,31 +4,36 @@
 use crate::{Action, Session};
 use lesson::link::Link;
 use lesson::live::Task;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 
 /// Maximum number of runs whose author is remembered.
 const RUNS_MAX: usize = 100;
 
 /// The parts of a live link's actions, each given as the index of its first action.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Authors {
+pub struct AuthorBoundaries {
     /// The actions of any person. Those before them come from the story or from the search.
-    pub person: usize,
+    pub first_human_action: usize,
     /// The actions of this learner, if they have changed the run.
-    pub learner: Option<usize>,
+    pub first_learner_action: Option<usize>,
 }
 
 /// Remembers which runs the learner made, and which the search found. A run is known by the first
 /// action of that author, because later actions, Undo and most settings leave it as it is.
 #[derive(Debug, Default)]
-pub struct Credit {
+pub struct AuthorshipTracker {
     own: Vec<String>,
     found: Vec<String>,
 }
 
-impl Credit {
+impl AuthorshipTracker {
     /// Records that `next` has another run than `before`. `action` is `None` for a visit.
-    pub fn follow(&mut self, before: Option<&Session>, next: &Session, action: Option<&Action>) {
+    pub fn record_run_change(
+        &mut self,
+        before: Option<&Session>,
+        next: &Session,
+        action: Option<&Action>,
+    ) {
         if next.live.is_none() {
             return;
         }
@@ -44,7 +49,7 @@ impl Credit {
             Some(Action::AddIntervention(_) | Action::Insert(_)) => {
                 link.interventions.last().cloned()
             }
-            Some(_) if link.interventions.is_empty() => Some(link.experiment().to_string()),
+            Some(_) if link.interventions.is_empty() => Some(link.run_inputs().to_string()),
             Some(_) => {
                 self.first_own(&before.link).and_then(|it| link.interventions.get(it).cloned())
             }
@@ -53,18 +58,22 @@ impl Credit {
     }
 
     /// Returns the authors of the run of `session`.
-    pub fn authors(&self, session: &Session) -> Authors {
-        let (interventions, learner) = (&session.link.interventions, self.first_own(&session.link));
+    pub fn authors(&self, session: &Session) -> AuthorBoundaries {
+        let (interventions, first_learner_action) =
+            (&session.link.interventions, self.first_own(&session.link));
         let is_found =
             interventions.first().is_some_and(|it| self.found.contains(&key(&session.link, it)));
         let others = if is_found { interventions.len() } else { session.inherited.unwrap_or(0) };
         let is_prepared = is_found || session.is_branch();
-        Authors { person: learner.filter(|_| is_prepared).unwrap_or(others), learner }
+        AuthorBoundaries {
+            first_human_action: first_learner_action.filter(|_| is_prepared).unwrap_or(others),
+            first_learner_action,
+        }
     }
 
     fn first_own(&self, link: &Link) -> Option<usize> {
         if link.interventions.is_empty() {
-            return self.own.contains(&key(link, &link.experiment().to_string())).then_some(0);
+            return self.own.contains(&key(link, &link.run_inputs().to_string())).then_some(0);
         }
         link.interventions
             .iter()
@@ -77,10 +86,10 @@ impl Credit {
     }
 
     /// Reads the result of [`text`](Self::text).
-    pub fn read(text: &str) -> Credit {
+    pub fn read(text: &str) -> AuthorshipTracker {
         let (own, found) = text.split_once('\n').unwrap_or_default();
         let list = |line: &str| line.split_terminator('\t').map(str::to_string).collect();
-        Credit { own: list(own), found: list(found) }
+        AuthorshipTracker { own: list(own), found: list(found) }
     }
 }
 
@@ -99,7 +108,8 @@ impl Session {
     pub fn completed_tasks(&self) -> Vec<Task> {
         let run = self.trace.live().filter(|_| self.found_verdict().is_none());
         let Some(run) = run else { return Vec::new() };
-        let is_done = |it: &Task| run.journal.completed_by(*it).is_some_and(|at| at <= self.cursor);
+        let is_done =
+            |it: &Task| run.journal.completion_event(*it).is_some_and(|at| at <= self.cursor);
         run.setup.tasks.iter().copied().filter(is_done).collect()
     }
 
@@ -108,7 +118,8 @@ impl Session {
     pub fn tasks_completed_from(&self, first: usize) -> Vec<Task> {
         let mut tasks = self.completed_tasks();
         let mut planned = self.trace.interventions.iter();
-        let has_script = planned.any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
+        let has_script =
+            planned.any(|it| matches!(it.source, InterventionSource::Script(_)) && !it.skipped);
         if tasks.is_empty() || first == 0 && !has_script {
             return tasks;
         }
@@ -116,7 +127,7 @@ impl Session {
         link.interventions.truncate(first);
         let trace = self.lesson.map(|lesson| lesson.run(&link));
         if let Some(run) = trace.as_ref().and_then(|trace| trace.live()) {
-            tasks.retain(|task| run.journal.completed_by(*task).is_none());
+            tasks.retain(|task| run.journal.completion_event(*task).is_none());
         }
         tasks
     }

@@ -13,7 +13,7 @@ mod rule;
 pub use rule::Rule;
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use lesson::{Params, Value, Values};
 use sim::time::NodeId;
 
@@ -67,21 +67,21 @@ pub fn of_run(trace: &Trace, params: &Params, values: &Values) -> Vec<Evidence> 
         all.push(Evidence::new(format!("set.{}", param.name), text));
     }
     for (event, record) in (0..).zip(&trace.records) {
-        all.extend(record.notes.iter().map(|note| Evidence::at(note.fact, event, note.node)));
+        all.extend(record.notes.iter().map(|note| Evidence::at(note.fact_id, event, note.node)));
     }
     for message in &trace.messages {
         let mut add = |kind, event| all.push(Evidence::message(trace, kind, event, message));
         add("sent", message.sent_by);
-        match message.ending {
-            Ending::Arrived(event) => add("got", event),
-            Ending::Lost(event, _) => add("lost", event),
-            Ending::Open(_) => {}
+        match message.outcome {
+            MessageOutcome::Arrived(event) => add("got", event),
+            MessageOutcome::Lost(event, _) => add("lost", event),
+            MessageOutcome::InFlight(_) => {}
         }
     }
     for interval in &trace.fault_intervals {
         if let FaultIntervalKind::Down(node) = interval.kind {
-            all.push(Evidence::at("down", interval.from, node));
-            all.extend(interval.to.map(|event| Evidence::at("up", event, node)));
+            all.push(Evidence::at("down", interval.start_event, node));
+            all.extend(interval.end_event.map(|event| Evidence::at("up", event, node)));
         }
     }
     all

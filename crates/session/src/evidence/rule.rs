@@ -17,7 +17,7 @@
 
 use super::Evidence;
 use lesson::SortedSet;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::Trace;
 use lesson::text::capitalize;
 use sim::time::{NodeId, Span};
@@ -158,7 +158,7 @@ impl<'r> Search<'r> {
     fn node(&self, name: &str) -> Option<NodeId> {
         match name.strip_suffix(".to") {
             Some(number) => self.match_of(number)?.receiver,
-            None => self.trace.node(name).or_else(|| self.match_of(name)?.node),
+            None => self.trace.node_by_code(name).or_else(|| self.match_of(name)?.node),
         }
     }
 
@@ -174,11 +174,11 @@ impl<'r> Search<'r> {
             "since" => with_unit(time(found).since(time(self.match_of("1")?))),
             "text" => found.text.clone(),
             "detail" => found.label.split(['(', ')']).nth(1)?.to_string(),
-            "badge" => self.trace.stage().card(found.event, found.node?).badge,
+            "badge" => self.trace.state_queries().card(found.event, found.node?).badge,
             "count" => all.len().to_string(),
             "nodes" => {
                 let nodes: SortedSet<NodeId> = all.iter().filter_map(|it| it.node).collect();
-                listed(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>())
+                english_list(&nodes.iter().map(|node| self.name(*node)).collect::<Vec<_>>())
             }
             _ => return None,
         })

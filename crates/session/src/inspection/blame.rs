@@ -28,7 +28,7 @@ pub enum Cause {
 
 /// The runs that show which rules are to blame.
 #[derive(Clone, Debug, Default)]
-pub struct Blame {
+pub struct BlameTrials {
     trials: Vec<Trial>,
     /// Number of rules that are off.
     off_count: usize,
@@ -51,30 +51,30 @@ impl Trial {
     }
 }
 
-impl Blame {
+impl BlameTrials {
     /// Plans the trial runs for the lines that are `off` in `session`. Plans none if the session's
     /// run breaks no guarantee.
-    pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> Blame {
+    pub fn new(lesson: &dyn AnyLesson, session: &Session, off: &[&Line]) -> BlameTrials {
         let is_broken = |verdict: &Verdict| matches!(verdict.status, VerdictStatus::Broken(..));
         if !session.trace.verdicts.iter().any(is_broken) {
-            return Blame::default();
+            return BlameTrials::default();
         }
         let singles = off.iter().map(|line| vec![line.id]);
         let all = (off.len() > 1).then(|| off.iter().map(|line| line.id).collect());
         let trial = |lines: Vec<&'static str>| {
             let on = |link: Link, id: &&str| session.switched_in(link, id, true);
-            let link = lines.iter().fold(session.link.clone(), on).experiment();
+            let link = lines.iter().fold(session.link.clone(), on).run_inputs();
             // Drop the trial if its lines are not really on. That can happen if the link disables a
             // line through a differently spelled setting.
             let algorithm = lesson.algorithm(&lesson.params().resolve(&link.params).0);
             let is_on =
-                |id: &&str| algorithm.line(id).is_none_or(|it| !algorithm.off.meets(it.line));
-            let is_switched = lines.iter().all(is_on) && !link.same_experiment(&session.link);
+                |id: &&str| algorithm.line(id).is_none_or(|it| !algorithm.off.intersects(it.bit));
+            let is_switched = lines.iter().all(is_on) && !link.same_run(&session.link);
             is_switched.then_some(Trial { lines, link, outcome: None })
         };
         let broken = || session.trace.verdicts.iter().filter(|it| is_broken(it));
         let suspects = off.iter().filter(|line| broken().any(|it| protects(line, it)));
-        Blame {
+        BlameTrials {
             trials: singles.chain(all).filter_map(trial).collect(),
             off_count: off.len(),
             suspects: suspects.map(|line| line.id).collect(),
@@ -125,7 +125,11 @@ impl Blame {
     ///
     /// Prefers a guarantee that would hold with this line on. Next, prefers the one that the line
     /// exists to protect. Any other is shown only if no other rule is off.
-    pub fn shown<'v>(&self, line: &Line, verdicts: &'v [Verdict]) -> Option<(&'v Verdict, Cause)> {
+    pub fn verdict_to_show<'v>(
+        &self,
+        line: &Line,
+        verdicts: &'v [Verdict],
+    ) -> Option<(&'v Verdict, Cause)> {
         let broken = verdicts.iter().filter(|it| matches!(it.status, VerdictStatus::Broken(..)));
         let unexplained = broken.filter(|verdict| !self.is_bystander(line, verdict));
         let causes = unexplained.map(|verdict| (verdict, self.cause(line, verdict)));
@@ -142,7 +146,7 @@ fn protects(line: &Line, verdict: &Verdict) -> bool {
 impl Cause {
     /// Returns the cause as text to append to the report of a violation. The text starts with a
     /// period, because the report ends without one.
-    pub fn words(self, line: &Line) -> String {
+    pub fn report_suffix(self, line: &Line) -> String {
         let number = &line.number;
         match self {
             Cause::ThisRule => format!(". With line {number} on, this does not happen."),
@@ -166,16 +170,16 @@ mod tests {
         let lesson = catalog.get(session.trace.pattern).expect("a known pattern");
         let line = |id: &&str| session.trace.algorithm.line(id).expect("a line of the listing");
         let off: Vec<&Line> = lines.iter().map(line).collect();
-        let mut blame = Blame::new(lesson, &session, &off);
+        let mut blame = BlameTrials::new(lesson, &session, &off);
         let verdicts = &session.trace.verdicts;
         for line in &off {
-            let early = blame.shown(line, verdicts).map(|(_, cause)| cause);
+            let early = blame.verdict_to_show(line, verdicts).map(|(_, cause)| cause);
             assert!(early.is_none_or(|cause| cause == Cause::Unknown), "{text}: no run is made");
         }
         for (at, link) in blame.pending_runs() {
             blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
         }
-        let shown = off.iter().map(|line| blame.shown(line, verdicts));
+        let shown = off.iter().map(|line| blame.verdict_to_show(line, verdicts));
         shown.map(|shown| shown.map(|(verdict, cause)| (verdict.name, cause))).collect()
     }
 

@@ -20,18 +20,18 @@ pub struct Change {
 
 impl Session {
     /// Returns the changes that the current event made to the card of `node`.
-    pub fn changes(&self, node: NodeId) -> Vec<Change> {
+    pub fn card_changes(&self, node: NodeId) -> Vec<Change> {
         let Some(before) = self.cursor.checked_sub(1).filter(|_| self.has_node(node)) else {
             return Vec::new();
         };
-        let stage = self.trace.stage();
+        let stage = self.trace.state_queries();
         let (old, new) = (stage.card(before, node), stage.card(self.cursor, node));
         let (old, new) = (&old, &new);
         let value = |rows: &[inspect::Row], name: &str| {
             let row = rows.iter().find(|row| row.name == name);
             row.map(|row| row.value.clone())
         };
-        let names = inspect::changed(old, new).into_iter();
+        let names = inspect::changed_row_names(old, new).into_iter();
         let mut changes: Vec<Change> = names
             .flat_map(|name| {
                 let was = old.rows.iter().find(|row| row.name == name);
@@ -65,7 +65,7 @@ impl Session {
                 _ => name.clone(),
             }
         };
-        let changes: Vec<String> = self.changes(node).iter().map(one).collect();
+        let changes: Vec<String> = self.card_changes(node).iter().map(one).collect();
         match changes.as_slice() {
             [] if !self.has_node(node) => String::new(),
             [] if self.cursor == 0 => "This is the start.".to_string(),

@@ -5,7 +5,7 @@
 //! The happened-before relation is due to Lamport (1978). A causal chain between two events proves
 //! that one happened before the other. Vector clocks are due to Fidge (1988) and Mattern (1989).
 
-use super::columns::{Column, by_entries, order};
+use super::columns::{Column, describe_order, order};
 use crate::Session;
 use lesson::run::Trace;
 use lesson::run::trace::{Record, RecordKind, Relation};
@@ -16,7 +16,7 @@ use view::Target;
 
 /// The causal relation between the selected event and the compared event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Related {
+pub struct EventRelation {
     /// The relation of the selected event to the compared one.
     pub relation: Relation,
     /// The two event numbers, in ascending order.
@@ -27,18 +27,18 @@ pub struct Related {
     pub chain: Vec<u32>,
     /// The comparison of their clocks, or `None` if the run has no clocks or the events are the
     /// same.
-    pub clocks: Option<Clocks>,
+    pub clock_comparison: Option<ClockComparison>,
 }
 
 /// A comparison of two events' vector clocks, checked against the causality recorded in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Clocks {
+pub struct ClockComparison {
     /// The two clocks, entry by entry. Empty if an event has no clock.
     pub columns: Vec<Column>,
     /// The conclusion from the clocks, as a sentence.
     pub verdict: String,
     /// A sentence that says whether the trace confirms that conclusion, and if not, why.
-    pub record: String,
+    pub trace_confirmation: String,
     /// Whether the clocks and the trace agree.
     pub accord: Agreement,
 }
@@ -50,7 +50,7 @@ pub enum Agreement {
     Agrees,
     /// One event caused the other, but the clocks cannot show it: the influence passed through a
     /// person or through a node without a clock.
-    Unseen,
+    HiddenFromClocks,
     /// An event has no clock.
     Missing,
     /// They contradict each other, which means that the pattern maintains its clocks incorrectly.
@@ -59,19 +59,19 @@ pub enum Agreement {
 
 impl Session {
     /// Returns the relation between the selected event and the compared event.
-    pub fn related(&self) -> Option<Related> {
-        match (self.selected, self.compared) {
-            (Some(Target::Event(a)), Some(b)) => Some(related(&self.trace, a, b)),
+    pub fn event_relation(&self) -> Option<EventRelation> {
+        match (self.selected, self.compared_event) {
+            (Some(Target::Event(a)), Some(b)) => Some(event_relation(&self.trace, a, b)),
             _ => None,
         }
     }
 }
 
 /// Returns the causal relation between events `a` and `b`.
-pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
+pub fn event_relation(trace: &Trace, a: u32, b: u32) -> EventRelation {
     let relation = trace.relation(a, b);
     let (first, second) = (a.min(b), a.max(b));
-    let chain = trace.chain(first, second).unwrap_or_default();
+    let chain = trace.causal_chain(first, second).unwrap_or_default();
     let sentence = match relation {
         Relation::Same => format!("Both are event {a}."),
         Relation::Concurrent => format!(
@@ -86,7 +86,13 @@ pub fn related(trace: &Trace, a: u32, b: u32) -> Related {
     };
     let clocks = (first != second && !trace.clock_nodes().is_empty())
         .then(|| clocks(trace, first, second, !chain.is_empty()));
-    Related { relation, events: (first, second), words: sentence, chain, clocks }
+    EventRelation {
+        relation,
+        events: (first, second),
+        words: sentence,
+        chain,
+        clock_comparison: clocks,
+    }
 }
 
 /// Describes how the events in `chain` are connected: by messages, by a person's actions, or only
@@ -114,7 +120,8 @@ fn describe_chain(trace: &Trace, chain: &[u32]) -> String {
 /// Whether `before` directly causes `after` at a different node.
 fn crosses(trace: &Trace, before: u32, after: u32) -> bool {
     let (earlier, later) = (trace.record(before), trace.record(after));
-    let follows = later.cause == Some(before) || trace.merged(after).contains(&(after, before));
+    let follows =
+        later.cause == Some(before) || trace.extra_causal_edges(after).contains(&(after, before));
     follows && earlier.node != later.node
 }
 
@@ -129,7 +136,7 @@ fn is_via_person(trace: &Trace, before: u32, after: u32) -> bool {
 
 /// Compares the clocks of two events. `happened_before` says whether `first` really happened before
 /// `second`, according to the trace.
-fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Clocks {
+fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> ClockComparison {
     let (Some(one), Some(other)) = (trace.clock_entries(first), trace.clock_entries(second)) else {
         return missing_clocks(trace, first, second);
     };
@@ -141,7 +148,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
     };
     let columns: Vec<Column> = entries.map(column).collect();
     let order = order(&columns);
-    let (accord, record) = match (order, happened_before) {
+    let (accord, trace_confirmation) = match (order, happened_before) {
         (Some(Ordering::Less), true) | (None, false) => {
             (Agreement::Agrees, "The clocks say the same as the run's own record.".to_string())
         }
@@ -149,7 +156,7 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
             (Agreement::Differs, format!("But nothing led from event {first} to event {second}."))
         }
         (_, true) => match hidden_channel(trace, first, second) {
-            Some(explanation) => (Agreement::Unseen, explanation),
+            Some(explanation) => (Agreement::HiddenFromClocks, explanation),
             None => (
                 Agreement::Differs,
                 format!(
@@ -173,8 +180,8 @@ fn clocks(trace: &Trace, first: u32, second: u32, happened_before: bool) -> Cloc
         Some(Ordering::Equal) => ": equal, as if they were one event.".to_string(),
         None => ": concurrent.".to_string(),
     };
-    let verdict = capitalize(&(by_entries(&columns) + &conclusion));
-    Clocks { columns, verdict, record, accord }
+    let verdict = capitalize(&(describe_order(&columns) + &conclusion));
+    ClockComparison { columns, verdict, trace_confirmation, accord }
 }
 
 /// Explains why the clocks cannot show that `first` happened before `second`: every causal path
@@ -194,7 +201,7 @@ fn hidden_channel(trace: &Trace, first: u32, second: u32) -> Option<String> {
                 .to_string(),
         );
     }
-    let chain = trace.chain(first, second)?;
+    let chain = trace.causal_chain(first, second)?;
     let clockless = |at: &u32| trace.record(*at).node.filter(|node| !trace.keeps_clock(*node));
     let through = chain.iter().find_map(clockless);
     let through = through.map_or("another node", |node| trace.name(node));
@@ -216,7 +223,7 @@ fn has_path(trace: &Trace, first: u32, second: u32, carries: impl Fn(u32, u32) -
     reached[0]
 }
 
-fn missing_clocks(trace: &Trace, first: u32, second: u32) -> Clocks {
+fn missing_clocks(trace: &Trace, first: u32, second: u32) -> ClockComparison {
     let lacks = [first, second].into_iter().filter(|at| trace.record(*at).clock.is_none());
     let why = |at: u32| match trace.record(at) {
         Record { node: Some(node), kind, .. } if kind.is_a_step() => {
@@ -225,6 +232,6 @@ fn missing_clocks(trace: &Trace, first: u32, second: u32) -> Clocks {
         _ => format!("event {at} has no clock: it is not a step of a node"),
     };
     let verdict = capitalize(&lacks.map(why).collect::<Vec<String>>().join("; ")) + ".";
-    let record = "Only the run's own record can tell.".to_string();
-    Clocks { columns: Vec::new(), verdict, record, accord: Agreement::Missing }
+    let trace_confirmation = "Only the run's own record can tell.".to_string();
+    ClockComparison { columns: Vec::new(), verdict, trace_confirmation, accord: Agreement::Missing }
 }

@@ -8,11 +8,11 @@ use sim::time::NodeId;
 impl Session {
     /// Returns the last event up to the cursor that changed a cell on a node's card. The cell is
     /// identified by its row's name and its own label.
-    pub fn origin(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
+    pub fn last_cell_change(&self, node: NodeId, row: &str, cell: &str) -> Option<u32> {
         if !self.has_node(node) {
             return None;
         }
-        let stage = self.trace.stage();
+        let stage = self.trace.state_queries();
         let find = |at: u32| -> Option<Cell> {
             let card = stage.card(at, node);
             let row = card.rows.iter().find(|one| one.name == row)?;
@@ -55,11 +55,15 @@ mod tests {
         let node = NodeId(1);
         // Server S2 counts its own like in event 2. It learns the counter of S1 in event 4.
         for (cell, event) in [("S2", 2), ("S1", 4)] {
-            assert_eq!(session.origin(node, "version vector", cell), Some(event), "{cell}");
+            assert_eq!(
+                session.last_cell_change(node, "version vector", cell),
+                Some(event),
+                "{cell}"
+            );
         }
-        assert_eq!(session.origin(node, "version vector", "S9"), None);
-        assert_eq!(session.origin(node, "no such row", "S1"), None);
-        let asked = Action::Origin(node, "version vector".to_string(), "S1".to_string());
+        assert_eq!(session.last_cell_change(node, "version vector", "S9"), None);
+        assert_eq!(session.last_cell_change(node, "no such row", "S1"), None);
+        let asked = Action::SelectCellOrigin(node, "version vector".to_string(), "S1".to_string());
         let session = session.update(&catalog(), asked);
         assert_eq!(session.selected, Some(view::Target::Event(4)));
     }

@@ -46,7 +46,7 @@ pub fn order(columns: &[Column]) -> Option<Ordering> {
 }
 
 /// Describes the order in terms of the entries: "every entry ≤, one <".
-pub fn by_entries(columns: &[Column]) -> String {
+pub fn describe_order(columns: &[Column]) -> String {
     let count = |order: Ordering| {
         columns.iter().filter(|column| column.first.cmp(&column.second) == order).count()
     };
@@ -66,7 +66,7 @@ pub fn by_entries(columns: &[Column]) -> String {
 
 /// An element-wise comparison of two nodes' counters.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Pair {
+pub struct CounterComparison {
     /// The two nodes.
     pub nodes: (NodeId, NodeId),
     /// The entries of both nodes. A missing entry counts as 0.
@@ -78,7 +78,7 @@ pub struct Pair {
 impl Session {
     /// Returns the nodes whose counters can currently be compared with those of `node`.
     pub fn comparable(&self, node: NodeId) -> Vec<NodeId> {
-        let cards = self.trace.stage().glances(self.cursor);
+        let cards = self.trace.state_queries().brief_cards(self.cursor);
         let kind = |node: NodeId| self.trace.cast[node.index()].kind;
         let own = cards.get(node.index()).and_then(|card| counts(&card.cells));
         if own.is_none() {
@@ -99,21 +99,21 @@ impl Session {
 
     /// Compares `node` with the node chosen for comparison, or else with the hovered node. Returns
     /// `None` unless `node` is selected and the two are comparable.
-    pub fn pair(&self, node: NodeId) -> Option<Pair> {
+    pub fn compare_counters(&self, node: NodeId) -> Option<CounterComparison> {
         let other = self.compared_node(node)?;
-        let cards = self.trace.stage().glances(self.cursor);
+        let cards = self.trace.state_queries().brief_cards(self.cursor);
         let (first, second) =
             (counts(&cards[node.index()].cells)?, counts(&cards[other.index()].cells)?);
         let columns = columns(&first, &second);
         let (a, b) = (self.trace.name(node), self.trace.name(other));
-        let entries = by_entries(&columns);
+        let entries = describe_order(&columns);
         let sentence = match order(&columns) {
             Some(Ordering::Equal) => format!("{entries}: {a} and {b} say the same."),
             Some(Ordering::Less) => format!("{entries}: {a} is behind {b}."),
             Some(Ordering::Greater) => format!("{entries}: {a} is ahead of {b}."),
             None => format!("{entries}: what {a} and {b} say is concurrent."),
         };
-        Some(Pair { nodes: (node, other), columns, words: capitalize(&sentence) })
+        Some(CounterComparison { nodes: (node, other), columns, words: capitalize(&sentence) })
     }
 
     fn compared_node(&self, node: NodeId) -> Option<NodeId> {
@@ -122,7 +122,7 @@ impl Session {
             Some(Target::Node(other)) if self.selected == Some(Target::Node(node)) => Some(other),
             _ => None,
         };
-        let chosen = self.beside.filter(|_| self.selected == Some(Target::Node(node)));
+        let chosen = self.compared_node.filter(|_| self.selected == Some(Target::Node(node)));
         let other = chosen.or(hovered_node)?;
         self.comparable(node).contains(&other).then_some(other)
     }
@@ -166,7 +166,7 @@ mod tests {
             (&[("S1", 1)], &[("S2", 4), ("S1", 1)], "every entry ≤, one <"),
         ] {
             let columns = columns(first, second);
-            assert!(by_entries(&columns).starts_with(expected), "{first:?} {second:?}");
+            assert!(describe_order(&columns).starts_with(expected), "{first:?} {second:?}");
             let signs: String = columns.iter().map(Column::sign).collect();
             assert_eq!(signs.contains('<') && signs.contains('>'), order(&columns).is_none());
         }

@@ -10,20 +10,20 @@ use what_if::RULE_SEPARATOR;
 
 impl Session {
     /// Returns the lines that have executed so far.
-    pub fn ran(&self) -> Lines {
+    pub fn lines_run_so_far(&self) -> Lines {
         let executed = self.trace.distinct_lines(self.cursor).fold(Lines::NONE, Lines::with);
         executed.without(self.trace.algorithm.off)
     }
 
-    /// Like [`Session::ran`], but for highlighting the listing, so it also covers lines without an
-    /// id.
-    pub fn executed_lines(&self) -> Highlights {
+    /// Like [`Session::lines_run_so_far`], but for highlighting the listing, so it also covers
+    /// lines without an id.
+    pub fn executed_highlights(&self) -> Highlights {
         self.trace.algorithm.highlights(self.trace.distinct_lines(self.cursor))
     }
 
     /// Returns the one line to highlight among those that the current event executes.
     pub fn line_now(&self) -> Option<&Line> {
-        self.trace.algorithm.current(self.trace.record(self.cursor).lines)
+        self.trace.algorithm.current_occurrence(self.trace.record(self.cursor).lines)
     }
 
     /// Returns the line whose handler the code box shows. At the event of a story part, this is the
@@ -72,7 +72,7 @@ impl Session {
     }
 
     /// Returns whether the link switches a rule of the algorithm off.
-    pub fn breaks_a_rule(&self) -> bool {
+    pub fn has_rule_off(&self) -> bool {
         ["off", "mistake"].iter().any(|name| self.link.param(name).is_some_and(|it| it != "none"))
     }
 
@@ -213,7 +213,7 @@ mod tests {
                 let Some((link, part)) = parts.find(|(_, part)| part.id == *id) else {
                     panic!("{pattern} has no part {id}");
                 };
-                let link = Link { at: Some(part.event.to_string()), ..link };
+                let link = Link { cursor_event: Some(part.event.to_string()), ..link };
                 let mut session = Session::open(&catalog, link).expect("a known pattern");
                 if let Some(link) = session.link_to_part(id) {
                     session = Session::open(&catalog, link).expect("a known pattern");
@@ -229,7 +229,7 @@ mod tests {
         let link = Link::parse("quorum?at=2");
         let mut session = Session::open(&catalog(), link).expect("a known pattern");
         let trace = std::rc::Rc::get_mut(&mut session.trace).expect("the only owner");
-        trace.algorithm.rows.retain(|row| !matches!(row, super::Row::Line(it) if !it.is_named()));
+        trace.algorithm.rows.retain(|row| !matches!(row, super::Row::Line(it) if !it.has_id()));
         assert_eq!(session.handler_heading().as_deref(), Some("Clinic A runs this"));
     }
 }

@@ -3,10 +3,10 @@
 
 use crate::playback::on_demand::motion;
 use crate::reducer::on_demand;
-use crate::{Narrator, Session, Viewing};
-use lesson::Direction;
+use crate::{NarrationSource, Session, ViewOptions};
+use lesson::SceneOptions;
 use lesson::draw::{Room, Scene, SettingLine};
-use view::{Sheet, TopologyOptions, stage, svg, topology};
+use view::{DrawingKind, TopologyOptions, stage, svg, topology};
 
 impl Session {
     /// Returns the scene at this moment, or `None` if the pattern draws none.
@@ -28,10 +28,11 @@ impl Session {
         if !self.pacing.is_on {
             return stage::scene(&self.trace, self.cursor, room, &self.direction());
         }
-        let planned = self.clip().and_then(|clip| clip.end()).filter(|scene| scene.room == room);
+        let planned =
+            self.clip().and_then(|clip| clip.end_scene()).filter(|scene| scene.room == room);
         if let Some(scene) = planned {
             Some(Scene::clone(scene))
-        } else if self.narrator() == Narrator::Step && !self.is_at_entrance() {
+        } else if self.narration_source() == NarrationSource::Step && !self.is_at_entrance() {
             (motion().step_scene)(self, room)
         } else {
             self.focused_scene(room)
@@ -40,27 +41,27 @@ impl Session {
 
     /// Returns the scene at the cursor, with the halo on the story's focus.
     pub(crate) fn focused_scene(&self, room: Room) -> Option<Scene> {
-        let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
-        self.displayed(viewing, self.direction()).focused(self.cursor)
+        let viewing = ViewOptions { room: Some(room), ..self.pacing.view_options };
+        self.displayed(viewing, self.direction()).focused_scene(self.cursor)
     }
 
     /// Returns the lines that the reader can drag in `scene`, the scene at this moment. An exercise
     /// has none, because it has its own list of settings.
-    pub fn setting_lines(&self, scene: &Scene) -> Vec<SettingLine> {
+    pub fn draggable_lines(&self, scene: &Scene) -> Vec<SettingLine> {
         if self.exercise.is_some() || self.live.is_some() {
             return Vec::new();
         }
-        self.trace.stage().setting_lines(&self.trace, self.cursor, scene, &self.direction())
+        self.trace.state_queries().setting_lines(&self.trace, self.cursor, scene, &self.direction())
     }
 
     /// Whether a line across the scene may split the network. A close-up shows too little of it.
     pub fn offers_split(&self) -> bool {
-        !self.direction().cues.contains(&Direction::CLOSE_UP)
+        !self.direction().cues.contains(&SceneOptions::CLOSE_UP)
     }
 
     /// Whether the story has just left one run for another: at the opening of a later chapter, or
     /// in the first part of a further run.
-    pub fn starts_over(&self) -> bool {
+    pub fn has_just_switched_run(&self) -> bool {
         let (Some((index, chapter)), Some(part)) = (self.chapter(), self.part()) else {
             return false;
         };
@@ -87,6 +88,6 @@ impl Session {
                 TopologyOptions { width: area.width, height: area.height, compact: true, ..options }
             }
         };
-        svg(&topology(&self.trace, self.cursor, &options), Sheet::Stage, css)
+        svg(&topology(&self.trace, self.cursor, &options), DrawingKind::Stage, css)
     }
 }

@@ -2,8 +2,8 @@
 //! highlights, so that all views agree.
 
 use crate::opening::target_text;
-use crate::{Kind, Session};
-use lesson::run::trace::Ending;
+use crate::{SelectionKind, Session};
+use lesson::run::trace::MessageOutcome;
 use sim::time::NodeId;
 use view::Target;
 
@@ -25,7 +25,7 @@ impl Session {
         self.complaints.retain(|complaint| !complaint.part.starts_with("select="));
         match target {
             Some(_) if same => self,
-            Some(Target::Event(_)) if self.beside.is_none() => self,
+            Some(Target::Event(_)) if self.compared_node.is_none() => self,
             _ => self.with_compared_event(None),
         }
     }
@@ -35,9 +35,9 @@ impl Session {
             let here = Target::Event(self.cursor);
             self = self.with_selection(Some(here));
         }
-        self.compared = event;
-        self.beside = None;
-        let target = self.compared.map(Target::Event);
+        self.compared_event = event;
+        self.compared_node = None;
+        let target = self.compared_event.map(Target::Event);
         self.link.with = target.map(|target| target_text::text(&self.trace, target));
         self.complaints.retain(|complaint| !complaint.part.starts_with("with="));
         self
@@ -45,19 +45,21 @@ impl Session {
 
     pub(crate) fn with_compared_node(self, node: NodeId, other: Option<NodeId>) -> Session {
         let mut next = self.with_selection(Some(Target::Node(node))).with_compared_event(None);
-        next.beside = other.filter(|other| *other != node);
-        let target = next.beside.map(Target::Node);
+        next.compared_node = other.filter(|other| *other != node);
+        let target = next.compared_node.map(Target::Node);
         next.link.with = target.map(|target| target_text::text(&next.trace, target));
         next
     }
 
     /// Selects the next node or the next message in flight, and wraps around after the last.
-    pub(crate) fn select_next(self, kind: Kind) -> Session {
+    pub(crate) fn select_next(self, kind: SelectionKind) -> Session {
         let all: Vec<Target> = match kind {
-            Kind::Message => {
+            SelectionKind::Message => {
                 self.trace.in_flight(self.cursor).map(|(id, _)| Target::Message(id)).collect()
             }
-            Kind::Node => (0..).map(NodeId).take(self.trace.cast.len()).map(Target::Node).collect(),
+            SelectionKind::Node => {
+                (0..).map(NodeId).take(self.trace.cast.len()).map(Target::Node).collect()
+            }
         };
         let now = all.iter().position(|target| Some(*target) == self.selected);
         let next = now.map_or(0, |now| (now + 1) % all.len());
@@ -70,7 +72,7 @@ impl Session {
     /// Returns the highlight of `target`, so that every view highlights the same items.
     pub fn emphasis(&self, target: Target) -> Option<Emphasis> {
         let shows = |focus: Option<Target>| focus.is_some_and(|focus| self.belongs(target, focus));
-        let with = self.compared.map(Target::Event).or(self.beside.map(Target::Node));
+        let with = self.compared_event.map(Target::Event).or(self.compared_node.map(Target::Node));
         if shows(self.selected) || with == Some(target) {
             return Some(Emphasis::Selected);
         }
@@ -84,9 +86,9 @@ impl Session {
         let is_endpoint = |id: u32, event: u32| {
             let message = self.trace.messages.get(id as usize);
             message.is_some_and(|message| {
-                let end = match message.ending {
-                    Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
-                    Ending::Open(_) => None,
+                let end = match message.outcome {
+                    MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(event),
+                    MessageOutcome::InFlight(_) => None,
                 };
                 message.sent_by == event || end == Some(event)
             })

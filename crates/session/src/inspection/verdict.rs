@@ -2,14 +2,14 @@
 //! The status does not reveal how the run ends. Also picks the broken guarantee, if any, for the
 //! banner above the scene.
 
-use super::blame::Blame;
+use super::blame::BlameTrials;
 use crate::Session;
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::text::capitalize;
 
 /// The status icon beside a guarantee.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Sign {
+pub enum StatusIcon {
     /// The guarantee holds. If it asks that some state is reached, the run has reached that state.
     Holds,
     /// The guarantee is broken.
@@ -22,7 +22,7 @@ pub enum Sign {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GuaranteeStatus {
     /// The status icon.
-    pub sign: Sign,
+    pub icon: StatusIcon,
     /// The status in a few words.
     pub words: String,
     /// The event at which it was broken or reached.
@@ -40,7 +40,7 @@ pub struct Violation {
     /// The event that broke the guarantee.
     pub event: u32,
     /// The reason why these settings do not promise the guarantee, if they do not.
-    pub unpromised: Option<String>,
+    pub why_not_promised: Option<String>,
     /// The id of a switched-off pseudocode line that is to blame: with that line switched on, the
     /// run keeps the guarantee.
     pub culprit: Option<&'static str>,
@@ -55,7 +55,7 @@ impl Session {
     /// Returns the most important guarantee that is broken at the cursor, preferring one that
     /// `blame` attributes to a switched-off line. Returns `None` in unchanged chapters and in
     /// exercises, which report violations in their own words.
-    pub fn violation(&self, blame: &Blame) -> Option<Violation> {
+    pub fn violation(&self, blame: &BlameTrials) -> Option<Violation> {
         if self.tells_violations() || self.exercise.is_some() {
             return None;
         }
@@ -70,10 +70,10 @@ impl Session {
             (blame.culprit(verdict).is_none(), statements.rank(verdict.name))
         })?;
         Some(Violation {
-            headline: statements.headline(verdict),
+            headline: statements.violation_headline(verdict),
             reason: format!("{}.", capitalize(why.trim_end_matches('.'))),
             event,
-            unpromised: verdict.promised.clone().err(),
+            why_not_promised: verdict.promised.clone().err(),
             culprit: blame.culprit(verdict),
         })
     }
@@ -84,37 +84,37 @@ impl Session {
         let reached = |event: u32| event <= self.cursor;
         let statements = self.trace.statements();
         let happened =
-            |fallback: &str| capitalize(statements.happened(verdict.name).unwrap_or(fallback));
+            |fallback: &str| capitalize(statements.happened_text(verdict.name).unwrap_or(fallback));
         let absent =
-            |fallback: &str| capitalize(statements.absent(verdict.name).unwrap_or(fallback));
-        let not_yet = |fallback: &str| match statements.absent(verdict.name) {
+            |fallback: &str| capitalize(statements.absent_text(verdict.name).unwrap_or(fallback));
+        let not_yet = |fallback: &str| match statements.absent_text(verdict.name) {
             Some(absent) => format!("{} yet", capitalize(absent)),
             None => fallback.to_string(),
         };
-        let (sign, text, event) = match (&verdict.status, verdict.when) {
+        let (icon, text, event) = match (&verdict.status, verdict.when) {
             (VerdictStatus::Broken(event, why), _) if reached(*event) => {
-                (Sign::Broken, why.clone(), Some(*event))
+                (StatusIcon::Broken, why.clone(), Some(*event))
             }
             (VerdictStatus::Reached(event), _) if reached(*event) => {
-                (Sign::Holds, happened("Reached"), Some(*event))
+                (StatusIcon::Holds, happened("Reached"), Some(*event))
             }
             // A "sometimes" guarantee only has to be reached in some run, so missing it in this run
             // is not a violation.
             (VerdictStatus::NeverReached, _) if is_at_end => {
-                (Sign::Open, absent("Not in this run"), None)
+                (StatusIcon::Open, absent("Not in this run"), None)
             }
-            (_, "sometimes") => (Sign::Open, not_yet("Not reached yet"), None),
+            (_, "sometimes") => (StatusIcon::Open, not_yet("Not reached yet"), None),
             (VerdictStatus::Unjudged(why), _) if is_at_end => {
-                (Sign::Open, format!("This run cannot be judged: {why}"), None)
+                (StatusIcon::Open, format!("This run cannot be judged: {why}"), None)
             }
             (VerdictStatus::Held, "finally") if is_at_end => {
-                (Sign::Holds, absent("Holds at the end"), None)
+                (StatusIcon::Holds, absent("Holds at the end"), None)
             }
-            (_, "finally") => (Sign::Open, "Judged at the end".into(), None),
-            (VerdictStatus::Unjudged(_), _) => (Sign::Open, "Not broken so far".into(), None),
-            _ if is_at_end => (Sign::Holds, absent("Held at every event"), None),
-            _ => (Sign::Holds, not_yet("Holds so far"), None),
+            (_, "finally") => (StatusIcon::Open, "Judged at the end".into(), None),
+            (VerdictStatus::Unjudged(_), _) => (StatusIcon::Open, "Not broken so far".into(), None),
+            _ if is_at_end => (StatusIcon::Holds, absent("Held at every event"), None),
+            _ => (StatusIcon::Holds, not_yet("Holds so far"), None),
         };
-        GuaranteeStatus { sign, words: text, event }
+        GuaranteeStatus { icon, words: text, event }
     }
 }

@@ -5,12 +5,12 @@
 use crate::Session;
 use crate::story::place::StoryPlace;
 use crate::teaching::notes::is_reserved;
-use fault_search::{FOUND, Scenario, keeps_every_rule, promised_by};
-use lesson::kit::words::listed;
+use fault_search::{FINDING_NOTE_PREFIX, Scenario, keeps_every_rule, promised_guarantees};
+use lesson::kit::words::english_list;
 use lesson::link::Link;
-use lesson::live::{FaultName, FeedItem, MODE, Style, is_live, shown_time};
+use lesson::live::{ActionStyle, FaultName, FeedItem, LIVE_MODE_PARAM, is_live, shown_time};
 use lesson::run::Trace;
-use lesson::run::trace::{Source, Verdict, VerdictStatus};
+use lesson::run::trace::{InterventionSource, Verdict, VerdictStatus};
 use lesson::text::capitalize;
 use lesson::{AnyLesson, Group, Param};
 use sim::time::Time;
@@ -26,7 +26,7 @@ pub struct FoundRun {
 
 /// Returns the name of the guarantee that `link` says it breaks.
 fn finding(link: &Link) -> Option<&str> {
-    link.notes.iter().find_map(|note| note.strip_prefix(FOUND))
+    link.notes.iter().find_map(|note| note.strip_prefix(FINDING_NOTE_PREFIX))
 }
 
 /// Like [`finding`], if the link's story is about that guarantee.
@@ -39,12 +39,12 @@ pub(crate) fn told_finding(link: &Link) -> Option<&str> {
 /// Returns the link that tells the run of `link`, which shows a found violation, from its start.
 /// Returns `None` if that run needs free play, as after the learner has switched Traffic on.
 pub fn story_link(lesson: &dyn AnyLesson, link: &Link) -> Option<Link> {
-    let story = Link { at: None, run: None, select: None, with: None, ..link.clone() };
+    let story = Link { cursor_event: None, run: None, select: None, with: None, ..link.clone() };
     if !is_live(link) {
         return Some(story);
     }
     let (name, time) = finding(link).zip(shown_time(link))?;
-    let story = story.with_param(MODE.0, None);
+    let story = story.with_param(LIVE_MODE_PARAM.0, None);
     // Unlike free play, a recorded run ends soon after its last intervention.
     let mut prolonged = story.clone();
     prolonged.interventions.push(format!("{}.heal", Time(time.0 + 1).exact()));
@@ -84,7 +84,7 @@ impl Session {
 
     /// Whether the reader follows the short story of a found run.
     pub fn tells_finding(&self) -> bool {
-        matches!(self.place, StoryPlace::Found) && self.follows()
+        matches!(self.place, StoryPlace::Found) && self.follows_story()
     }
 
     /// Takes the actions before the violation off the learner: a user made the requests, and the
@@ -92,9 +92,9 @@ impl Session {
     pub(crate) fn credit_others(&self, mut items: Vec<FeedItem>) -> Vec<FeedItem> {
         let Some(end) = self.found_time() else { return items };
         for item in items.iter_mut().filter(|it| it.time <= end) {
-            let is_request = matches!(item.style, Style::Request | Style::Read);
+            let is_request = matches!(item.style, ActionStyle::Request | ActionStyle::Read);
             let author = if is_request { "A user" } else { "The lab" };
-            item.credit(author);
+            item.attribute_to(author);
         }
         items
     }
@@ -103,17 +103,17 @@ impl Session {
     pub fn found_run(&self, lesson: &dyn AnyLesson) -> Option<FoundRun> {
         let (verdict, statements) = (self.found_verdict()?, self.trace.statements());
         let Some(time) = self.found_time() else {
-            let kept = statements.absent(verdict.name).unwrap_or("the guarantee holds");
+            let kept = statements.absent_text(verdict.name).unwrap_or("the guarantee holds");
             let text = format!("In this run, {kept}.");
             return Some(FoundRun { title: "Now it holds".to_string(), text });
         };
         let mut run = Scenario::parse(lesson, &self.link, &self.trace.cast);
         run.interventions.retain(|(at, _)| *at <= time);
         let (faults, interventions) = (run.faults(lesson), run.interventions);
-        let broken = statements.violation(verdict.name, verdict.title);
+        let broken = statements.violation_text(verdict.name, verdict.title);
         let is_scripted = self.trace.interventions.iter().any(|it| {
             let has_happened = it.event.is_some_and(|event| self.trace.record(event).time <= time);
-            matches!(it.source, Source::Script(_)) && has_happened
+            matches!(it.source, InterventionSource::Script(_)) && has_happened
         });
         let (mut title, cause) = match faults.len() {
             _ if is_scripted && interventions.is_empty() => {
@@ -138,7 +138,7 @@ impl Session {
         let cause = if interventions.is_empty() && !is_scripted { "waiting is" } else { &cause };
         let mut text = format!("With your settings, {cause} enough: {broken}.");
         if let Err(excuse) = &verdict.promised
-            && promised_by(lesson, &self.link).contains(&verdict.name)
+            && promised_guarantees(lesson, &self.link).contains(&verdict.name)
         {
             let excuse = excuse.trim_end_matches('.');
             text += &format!(" The guarantee does not cover this case: {excuse}.");
@@ -155,9 +155,10 @@ impl Session {
 
     /// Returns the same run with the fewest settings reset that make it keep its guarantee, and
     /// those settings as text: "W = 3".
-    pub fn remedy(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
+    pub fn fix_by_resetting(&self, lesson: &dyn AnyLesson) -> Option<(String, Link)> {
         let (name, time) = (self.found_verdict()?.name, self.found_time()?);
-        let usual = Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().query));
+        let usual =
+            Link::parse(&format!("{}?{}", self.link.pattern, lesson.play_setup().opening_query));
         let is_own = |it: &&Param| {
             self.link.param(it.name).is_some_and(|text| Some(text) != usual.param(it.name))
         };
@@ -166,11 +167,11 @@ impl Session {
         let singles = own.iter().map(|param| vec![*param]);
         let at = self.live.map(|_| time.max(Time(1)).exact().to_string());
         let attempt = |reset: Vec<&Param>| {
-            let start = Link { at: at.clone(), run: None, ..self.link.clone() };
+            let start = Link { cursor_event: at.clone(), run: None, ..self.link.clone() };
             let link = reset.iter().fold(start, |link, it| link.with_param(it.name, None));
             let is_rule = reset.iter().any(|it| it.group == Group::Mistake);
             let gains_promise = self.found_verdict()?.promised.is_err()
-                && promised_by(lesson, &link).contains(&name);
+                && promised_guarantees(lesson, &link).contains(&name);
             let trace = (is_rule || gains_promise).then(|| lesson.run(&link))?;
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name)?;
             let holds = !matches!(verdict.status, VerdictStatus::Broken(..));
@@ -191,7 +192,7 @@ impl Session {
             let value = self.value_name(param, values.get(param.name));
             format!("{} = {value}", self.setting_label(param))
         };
-        listed(&params.iter().map(setting).collect::<Vec<_>>())
+        english_list(&params.iter().map(setting).collect::<Vec<_>>())
     }
 }
 
@@ -207,7 +208,7 @@ fn counted(faults: &[FaultName]) -> String {
     let text = |((one, many), count): &(FaultName, usize)| {
         format!("{} {}", number_word(*count), if *count == 1 { one } else { many })
     };
-    listed(&kinds.iter().map(text).collect::<Vec<_>>())
+    english_list(&kinds.iter().map(text).collect::<Vec<_>>())
 }
 
 fn number_word(count: usize) -> String {

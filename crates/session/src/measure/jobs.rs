@@ -9,15 +9,15 @@
 //! last report is normally its result. `Request::Measure` instead reports a partial tally for each
 //! slice.
 
-use challenges::check::{self, Task, TaskResult, Work};
+use challenges::check::{self, Task, TaskInProgress, TaskResult};
 use course::catalog::Catalog;
 use course::exercise::proof;
 use course::exercise::solver::Solver;
-use fault_search::{Search, Searched};
+use fault_search::{Search, SearchProgress};
 use lesson::kit::trade_offs::Source;
 use lesson::link::Link;
 use lesson::run::{IncrementalRun, Trace};
-use lesson::{AnyLesson, Checked, Checking};
+use lesson::{AnyLesson, AnyRunningCheck, Checked};
 use measure::alternatives;
 use measure::survey::Tally;
 use measure::variants::Outcome;
@@ -73,7 +73,7 @@ pub enum Report {
     /// The request names something that does not exist.
     Unknown,
     /// The progress or result of a search for a failing run.
-    Searched(Box<Searched>),
+    Searched(Box<SearchProgress>),
     /// The result of a part of a test.
     Tested(Box<TaskResult>),
 }
@@ -165,10 +165,10 @@ trait Job {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool);
 }
 
-impl Job for Box<dyn Checking> {
+impl Job for Box<dyn AnyRunningCheck> {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         loop {
-            let checked = self.as_mut().go(STATES_PER_STEP);
+            let checked = self.as_mut().advance(STATES_PER_STEP);
             let is_done = checked.found.is_some();
             if is_done || !has_time() {
                 return (Report::Checked(checked), is_done);
@@ -185,7 +185,7 @@ impl Job for Search<'static> {
     }
 }
 
-impl Job for Box<dyn Work> {
+impl Job for Box<dyn TaskInProgress> {
     fn go(&mut self, has_time: &dyn Fn() -> bool) -> (Report, bool) {
         match self.advance(has_time) {
             Some(result) => (Report::Tested(Box::new(result)), true),
@@ -212,7 +212,7 @@ impl Job for SolveJob {
                 return (Report::Underway(self.solver.progress()), false);
             }
         }
-        let found = self.solver.found.as_ref().map(|(count, _)| SolveResult::With(*count));
+        let found = self.solver.best_solution.as_ref().map(|(count, _)| SolveResult::With(*count));
         (Report::Sought(found.unwrap_or(SolveResult::Nothing)), true)
     }
 }
@@ -301,8 +301,8 @@ mod tests {
     /// after which it reports that the guarantee holds.
     struct Holds(u32, u32);
 
-    impl Checking for Holds {
-        fn go(&mut self, more: u32) -> Checked {
+    impl AnyRunningCheck for Holds {
+        fn advance(&mut self, more: u32) -> Checked {
             self.0 = (self.0 + more).min(self.1);
             let found = (self.0 == self.1).then_some(CheckResult::Holds);
             Checked { states: self.0, depth: 1, found }
@@ -310,7 +310,7 @@ mod tests {
     }
 
     fn check(states: u32) -> Option<Box<dyn Job>> {
-        let check: Box<dyn Checking> = Box::new(Holds(0, states));
+        let check: Box<dyn AnyRunningCheck> = Box::new(Holds(0, states));
         Some(Box::new(check))
     }
 
@@ -385,7 +385,7 @@ mod tests {
         let lesson = catalog.get("quorum").expect("a pattern");
         let mut local = Variants::new(lesson, &link, "w").expect("a choice");
         let mut remote = local.clone();
-        assert!(local.all[remote.pending_runs()[0].0].here);
+        assert!(local.all[remote.pending_runs()[0].0].is_current);
         while local.advance(lesson) {}
         for (at, link) in remote.pending_runs() {
             let Some(Report::Compared(outcome)) = round_trip(&Request::Compare(link), false).pop()

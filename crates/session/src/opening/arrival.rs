@@ -8,7 +8,7 @@ use crate::Session;
 use crate::reducer::left::Left;
 use crate::story::narration::narration;
 use course::catalog::Catalog;
-use lesson::link::{Link, TOO_LONG};
+use lesson::link::{Link, TOO_LONG_PARAM};
 use what_if::Edits;
 
 /// The index and the note of the chapter that tells a pattern's default run.
@@ -20,7 +20,7 @@ const WITHOUT_CARD: [&str; 2] = ["seed", "off"];
 impl Session {
     /// Returns this session, which `typed` has just opened, as chapter 2 tells it.
     /// Returns `None` if the link keeps its story.
-    pub fn retold(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
+    pub fn retold_as_chapter_2(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
         if self.place.origin().is_some() || self.lesson.is_none() {
             return None;
         }
@@ -28,14 +28,14 @@ impl Session {
     }
 
     pub(crate) fn as_main_chapter(&self, catalog: &Catalog, typed: &Link) -> Option<Session> {
-        if typed.param(TOO_LONG).is_some() || self.keeps_main_chapter() != Some(true) {
+        if typed.param(TOO_LONG_PARAM).is_some() || self.keeps_main_chapter() != Some(true) {
             return None;
         }
         // This link has the event's number in place of a word such as `setup`.
-        let mut link = Link { at: self.link.at.clone(), ..typed.clone() };
+        let mut link = Link { cursor_event: self.link.cursor_event.clone(), ..typed.clone() };
         // The chapter numbers its parts differently.
-        let is_at_part = has_part(typed) && typed.at.is_none();
-        link.at.take_if(|_| is_at_part);
+        let is_at_part = has_part(typed) && typed.cursor_event.is_none();
+        link.cursor_event.take_if(|_| is_at_part);
         let mut told = self.open_next(catalog, link.with_origin(Some(NOTE.into())))?;
         if told.cursor != self.cursor && !is_at_part {
             told = told.with_cursor(self.cursor);
@@ -46,7 +46,7 @@ impl Session {
             previous: self.previous.clone(),
             left: Left {
                 chapters: self.left.chapters.clone(),
-                play: self.left.play.clone(),
+                free_play: self.left.free_play.clone(),
                 ..told.left
             },
             is_presented: self.is_presented,
@@ -58,13 +58,13 @@ impl Session {
     /// Whether this run keeps the script of chapter 2, with settings that the chapter has words
     /// for. Returns `None` if the run has a story of its own.
     fn keeps_main_chapter(&self) -> Option<bool> {
-        let is_plain = self.follows()
+        let is_plain = self.follows_story()
             && self.link.exercise.is_none()
             && !self.link.has_notes_or_origin()
             && self.link.given.is_empty()
             && self.live.is_none()
             && self.left.detour.is_none()
-            && !self.is_closed();
+            && !self.shows_closing_page();
         let lesson = self.lesson.filter(|_| is_plain)?;
         let story = lesson.story()?;
         let index =
@@ -72,13 +72,14 @@ impl Session {
         let edits = Edits::find(lesson, (index, None), &self.link, &self.trace, &self.baselines)?;
         let faultless = edits.baseline.as_deref().filter(|_| edits.has_what_if());
         let has_words = || story.tell((index, None), faultless.unwrap_or(&self.trace)).fits;
-        Some(edits.departure.is_none() && has_words())
+        Some(edits.first_unscripted_event.is_none() && has_words())
     }
 
     /// Returns this session with the card about the settings of `typed`, which has just opened it.
-    /// That is a [short link](Self::full_link), or a [retold](Self::retold) one with settings only,
-    /// which the reader has reloaded or edited. A shared link says itself whether it has a card.
-    pub fn with_card_of(self, typed: &Link) -> Session {
+    /// That is a [short link](Self::full_link), or a [retold](Self::retold_as_chapter_2) one with
+    /// settings only, which the reader has reloaded or edited. A shared link says itself whether it
+    /// has a card.
+    pub fn with_settings_card(self, typed: &Link) -> Session {
         let is_short = self.lesson.and_then(|lesson| named_chapter(lesson, typed)).is_some();
         let was_retold = typed.origin() == Some(NOTE)
             && typed.notes.is_empty()
@@ -101,14 +102,16 @@ impl Session {
         if let Some(prepared) = prepared.filter(|_| named_chapter(lesson, typed).is_none()) {
             own.retain(|pair| !prepared.params.contains(pair));
         }
-        self.complaints.extend(self.declared.params.without_effect(&own, &self.declared.values));
+        self.complaints
+            .extend(self.declared.params.no_effect_complaints(&own, &self.declared.values));
         self
     }
 
     /// Returns this session as if the reader had just changed the chapter to the settings of
     /// `typed`.
     fn with_typed_change(self, typed: &Link) -> Session {
-        let Some(chapter) = self.written_chapter().filter(|_| self.showing().is_none()) else {
+        let Some(chapter) = self.written_chapter().filter(|_| self.demonstration_spec().is_none())
+        else {
             return self;
         };
         let params = &self.declared.params;
@@ -118,7 +121,7 @@ impl Session {
         }
         let usual = params.resolve(&own.params).0;
         let mut names = Vec::new();
-        for param in typed.params.iter().filter_map(|(name, _)| params.meant_by(name)) {
+        for param in typed.params.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
             let values = &self.declared.values;
             if param.applies(values) && usual.get(param.name) != values.get(param.name) {
                 names.push(param.name);
@@ -127,16 +130,20 @@ impl Session {
         if names.is_empty() {
             return self;
         }
-        let Link { params, interventions, skips, .. } = own;
-        let before =
-            self.with_own_origin(Link { params, interventions, skips, ..self.link.clone() });
+        let Link { params, interventions, skipped_script_lines, .. } = own;
+        let before = self.with_own_origin(Link {
+            params,
+            interventions,
+            skipped_script_lines,
+            ..self.link.clone()
+        });
         self.with_before(before, names).with_change_as_typed()
     }
 
     /// Returns the link to chapter 1, at the start of a chapter 2 that was not reached from there.
-    pub fn problem_link(&self) -> Option<Link> {
+    pub fn first_chapter_link(&self) -> Option<Link> {
         let is_at_entrance = self.place.chapter_index() == Some(MAIN)
-            && self.starts_over()
+            && self.has_just_switched_run()
             && !self.is_further_run()
             && self.left.chapters.get(&0).is_none();
         let is_guided = self.is_presented || !self.notes.is_empty();

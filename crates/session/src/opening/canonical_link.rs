@@ -10,7 +10,7 @@ use lesson::link::{Link, intervention};
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
 use lesson::run::limits::INTERVENTIONS_MAX;
-use lesson::{CommandSpec, Params, SETUP};
+use lesson::{AT_SETUP, CommandSpec, Params};
 
 /// Returns `link` in canonical form, using its run `trace` to resolve names. Invalid parts are left
 /// as the user entered them.
@@ -53,10 +53,10 @@ pub(crate) fn canonical_view(trace: &Trace, mut link: Link) -> Link {
     };
     let is_moment = |text: &str| {
         let is_part = split_part(text).is_some() || event_under_way(text).is_some();
-        [END, SETUP, INTRO].contains(&text) || text.parse::<u32>().is_ok() || is_part
+        [END, AT_SETUP, INTRO].contains(&text) || text.parse::<u32>().is_ok() || is_part
     };
     if trace.live().is_none() {
-        repair(&mut link.at, &is_moment, &event);
+        repair(&mut link.cursor_event, &is_moment, &event);
     }
     repair(&mut link.select, &is_target, &target);
     repair(&mut link.with, &is_target, &target);

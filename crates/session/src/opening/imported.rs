@@ -6,14 +6,14 @@ use crate::story::place::StoryPlace;
 use crate::{Action, Declarations, Session};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::imported::NAME;
-use lesson::{About, Params, Study, Values};
+use lesson::run::imported::IMPORTED_PATTERN_NAME;
+use lesson::{About, Params, StudyDefaults, Values};
 use sim::sorted::SortedMap;
 use std::rc::Rc;
 
 /// Placeholder metadata, since an imported log has no pattern.
 const ABOUT: About = About {
-    name: NAME,
+    name: IMPORTED_PATTERN_NAME,
     title: "Your own log",
     scenario: "",
     idea: "",
@@ -25,12 +25,12 @@ const ABOUT: About = About {
 impl Session {
     /// Opens an imported run at its first event, with the whole run revealed.
     pub fn of_log(trace: Rc<Trace>) -> Session {
-        let link = Link::of(NAME);
+        let link = Link::of(IMPORTED_PATTERN_NAME);
         let declared = Declarations {
             about: ABOUT,
             params: Params::new(Vec::new()),
             experiments: &[],
-            study: Study::default(),
+            study: StudyDefaults::default(),
             commands: Vec::new(),
             values: Values::default(),
         };
@@ -43,7 +43,7 @@ impl Session {
             before: None,
             lacks_promise: false,
             cue: None,
-            shown_values: None,
+            all_values_setting: None,
             shown_operator: None,
             left: Default::default(),
             awaited_part: None,
@@ -66,18 +66,18 @@ impl Session {
             selected: None,
             hovered: None,
             guesses: SortedMap::new(),
-            shared: None,
+            digest_match: None,
             previous: None,
             shows_previous_run: false,
-            compared: None,
-            beside: None,
+            compared_event: None,
+            compared_node: None,
             cut: None,
             // A log has no story, so start in free play. `story` holds the link at which the user
             // left the story, so `Some` means free play.
-            story: Some(Rc::new(link.clone())),
+            story_return_link: Some(Rc::new(link.clone())),
             live: None,
             exercise: None,
-            refused: None,
+            refusal_reason: None,
             authorship: crate::Authorship::Opened,
             notes: Vec::new(),
             answered: Default::default(),
@@ -92,12 +92,12 @@ impl Action {
     /// Whether the action only changes the view, and neither plays nor changes the run.
     pub fn is_read_only(&self) -> bool {
         use Action::{
-            Compare, CompareHere, Cut, End, Escape, Go, Home, Hover, Next, Select, SelectHere,
-            Step, ToggleClocks, ToggleCut,
+            CompareEvents, CompareHere, Cut, End, Escape, Go, Home, Hover, Select, SelectHere,
+            SelectNext, Step, ToggleClocks, ToggleCut,
         };
         let navigates =
-            matches!(self, Go(_) | Step(_) | Home | End | Select(_) | Hover(_) | Next(_));
-        let compares = matches!(self, Compare(_) | CompareHere | SelectHere | Escape);
+            matches!(self, Go(_) | Step(_) | Home | End | Select(_) | Hover(_) | SelectNext(_));
+        let compares = matches!(self, CompareEvents(_) | CompareHere | SelectHere | Escape);
         navigates || compares || matches!(self, Cut(_) | ToggleCut | ToggleClocks)
     }
 }

@@ -23,7 +23,7 @@ impl Session {
     pub(crate) fn open_at_part(catalog: &Catalog, mut link: Link) -> Option<Session> {
         let (_, number) = link.params.iter().rfind(|pair| names_part(pair))?.clone();
         link.params.retain(|pair| !names_part(pair));
-        let has_moment = link.at.is_some();
+        let has_moment = link.cursor_event.is_some();
         let mut session = Session::open(catalog, link)?;
         let found = if has_moment {
             Err("the link also has at=, which is shown instead".to_string())
@@ -42,7 +42,7 @@ impl Session {
     /// Returns the link to the part with this number, or the reason why there is none.
     fn link_to_number(&self, number: &str) -> Result<Link, String> {
         let stops = self.listed_stops();
-        if !self.follows() || stops.is_empty() {
+        if !self.follows_story() || stops.is_empty() {
             return Err("only a story or an experiment has parts".to_string());
         }
         let index = number.trim().parse::<usize>().ok().and_then(|it| it.checked_sub(1));
@@ -51,7 +51,7 @@ impl Session {
             let count = pluralize(stops.len() as u64, "part");
             return Err(format!("this {whole} has {count}, so its start is shown"));
         };
-        let at_event = || Link { at: Some(stop.at.to_string()), ..self.link.clone() };
+        let at_event = || Link { cursor_event: Some(stop.event.to_string()), ..self.link.clone() };
         Ok(self.link_to_part(stop.parts[0].name).unwrap_or_else(at_event))
     }
 }

@@ -43,7 +43,7 @@ impl Route {
         match Session::open(catalog, link.clone()) {
             Some(session) => Route::Lesson(Rc::new(session)),
             None => {
-                let complaint = catalog.unknown(&link.pattern);
+                let complaint = catalog.unknown_pattern_complaint(&link.pattern);
                 Route::Home(Box::new(link), Some(complaint))
             }
         }
@@ -68,13 +68,13 @@ impl Session {
             return (on_demand::later().open_at_part)(catalog, link);
         }
         if let Some(full) = short_link::expanded(lesson, &link) {
-            return Some(Session::open_with(catalog, full, baselines)?.with_card_of(&link));
+            return Some(Session::open_with(catalog, full, baselines)?.with_settings_card(&link));
         }
         let params = lesson.params();
         let (values, _) = params.resolve(&link.params);
         let mut trace = catalog.run(&link)?;
         let digest = link.run.as_deref().filter(|_| trace.live().is_none());
-        let shared = digest.map(|run| digest::compare(run, &trace));
+        let digest_match = digest.map(|run| digest::compare(run, &trace));
         let commands = lesson.commands(&values);
         let link = canonical_link(&params, &commands, &trace, link);
         let (storyboard, exercise) = (lesson.storyboard(), catalog.exercise(&link).map(Rc::new));
@@ -86,9 +86,9 @@ impl Session {
         let place = tell(lesson, origin, &link, &mut trace, &baselines)?;
         let usual =
             if trace.live().is_some() { lesson.free_play() } else { Link::of(&link.pattern) };
-        let promised = fault_search::promised_by(lesson, &usual);
+        let promised = fault_search::promised_guarantees(lesson, &usual);
         // In a chapter, the What if card tells what a fault breaks, so only the settings count.
-        let has_what_if = place.chapter().is_some_and(|(_, chapter)| chapter.has_what_if);
+        let has_what_if = place.chapter().is_some_and(|(_, chapter)| chapter.has_user_changes);
         let by_settings = has_what_if.then(|| lesson.guarantees(&values));
         let verdicts = by_settings.as_ref().unwrap_or(&trace.verdicts);
         let mut unpromised = verdicts.iter().filter(|verdict| verdict.promised.is_err());
@@ -120,16 +120,16 @@ impl Session {
             selected: None,
             hovered: None,
             guesses: SortedMap::new(),
-            shared,
+            digest_match,
             previous: None,
             shows_previous_run: false,
-            compared: None,
-            beside: None,
+            compared_event: None,
+            compared_node: None,
             cut: None,
             live: trace.live().map(|run| LiveClock::opening(run, &link)),
-            story: None,
+            story_return_link: None,
             exercise,
-            refused: None,
+            refusal_reason: None,
             authorship: Authorship::Opened,
             notes: Vec::new(),
             answered: Default::default(),
@@ -142,7 +142,7 @@ impl Session {
             before: None,
             lacks_promise,
             cue: None,
-            shown_values: None,
+            all_values_setting: None,
             shown_operator: None,
             left: Default::default(),
             awaited_part: None,
@@ -175,9 +175,9 @@ fn tell(
             tell_chapter(lesson, (index, part), link, trace, baselines)
         }
         Some(Origin::Experiment(experiment)) => {
-            Some((narration().experiment)(lesson, experiment, link, trace))
+            Some((narration().narrate_experiment)(lesson, experiment, link, trace))
         }
-        None => Some((narration().outside)(lesson, link, trace)),
+        None => Some((narration().narrate_outside_chapter)(lesson, link, trace)),
     }
 }
 
@@ -205,8 +205,8 @@ fn tell_chapter(
     });
     let telling = Rc::new(told.unwrap_or_else(|| Telling::from(written)));
     trace.parts = match further {
-        Some(run) if !is_changed => run.narrated(written, &telling),
-        _ => telling.narrated(),
+        Some(run) if !is_changed => run.story_parts(written, &telling),
+        _ => telling.to_story_parts(),
     };
     let edits = edits.map(Rc::new);
     Some(match further {
@@ -215,7 +215,7 @@ fn tell_chapter(
             StoryPlace::Further(ToldChapter { index, telling, changed_run: None, edits }, run)
         }
         None => {
-            let changed_run = is_changed.then(|| Rc::new(link.experiment().with_notes_of(link)));
+            let changed_run = is_changed.then(|| Rc::new(link.run_inputs().with_notes_of(link)));
             StoryPlace::Chapter(ToldChapter { index, telling, changed_run, edits })
         }
     })

@@ -1,9 +1,9 @@
 //! The names in links that open a page of the guide instead of a pattern.
 
-pub const WHICH: &str = "which-pattern";
+pub const WHICH_PATTERN: &str = "which-pattern";
 pub const INTERVIEW: &str = "interview";
 pub const EXERCISES: &str = course::exercise::LIST_PAGE;
-pub const MARK: &str = "mark-hand-ins";
+pub const MARK_HAND_INS: &str = "mark-hand-ins";
 pub const GLOSSARY: &str = "glossary";
 pub const CHALLENGES: &str = course::challenge::LIST_PAGE;
 /// The section of the home page for teachers.
@@ -23,7 +23,8 @@ pub const COMPARISON_IDS: &[&str] = &[
 
 /// Whether `name` is the name of a page.
 pub(crate) fn is_page(name: &str) -> bool {
-    let tools = [course::worksheet::NAME, lesson::run::imported::NAME];
-    let others = [WHICH, INTERVIEW, EXERCISES, MARK, GLOSSARY, CHALLENGES, TEACHERS];
+    let tools = [course::worksheet::PAGE_NAME, lesson::run::imported::IMPORTED_PATTERN_NAME];
+    let others =
+        [WHICH_PATTERN, INTERVIEW, EXERCISES, MARK_HAND_INS, GLOSSARY, CHALLENGES, TEACHERS];
     others.iter().chain(&tools).chain(COMPARISON_IDS).any(|page| *page == name)
 }

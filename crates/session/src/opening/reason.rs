@@ -10,30 +10,30 @@ const PREFIX: &str = "why.";
 
 /// A reference to an entry of the guide that a run demonstrates.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Reason<'l> {
+pub struct GuideReference<'l> {
     /// The id of the entry.
     pub id: &'l str,
     /// The event that shows it.
     pub event: u32,
 }
 
-impl Reason<'_> {
+impl GuideReference<'_> {
     /// Parses a value of `note=`.
-    pub(crate) fn parse(typed: &str) -> Option<Reason<'_>> {
+    pub(crate) fn parse(typed: &str) -> Option<GuideReference<'_>> {
         let (id, event) = typed.strip_prefix(PREFIX)?.split_once('.')?;
-        Some(Reason { id, event: event.parse().ok()? })
+        Some(GuideReference { id, event: event.parse().ok()? })
     }
 
     /// Formats the reason as a value of `note=`.
-    pub fn typed(self) -> String {
+    pub fn to_note_value(self) -> String {
         format!("{PREFIX}{}.{}", self.id, self.event)
     }
 }
 
 impl Session {
     /// Returns the reason in the link. Its event is limited to the last one of the run.
-    pub fn guide_reason(&self) -> Option<Reason<'_>> {
-        let reason = self.link.notes.iter().find_map(|typed| Reason::parse(typed))?;
-        Some(Reason { event: reason.event.min(self.trace.last()), ..reason })
+    pub fn guide_reference(&self) -> Option<GuideReference<'_>> {
+        let reason = self.link.notes.iter().find_map(|typed| GuideReference::parse(typed))?;
+        Some(GuideReference { event: reason.event.min(self.trace.last()), ..reason })
     }
 }

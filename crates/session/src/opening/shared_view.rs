@@ -3,7 +3,7 @@
 //! again.
 
 use crate::Session;
-use lesson::link::{Link, TAB, WAS, decode, encode, pasted};
+use lesson::link::{Link, PREVIOUS_SETTINGS_PARAM, TAB_PARAM, decode, encode, pasted};
 
 /// The state of the page around a shared run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -11,15 +11,16 @@ pub struct SharedView {
     /// The drawer's open tab and its section, as typed.
     pub tab: Option<String>,
     /// The earlier values of the changed settings, as typed (`Session::with_earlier_settings`).
-    pub was: Option<String>,
+    pub earlier_settings: Option<String>,
 }
 
 impl SharedView {
     /// Returns the view of `session` with this open tab.
     pub fn of(session: &Session, tab: Option<String>) -> SharedView {
         // The link of a demonstration has its own settings.
-        let was = session.earlier_settings().filter(|_| session.showing().is_none());
-        SharedView { tab, was }
+        let earlier_settings =
+            session.earlier_settings().filter(|_| session.demonstration_spec().is_none());
+        SharedView { tab, earlier_settings }
     }
 
     /// Splits `address` into the text of its link, and its view.
@@ -29,8 +30,10 @@ impl SharedView {
         let mut others = Vec::new();
         for part in query.split('&') {
             match part.split_once('=') {
-                Some((TAB, value)) => view.tab = Some(decode(value)),
-                Some((WAS, value)) => view.was = Some(decode(value)),
+                Some((TAB_PARAM, value)) => view.tab = Some(decode(value)),
+                Some((PREVIOUS_SETTINGS_PARAM, value)) => {
+                    view.earlier_settings = Some(decode(value))
+                }
                 _ => others.push(part),
             }
         }
@@ -42,8 +45,10 @@ impl SharedView {
 
     /// Returns the address of `link` with this view.
     pub fn address(&self, link: &Link) -> String {
-        let mut text = link.address();
-        for (name, value) in [(WAS, &self.was), (TAB, &self.tab)] {
+        let mut text = link.to_url_safe();
+        for (name, value) in
+            [(PREVIOUS_SETTINGS_PARAM, &self.earlier_settings), (TAB_PARAM, &self.tab)]
+        {
             let Some(value) = value else { continue };
             let separator = if text.contains('?') { '&' } else { '?' };
             text += &format!("{separator}{name}={}", encode(value, "-_.,:~"));

@@ -8,12 +8,12 @@ use crate::teaching::notes::is_reserved;
 use crate::{END, Session};
 use course::catalog::Catalog;
 use lesson::link::spelling::find_equivalent;
-use lesson::link::{CHAPTER, Link};
+use lesson::link::{CHAPTER_PARAM, Link};
 use lesson::live::is_live;
 use lesson::{AnyLesson, Params, setting_change};
 use sim::Time;
-use what_if::scripts::scripted;
-use what_if::{Baselines, Requests};
+use what_if::scripts::script_links;
+use what_if::{Baselines, ConditionalRequests};
 
 type Pair = (String, String);
 
@@ -41,7 +41,7 @@ impl Session {
 }
 
 fn names_chapter((name, _): &Pair) -> bool {
-    find_equivalent(name, [CHAPTER]).is_some()
+    find_equivalent(name, [CHAPTER_PARAM]).is_some()
 }
 
 /// Returns the index of the chapter that `link` names in short, if it can open one.
@@ -59,23 +59,20 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
     let mut typed = short.params.clone();
     typed.retain(|pair| !names_chapter(pair) && !names_part(pair));
     let mut run = with_settings(lesson, index, &typed)?;
-    if !short.interventions.is_empty() || !short.skips.is_empty() {
+    if !short.interventions.is_empty() || !short.skipped_script_lines.is_empty() {
         run = with_interventions(run, short);
-        run = Requests::of(lesson, origin.place(), &run, &Baselines::default()).keep(
-            lesson,
-            run,
-            Time(0),
-        );
+        run = ConditionalRequests::of(lesson, origin.place(), &run, &Baselines::default())
+            .pin_requests_after(lesson, run, Time(0));
     }
-    let Link { params, interventions, skips, .. } = run;
-    let mut link = Link { params, interventions, skips, ..short.clone() };
+    let Link { params, interventions, skipped_script_lines, .. } = run;
+    let mut link = Link { params, interventions, skipped_script_lines, ..short.clone() };
     // Without a chapter, this word opens the closing page of the whole story.
-    if link.at.as_deref() == Some(END) {
-        link.at = Some(lesson.run(&link).last().to_string());
+    if link.cursor_event.as_deref() == Some(END) {
+        link.cursor_event = Some(lesson.run(&link).last().to_string());
     }
     let hides_story = link.notes.iter().any(|note| is_reserved(note));
     let needs_note = origin.is_changed_in(lesson, &link) && !hides_story;
-    let mut link = link.with_origin(origin.note(lesson).filter(|_| needs_note));
+    let mut link = link.with_origin(origin.to_note_value(lesson).filter(|_| needs_note));
     link.params.extend(short.params.iter().filter(|pair| names_part(pair)).cloned());
     Some(link)
 }
@@ -83,7 +80,8 @@ pub(crate) fn expanded(lesson: &dyn AnyLesson, short: &Link) -> Option<Link> {
 /// Adds the interventions and skips of `typed` that `run` does not have yet.
 pub(super) fn with_interventions(mut run: Link, typed: &Link) -> Link {
     run.interventions.extend(without(&typed.interventions, &run.interventions));
-    run.skips.extend(without(&typed.skips, &run.skips));
+    run.skipped_script_lines
+        .extend(without(&typed.skipped_script_lines, &run.skipped_script_lines));
     run
 }
 
@@ -96,13 +94,13 @@ fn with_settings(lesson: &dyn AnyLesson, index: usize, typed: &[Pair]) -> Option
     let params = lesson.params();
     let (wanted, complaints) = params.resolve(&overlaid(&params, own.clone(), typed).params);
     let mut texts = Vec::new();
-    for param in typed.iter().filter_map(|(name, _)| params.meant_by(name)) {
+    for param in typed.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
         texts.push((param.name, param.text(wanted.get(param.name))));
     }
     let changes: Vec<_> = texts.iter().map(|(name, text)| (*name, Some(text.as_str()))).collect();
     let changed = setting_change::apply(lesson, (&own, &own), &changes).ok()?.link;
     let values = params.resolve(&changed.params).0;
-    let script = scripted(lesson, (index, None), &values).into_iter().next()?;
+    let script = script_links(lesson, (index, None), &values).into_iter().next()?;
     let link = Link { params: changed.params, ..script };
     // The run can only report a mistake or a guess if its link still has the typed text.
     Some(if complaints.is_empty() { link } else { overlaid(&params, link, typed) })
@@ -110,7 +108,7 @@ fn with_settings(lesson: &dyn AnyLesson, index: usize, typed: &[Pair]) -> Option
 
 /// Returns `link` with the `typed` pairs in place of its own for the same settings.
 fn overlaid(params: &Params, mut link: Link, typed: &[Pair]) -> Link {
-    for param in typed.iter().filter_map(|(name, _)| params.meant_by(name)) {
+    for param in typed.iter().filter_map(|(name, _)| params.find_by_any_spelling(name)) {
         link = link.with_param(param.name, None);
     }
     link.params.extend_from_slice(typed);

@@ -36,7 +36,7 @@ pub fn message_name(trace: &Trace, message: &Message) -> String {
 
 /// Parses `text` as a node, event or message of this run.
 pub fn read(trace: &Trace, text: &str) -> Option<Target> {
-    if let Some(node) = trace.node(text) {
+    if let Some(node) = trace.node_by_code(text) {
         return Some(Target::Node(node));
     }
     if let Some(event) = text.strip_prefix("event.") {
@@ -46,7 +46,7 @@ pub fn read(trace: &Trace, text: &str) -> Option<Target> {
     let (ends, rest) = text.split_once('.')?;
     let (ordinal, copy) = rest.split_once('.').unwrap_or((rest, "1"));
     let (from, to) = ends.split_once('-')?;
-    let (from, to) = (trace.node(from)?, trace.node(to)?);
+    let (from, to) = (trace.node_by_code(from)?, trace.node_by_code(to)?);
     let (ordinal, copy): (u32, usize) = (ordinal.parse().ok()?, copy.parse().ok()?);
     let is_named = |message: &Message| {
         message.name.from == from && message.name.to == to && message.name.ordinal == ordinal

@@ -14,7 +14,7 @@ use crate::story::origin::Origin;
 use crate::teaching::notes;
 use crate::{END, Session};
 use course::exercise::assignment;
-use lesson::SETUP;
+use lesson::AT_SETUP;
 use lesson::link::{Complaint, Link};
 use lesson::run::cut::Cut;
 use view::Target;
@@ -25,9 +25,11 @@ impl Session {
         let last = self.trace.last();
         self.link = canonical_view(&self.trace, self.link);
         (self.cursor, self.previous_cursor) = (self.opening(), self.opening());
-        (self.selected, self.compared, self.beside, self.cut) = (None, None, None, None);
+        (self.selected, self.compared_event, self.compared_node, self.cut) =
+            (None, None, None, None);
         (self.pending_parts, self.shown_operator) = (0, None);
-        self.is_paused_midway = self.link.at.as_deref().and_then(event_under_way).is_some();
+        self.is_paused_midway =
+            self.link.cursor_event.as_deref().and_then(event_under_way).is_some();
         self.pacing.stop();
         self.complaints.clear();
         if let (Some(id), None) = (&self.link.exercise, &self.exercise) {
@@ -42,14 +44,14 @@ impl Session {
             let why = "this run has no such chapter or experiment, so the note is ignored";
             self.complaints.push(Complaint::new(&format!("note={note}"), why));
         }
-        if let Some(word @ (SETUP | INTRO)) = self.link.at.as_deref() {
+        if let Some(word @ (AT_SETUP | INTRO)) = self.link.cursor_event.as_deref() {
             // Replace the word with the event number that it stands for, so that a link shared
             // from here always opens at that event. Omit `at` if the run opens there anyway.
-            let setup = if word == SETUP { self.setup() } else { self.intro() };
-            self.link.at = (setup != self.cursor).then(|| setup.to_string());
+            let setup = if word == AT_SETUP { self.setup() } else { self.intro() };
+            self.link.cursor_event = (setup != self.cursor).then(|| setup.to_string());
         }
         self = self.with_opening_clock();
-        if let Some(text) = self.link.at.as_ref().filter(|_| self.live.is_none()) {
+        if let Some(text) = self.link.cursor_event.as_ref().filter(|_| self.live.is_none()) {
             let part = format!("at={text}");
             match event_under_way(text).map_or_else(|| text.parse::<u32>(), Ok) {
                 Ok(at) if at <= last => {
@@ -83,12 +85,14 @@ impl Session {
         }
         if let Some(text) = self.link.with.as_ref().filter(|_| !is_showing) {
             match (target_text::read(&self.trace, text), self.selected) {
-                (Some(Target::Event(event)), _) => self.compared = Some(event),
-                (Some(Target::Node(other)), Some(Target::Node(_))) => self.beside = Some(other),
+                (Some(Target::Event(event)), _) => self.compared_event = Some(event),
+                (Some(Target::Node(other)), Some(Target::Node(_))) => {
+                    self.compared_node = Some(other)
+                }
                 _ => complain("with", text, "there is no such event or node; nothing is compared"),
             }
         }
-        if let Some(text) = self.link.clocks.as_ref().filter(|text| *text != "1") {
+        if let Some(text) = self.link.show_clocks.as_ref().filter(|text| *text != "1") {
             complain("clocks", text, "it must be 1; no clocks are shown");
         }
         if let Some(text) = self.link.embed.as_ref().filter(|_| whole_page) {
@@ -123,14 +127,14 @@ impl Session {
 
     pub(crate) fn with_clocks(mut self, is_shown: bool) -> Session {
         let is_shown = is_shown && !self.trace.clock_nodes().is_empty();
-        self.link.clocks = is_shown.then(|| "1".to_string());
+        self.link.show_clocks = is_shown.then(|| "1".to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("clocks="));
         self
     }
 
     /// Whether the diagram shows logical clocks.
-    pub fn clocks(&self) -> bool {
-        self.link.clocks.as_deref() == Some("1") && !self.trace.clock_nodes().is_empty()
+    pub fn shows_clocks(&self) -> bool {
+        self.link.show_clocks.as_deref() == Some("1") && !self.trace.clock_nodes().is_empty()
     }
 
     pub(crate) fn with_cut(mut self, cut: Option<Cut>) -> Session {

@@ -120,11 +120,11 @@ impl EventRange<'_> {
     /// Returns the moves of `groups` at their natural pace. Each has its words, and whether it is
     /// the first of its group.
     fn moves(&self, groups: &[StepGroup], pace: Pace) -> Vec<(Clip, bool)> {
-        let start = self.before.clone().or_else(|| self.run.placed(self.start));
+        let start = self.before.clone().or_else(|| self.run.plain_scene(self.start));
         let layout = start.as_ref().and_then(|it| self.run.layout_clip(self.start, it));
         let mut all: Vec<(Clip, bool)> = layout.into_iter().map(|clip| (clip, true)).collect();
         let picture =
-            |all: &[(Clip, bool)]| all.last().map_or(start.clone(), |it| it.0.end().cloned());
+            |all: &[(Clip, bool)]| all.last().map_or(start.clone(), |it| it.0.end_scene().cloned());
         for &StepGroup { mut from, to, ref kind } in groups {
             let clips = match kind {
                 GroupKind::Spoken(speech) => self.spoken_clips(speech, picture(&all)),
@@ -146,7 +146,7 @@ impl EventRange<'_> {
         {
             only.move_ms = only.move_ms.max(KEY_MOVE_MS);
         }
-        if let Some(words) = &self.closing {
+        if let Some(words) = &self.closing_subtitle {
             let before = picture(&all);
             let here = Destination { picture: before.clone(), ..Destination::default() };
             let clip =
@@ -166,7 +166,7 @@ impl EventRange<'_> {
         let mut clips: Vec<Clip> = Vec::new();
         for events in moves {
             let to = events[events.len() - 1];
-            let picture = clips.last().map_or(before.as_ref(), Clip::end);
+            let picture = clips.last().map_or(before.as_ref(), Clip::end_scene);
             let destination = self.destination.as_ref().filter(|_| to == self.end);
             let novelty = if clips.is_empty() { first } else { Novelty::Repeat };
             clips.push(self.run.move_clip((events, to), picture, destination, novelty));
@@ -194,7 +194,7 @@ impl EventRange<'_> {
 
     /// Gives the move that the reader waits for more time than the others.
     fn dwell_on(&self, destination: &Destination, last: &mut Clip) {
-        if self.run.viewing.reduces_motion && destination.has_text {
+        if self.run.view_options.reduces_motion && destination.has_text {
             // The destination's own picture and text take the place of the move.
             last.move_ms = 0.0;
             last.subtitle = None;

@@ -2,16 +2,17 @@
 
 use super::on_demand::{motion, plain_frame};
 use crate::Session;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Scene};
 use lesson::run::Trace;
 use sim::time::Time;
 use std::rc::Rc;
 use view::stage::{
-    Camera, Sequence, Transition, frame, rearranged, remove_labels, with_arrivals, with_past,
+    SceneRenderer, Sequence, Transition, frame, rearrangement_frame, remove_labels, with_arrivals,
+    with_earlier_messages,
 };
 
-pub use view::narration::{described, reading_ms, sentence};
+pub use view::narration::{describe_event, reading_ms, sentence};
 
 /// Time in which a wait takes over from the picture before it.
 const BLEND_MS: f64 = 350.0;
@@ -67,42 +68,43 @@ pub(super) struct Pictures {
     pub end: Rc<Scene>,
     /// The schedule of a move, and the picture that it leads to, in which the halo is on the
     /// action. A part's picture then takes over from it.
-    pub action: Option<(Transition, Rc<Scene>)>,
+    pub move_transition: Option<(Transition, Rc<Scene>)>,
     /// The scene's display options during a wait, and the keys of the items with a halo.
-    pub waiting: (Direction, Vec<String>),
+    pub wait_display: (SceneOptions, Vec<String>),
 }
 
 impl Pictures {
     pub fn between(before: Rc<Scene>, end: Rc<Scene>) -> Pictures {
-        Pictures { before, end, action: None, waiting: Default::default() }
+        Pictures { before, end, move_transition: None, wait_display: Default::default() }
     }
 
     /// Returns the time that the move needs at normal speed.
-    pub fn action_ms(&self) -> f64 {
-        let Some((transition, lit)) = &self.action else { return 0.0 };
+    pub fn move_ms(&self) -> f64 {
+        let Some((transition, lit)) = &self.move_transition else { return 0.0 };
         transition.ms() + if lit.items == self.end.items { 0.0 } else { SETTLING_MS }
     }
 
     /// Returns the pictures of a wait that comes before this move.
     pub fn while_waiting(&self) -> Pictures {
         let still = Pictures::between(self.before.clone(), self.before.clone());
-        Pictures { waiting: self.waiting.clone(), ..still }
+        Pictures { wait_display: self.wait_display.clone(), ..still }
     }
 
     /// Returns these pictures for a move that follows a wait.
     fn after_wait(&self) -> Pictures {
-        let action = self.action.as_ref().map(|(it, lit)| (it.after_wait(), lit.clone()));
-        Pictures { action, ..Pictures::between(self.before.clone(), self.end.clone()) }
+        let move_transition =
+            self.move_transition.as_ref().map(|(it, lit)| (it.after_wait(), lit.clone()));
+        Pictures { move_transition, ..Pictures::between(self.before.clone(), self.end.clone()) }
     }
 
     /// Returns the picture at this `share` of `clip`'s move. Only the action is slowed down to fill
     /// the move, because a slow return of the halo would look like a standstill.
     fn action_frame(&self, from: &Scene, (trace, clip): (&Trace, &Clip), share: f64) -> Scene {
-        let Some((transition, lit)) = &self.action else {
+        let Some((transition, lit)) = &self.move_transition else {
             return frame(from, &with_arrivals(from, &self.end, trace, clip.to), share);
         };
-        let settling_ms = self.action_ms() - transition.ms();
-        let acting_share = 1.0 - settling_ms / self.action_ms().max(clip.move_ms);
+        let settling_ms = self.move_ms() - transition.ms();
+        let acting_share = 1.0 - settling_ms / self.move_ms().max(clip.move_ms);
         if share < acting_share {
             let ms = transition.ms() * share / acting_share;
             transition.frame(from, &with_arrivals(from, lit, trace, clip.to), ms)
@@ -126,7 +128,7 @@ impl Clip {
 
     /// Whether it is a move in which something happens that takes time to watch.
     pub(super) fn has_action(&self) -> bool {
-        let action = self.pictures.as_ref().and_then(|it| it.action.as_ref());
+        let action = self.pictures.as_ref().and_then(|it| it.move_transition.as_ref());
         action.is_some_and(|(transition, _)| !transition.is_empty())
     }
 
@@ -136,7 +138,7 @@ impl Clip {
     }
 
     /// Returns the picture that the clip leads to. A wait has that from before it.
-    pub fn end(&self) -> Option<&Rc<Scene>> {
+    pub fn end_scene(&self) -> Option<&Rc<Scene>> {
         Some(&self.pictures.as_ref()?.end)
     }
 
@@ -153,7 +155,7 @@ impl Clip {
     }
 
     /// Returns the picture with which the clip begins, if playback has not been interrupted.
-    pub fn start(&self, trace: &Trace) -> Option<Rc<Scene>> {
+    pub fn start_scene(&self, trace: &Trace) -> Option<Rc<Scene>> {
         let before = &self.pictures.as_ref()?.before;
         if !self.is_continuation {
             return Some(before.clone());
@@ -181,7 +183,7 @@ impl Clip {
 
     /// Like [`frame`](Self::frame), for a reader who prefers reduced motion. A move shows its
     /// result at once, and a key moment one group at a time.
-    pub fn still_frame(&self, trace: &Trace, start: &Scene, share: f64) -> Option<Scene> {
+    pub fn reduced_motion_frame(&self, trace: &Trace, start: &Scene, share: f64) -> Option<Scene> {
         let share = match &self.kind {
             Kind::KeyMoment(sequence) => {
                 sequence.end_of_turn(share * sequence.ms()) / sequence.ms()
@@ -193,7 +195,7 @@ impl Clip {
 
     fn move_frame(&self, trace: &Trace, from: &Scene, pictures: &Pictures, share: f64) -> Scene {
         let end = &pictures.end;
-        let from = &with_past(from, end, trace, self.from);
+        let from = &with_earlier_messages(from, end, trace, self.from);
         match &self.kind {
             Kind::KeyMoment(sequence) => {
                 let to = with_arrivals(from, end, trace, self.to);
@@ -201,7 +203,7 @@ impl Clip {
             }
             Kind::Layout => {
                 let moving_ms = self.move_ms - LAYOUT_REST_MS.min(self.move_ms / 3.0);
-                rearranged(from, end, (share * self.move_ms / moving_ms).min(1.0))
+                rearrangement_frame(from, end, (share * self.move_ms / moving_ms).min(1.0))
             }
             Kind::FastForward => {
                 let mut from = from.clone();
@@ -228,15 +230,15 @@ impl Clip {
         }
         // The dots are on their way already, so only the items and the other messages blend.
         let mut before = start.clone();
-        before.capsules.retain(|old| !old.flight.is_in_transit());
+        before.capsules.retain(|old| !old.message.is_in_transit());
         before.capsules.extend_from_slice(&scene.capsules);
         Some(frame(&before, &scene, ms / blend_ms))
     }
 
     fn waited(&self, trace: &Trace, start: &Scene, event: u32, now: Time) -> Option<Scene> {
-        let (direction, lit) = &self.pictures.as_ref()?.waiting;
-        let camera = Camera { trace, room: start.room, direction, painter: None };
-        let mut scene = camera.waiting(start, event, now)?;
+        let (direction, lit) = &self.pictures.as_ref()?.wait_display;
+        let camera = SceneRenderer { trace, room: start.room, direction, painter: None };
+        let mut scene = camera.scene_during_wait(start, event, now)?;
         for key in lit {
             scene.highlight(key);
         }
@@ -252,7 +254,11 @@ impl Session {
     }
 
     pub(super) fn planned_frame(&self, start: &Scene, target: &Scene, share: f64) -> Scene {
-        let draw = if self.pacing.viewing.reduces_motion { Clip::still_frame } else { Clip::frame };
+        let draw = if self.pacing.view_options.reduces_motion {
+            Clip::reduced_motion_frame
+        } else {
+            Clip::frame
+        };
         let clip = self.clip().filter(|clip| share < 1.0 || clip.kind == Kind::Wait);
         let planned = clip.and_then(|clip| draw(clip, &self.trace, start, share));
         planned.unwrap_or_else(|| plain_frame(self, start, target, share))
@@ -262,7 +268,8 @@ impl Session {
     /// ended, so that it gives nothing away.
     pub fn status<'s>(&'s self, scene: &'s Scene) -> Option<&'s (String, Color)> {
         let pictures = self.clip().and_then(|clip| clip.pictures.as_ref());
-        let is_moving = |_: &&Rc<Pictures>| !self.pacing.viewing.reduces_motion || !self.playing;
+        let is_moving =
+            |_: &&Rc<Pictures>| !self.pacing.view_options.reduces_motion || !self.playing;
         pictures.filter(is_moving).map_or(scene, |it| &it.before).verdict.as_ref()
     }
 }

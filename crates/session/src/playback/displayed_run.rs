@@ -4,12 +4,12 @@
 
 use lesson::draw::{Capsule, Item, Room, Scene};
 use lesson::run::Trace;
-use lesson::{AnyLesson, Direction};
+use lesson::{AnyLesson, SceneOptions};
 use sim::Span;
 use std::cell::RefCell;
 use std::rc::Rc;
-use view::narration::{Table, Weight};
-use view::stage::{Camera, Change, Effect, Painter, show_action};
+use view::narration::{Importance, Table};
+use view::stage::{Change, Effect, Painter, SceneRenderer, show_action};
 
 /// Screen time from which a wait with a single change would look frozen.
 const LONG_GAP_MS: u64 = 500;
@@ -18,7 +18,7 @@ const SCENES_MAX: usize = 64;
 
 /// The way in which the page shows a run.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Viewing {
+pub struct ViewOptions {
     /// The room of the scene, if there is a scene.
     pub room: Option<Room>,
     /// Whether a view is open that shows every event, such as the diagram.
@@ -47,7 +47,7 @@ enum Detail {
 /// The classified events in one room and under one direction.
 struct Classified {
     room: Room,
-    direction: Direction,
+    direction: SceneOptions,
     changes: Vec<Option<Change>>,
     effects: Vec<Option<Rc<Effect>>>,
     /// The event that was classified last, with its scene, which the next event needs too.
@@ -60,9 +60,9 @@ pub(crate) struct DisplayedRun<'r> {
     pub trace: &'r Trace,
     /// The pattern. An imported log has none.
     pub lesson: Option<&'static dyn AnyLesson>,
-    pub viewing: Viewing,
+    pub view_options: ViewOptions,
     /// The scene's display options.
-    pub direction: Direction,
+    pub direction: SceneOptions,
     /// Draws other scenes than the pattern's. They do not follow the time between events.
     pub painter: Option<Painter>,
     pub cache: &'r RefCell<Cache>,
@@ -70,7 +70,7 @@ pub(crate) struct DisplayedRun<'r> {
 
 impl Cache {
     /// Returns the index of the view of `camera`, and adds it if it is new.
-    fn view(&mut self, Camera { trace, room, direction, .. }: Camera) -> usize {
+    fn view(&mut self, SceneRenderer { trace, room, direction, .. }: SceneRenderer) -> usize {
         let found = self.views.iter().position(|it| it.room == room && it.direction == *direction);
         found.unwrap_or_else(|| {
             let (changes, effects) = (vec![None; trace.records.len()], Vec::new());
@@ -80,23 +80,23 @@ impl Cache {
         })
     }
 
-    fn change(&mut self, camera: Camera, event: u32, long: Span) -> Option<Change> {
+    fn change(&mut self, camera: SceneRenderer, event: u32, long: Span) -> Option<Change> {
         let view = self.view(camera);
         let known = &mut self.views[view];
         let change = known.changes.get_mut(event as usize)?;
         if change.is_none() {
             let previous = match known.latest.take() {
                 Some((at, scene)) if at + 1 == event => scene,
-                _ => camera.after(event.checked_sub(1)?)?,
+                _ => camera.scene_after(event.checked_sub(1)?)?,
             };
-            let after = camera.after(event)?;
+            let after = camera.scene_after(event)?;
             *change = Some(camera.change(event, [&previous, &after], long));
             known.latest = Some((event, after));
         }
         *change
     }
 
-    fn effect(&mut self, camera: Camera, event: u32) -> Option<Rc<Effect>> {
+    fn effect(&mut self, camera: SceneRenderer, event: u32) -> Option<Rc<Effect>> {
         let view = self.view(camera);
         let effects = &mut self.views[view].effects;
         effects.resize(camera.trace.records.len(), None);
@@ -107,14 +107,14 @@ impl Cache {
         effect.clone()
     }
 
-    fn scene(&mut self, camera: Camera, event: u32, detail: Detail) -> Option<Rc<Scene>> {
+    fn scene(&mut self, camera: SceneRenderer, event: u32, detail: Detail) -> Option<Rc<Scene>> {
         let key = (self.view(camera), event, detail);
         if let Some((_, scene)) = self.scenes.iter().find(|(own, _)| *own == key) {
             return Some(scene.clone());
         }
         let scene = Rc::new(match detail {
-            Detail::Placed => camera.placed(event)?,
-            Detail::Glimpse => camera.glimpse(event)?,
+            Detail::Placed => camera.scene_with_messages(event)?,
+            Detail::Glimpse => camera.fast_forward_scene(event)?,
         });
         if self.scenes.len() == SCENES_MAX {
             self.scenes.remove(0);
@@ -125,9 +125,14 @@ impl Cache {
 }
 
 impl DisplayedRun<'_> {
-    pub fn camera(&self) -> Option<Camera<'_>> {
+    pub fn camera(&self) -> Option<SceneRenderer<'_>> {
         let DisplayedRun { trace, direction, painter, .. } = self;
-        Some(Camera { trace, room: self.viewing.room?, direction, painter: painter.as_ref() })
+        Some(SceneRenderer {
+            trace,
+            room: self.view_options.room?,
+            direction,
+            painter: painter.as_ref(),
+        })
     }
 
     /// Returns the pattern's narration table. Call it only once the chunk `narration` has loaded.
@@ -140,13 +145,13 @@ impl DisplayedRun<'_> {
     pub fn subtitle(&self, event: u32) -> Option<String> {
         let table = self.table();
         let row = table.row(self.trace, event);
-        let speaks =
-            row.weight != Weight::Quiet && row.is_shown(self.trace, event, self.change(event));
+        let speaks = row.importance != Importance::Quiet
+            && row.is_shown(self.trace, event, self.change(event));
         speaks.then(|| row.subtitle(self.trace, &[event]))
     }
 
     pub fn change(&self, event: u32) -> Change {
-        let long = self.lesson.map_or(Span(0), |it| it.play_setup().screen_ms(LONG_GAP_MS));
+        let long = self.lesson.map_or(Span(0), |it| it.play_setup().span_of_screen_ms(LONG_GAP_MS));
         let change = self.camera().and_then(|it| self.cache.borrow_mut().change(it, event, long));
         change.unwrap_or(Change::WITHOUT_SCENE)
     }
@@ -158,39 +163,39 @@ impl DisplayedRun<'_> {
     }
 
     /// Returns the scene after `event`, without any highlight.
-    pub fn placed(&self, event: u32) -> Option<Rc<Scene>> {
+    pub fn plain_scene(&self, event: u32) -> Option<Rc<Scene>> {
         self.cache.borrow_mut().scene(self.camera()?, event, Detail::Placed)
     }
 
     /// Returns the scene after `event`, with the story's focus highlighted.
-    pub fn focused(&self, event: u32) -> Option<Scene> {
-        let mut scene = Scene::clone(&*self.placed(event)?);
+    pub fn focused_scene(&self, event: u32) -> Option<Scene> {
+        let mut scene = Scene::clone(&*self.plain_scene(event)?);
         self.camera()?.show_focus(&mut scene, event);
         Some(scene)
     }
 
     /// Returns the scene after the last of `events`, with the action of all of them highlighted.
-    pub fn acted(&self, events: &[u32]) -> Option<Scene> {
-        let mut scene = Scene::clone(&*self.placed(*events.last()?)?);
+    pub fn action_scene(&self, events: &[u32]) -> Option<Scene> {
+        let mut scene = Scene::clone(&*self.plain_scene(*events.last()?)?);
         show_action(&mut scene, &self.effects(events));
         Some(scene)
     }
 
     /// Returns the picture of `event` in a fast-forward.
-    pub fn glimpse(&self, event: u32) -> Option<Rc<Scene>> {
+    pub fn fast_forward_scene(&self, event: u32) -> Option<Rc<Scene>> {
         self.cache.borrow_mut().scene(self.camera()?, event, Detail::Glimpse)
     }
 
     /// Returns the messages as the scene after `event` draws them.
     pub fn messages(&self, event: u32) -> Option<Vec<Item>> {
-        Some(self.placed(event)?.visible_capsules().map(Capsule::item).collect())
+        Some(self.plain_scene(event)?.visible_capsules().map(Capsule::item).collect())
     }
 
     /// Returns the screen time between `event` and the one before it, at the pace of free play. It
     /// is zero unless something in the picture follows that time.
     pub fn wait_ms(&self, event: u32) -> f64 {
         let Some(lesson) = self.lesson.filter(|_| self.painter.is_none()) else { return 0.0 };
-        if self.viewing.reduces_motion || !self.change(event).follows_time {
+        if self.view_options.reduces_motion || !self.change(event).follows_time {
             return 0.0;
         }
         let gap = self.trace.record(event).time.since(self.trace.record(event - 1).time);

@@ -27,7 +27,7 @@ impl DisplayedRun<'_> {
         summary: Option<&str>,
         mut picture: Option<Rc<Scene>>,
     ) -> Vec<Clip> {
-        let count = if self.viewing.reduces_motion { 1 } else { PICTURES.min(to - from) };
+        let count = if self.view_options.reduces_motion { 1 } else { PICTURES.min(to - from) };
         let event = |index: u32| from + (to - from) * index / count;
         let label: Rc<str> = match summary {
             Some(summary) => format!("{UNLABELED}: {summary}").into(),
@@ -39,7 +39,7 @@ impl DisplayedRun<'_> {
             if self.has_same_glimpse(shown, next) && (next < to || !clips.is_empty()) {
                 continue;
             }
-            let end = self.glimpse(next);
+            let end = self.fast_forward_scene(next);
             let pictures = picture.zip(end.clone()).map(|(old, new)| Pictures::between(old, new));
             clips.push(Clip {
                 move_ms: FAST_FORWARD_MS / f64::from(PICTURES),
@@ -58,7 +58,7 @@ impl DisplayedRun<'_> {
     }
 
     fn has_same_glimpse(&self, one: u32, other: u32) -> bool {
-        let pair = self.glimpse(one).zip(self.glimpse(other));
+        let pair = self.fast_forward_scene(one).zip(self.fast_forward_scene(other));
         pair.is_some_and(|(one, other)| one.items == other.items && one.capsules == other.capsules)
     }
 }

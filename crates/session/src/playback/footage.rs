@@ -4,7 +4,7 @@
 mod text_stops;
 
 use super::clip::{Clip, Kind, Pictures};
-use super::displayed_run::Viewing;
+use super::displayed_run::ViewOptions;
 use super::paced::resting_ms;
 use super::plan::EventRange;
 use crate::{SPEEDS, Session};
@@ -27,7 +27,7 @@ const STRETCH_MAX: f64 = 1.4;
 
 /// The stretch of a story or a run that a film covers.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Extent {
+pub enum FilmExtent {
     /// A short film that moves at once. It leads to the current part, or else through the key
     /// moment, and ends on that part's text.
     Loop,
@@ -56,7 +56,7 @@ impl Segment {
 
     /// Whether it plays an event that the picture shows.
     fn plays_events(&self) -> bool {
-        let action = self.clip.pictures.as_ref().and_then(|it| it.action.as_ref());
+        let action = self.clip.pictures.as_ref().and_then(|it| it.move_transition.as_ref());
         let is_empty = action.is_some_and(|(transition, _)| transition.is_empty());
         self.clip.from < self.clip.to && !is_empty
     }
@@ -64,22 +64,28 @@ impl Segment {
 
 impl Session {
     /// Returns the clips of a film. `room` is that of the scene, if there is one.
-    pub fn footage(&self, catalog: &Catalog, extent: Extent, room: Option<Room>) -> Vec<Segment> {
+    pub fn film_segments(
+        &self,
+        catalog: &Catalog,
+        extent: FilmExtent,
+        room: Option<Room>,
+    ) -> Vec<Segment> {
         let filmed = self.filmed(room);
         match extent {
-            Extent::Loop => {
+            FilmExtent::Loop => {
                 let (rests, current) = filmed.all_rests(catalog);
                 let moment = rests.iter().find_map(|it| it.session.key_moment());
                 let has_id =
                     |stop: &TextStop, id| stop.session.part().is_some_and(|it| it.id == id);
                 let position = |id| rests.iter().position(|stop| has_id(stop, id));
-                let key_moment = moment.and_then(|it| position(it.film_end).or(position(it.part)));
+                let key_moment =
+                    moment.and_then(|it| position(it.film_end_part).or(position(it.part)));
                 let mut ends = [current].into_iter().chain(key_moment).chain(current..rests.len());
                 let found = ends.find_map(|end| loop_to_last(&rests[..=end]));
                 found.unwrap_or_else(|| with_reading_time(&rests[current..=current]))
             }
-            Extent::Whole => with_reading_time(&filmed.all_rests(catalog).0),
-            Extent::Events(from, to) => {
+            FilmExtent::Whole => with_reading_time(&filmed.all_rests(catalog).0),
+            FilmExtent::Events(from, to) => {
                 let to = to.min(self.trace.last());
                 with_reading_time(&filmed.rests_between(from.min(to), to))
             }
@@ -87,7 +93,7 @@ impl Session {
     }
 
     /// Returns this moment with its text, for a still picture.
-    pub fn still(&self, catalog: &Catalog, room: Option<Room>) -> Segment {
+    pub fn still_segment(&self, catalog: &Catalog, room: Option<Room>) -> Segment {
         let rest = self.filmed(room).rest_here(catalog);
         rest.reading(&rest.text, 0.0)
     }
@@ -102,10 +108,10 @@ impl Session {
         let mut session = self.clone().at_rest();
         if session.live.take().is_some() {
             // Free play has no story.
-            session.story = Some(Rc::new(session.link.clone()));
+            session.story_return_link = Some(Rc::new(session.link.clone()));
         }
         session.guesses.clear();
-        session.seen_as(Viewing { room, ..Viewing::default() })
+        session.seen_as(ViewOptions { room, ..ViewOptions::default() })
     }
 
     /// Returns the clips that lead to `next`. Another run begins with its statement, unless the
@@ -124,7 +130,8 @@ impl Session {
 
     fn plan_to(&self, next: &Session) -> Vec<Clip> {
         let destination = Some(next.destination());
-        EventRange { end: next.cursor, destination, closing: None, ..self.coming_range() }.plan()
+        EventRange { end: next.cursor, destination, closing_subtitle: None, ..self.coming_range() }
+            .plan()
     }
 }
 

@@ -7,7 +7,7 @@
 use super::plan::EventRange;
 use lesson::draw::Room;
 use lesson::run::trace::RecordKind;
-use view::narration::{Row, Weight, is_intervention, reading_ms};
+use view::narration::{Importance, Row, is_intervention, reading_ms};
 
 /// The most subtitles of one key row in a range.
 const KEY_TELLINGS_MAX: usize = 3;
@@ -128,7 +128,7 @@ impl EventRange<'_> {
             }
         }
         keep_causes(&mut groups);
-        if self.other_rows.is_some() {
+        if self.other_run_rows.is_some() {
             keep_first_difference(&mut groups);
         }
         groups
@@ -155,22 +155,24 @@ impl EventRange<'_> {
 
     fn tellings_max(&self, row: &Row, event: u32) -> usize {
         let is_loss = self.run.trace.record(event).kind == RecordKind::Lost;
-        match row.weight {
-            Weight::Quiet => 0,
-            Weight::Plain => 1 + usize::from(self.needs_examples() && is_loss),
-            Weight::Key => KEY_TELLINGS_MAX,
+        match row.importance {
+            Importance::Quiet => 0,
+            Importance::Plain => 1 + usize::from(self.needs_examples() && is_loss),
+            Importance::Key => KEY_TELLINGS_MAX,
         }
     }
 
     fn priority(&self, groups: &[StepGroup], row: &Row, event: u32) -> Priority {
         let is_new = self.tellings(groups, row, event) == 0;
         let is_distinct =
-            is_new && self.other_rows.as_ref().is_some_and(|rows| !rows.contains(&row.source));
-        match row.weight {
-            Weight::Key if is_distinct => Priority::DistinctKey,
-            Weight::Key if is_intervention(self.run.trace.record(event)) => Priority::Intervention,
-            Weight::Key if is_new => Priority::Key,
-            Weight::Key => Priority::Repeat,
+            is_new && self.other_run_rows.as_ref().is_some_and(|rows| !rows.contains(&row.source));
+        match row.importance {
+            Importance::Key if is_distinct => Priority::DistinctKey,
+            Importance::Key if is_intervention(self.run.trace.record(event)) => {
+                Priority::Intervention
+            }
+            Importance::Key if is_new => Priority::Key,
+            Importance::Key => Priority::Repeat,
             _ if is_distinct || self.needs_examples() => Priority::DistinctPlain,
             _ => Priority::Plain,
         }
@@ -182,7 +184,7 @@ impl EventRange<'_> {
             told: vec![event],
             moves: vec![vec![event]],
             words: Some(row.subtitle(self.run.trace, &[event])),
-            is_key: row.weight == Weight::Key,
+            is_key: row.importance == Importance::Key,
             priority,
         }
     }
@@ -191,7 +193,7 @@ impl EventRange<'_> {
     fn last_speech(&self, row: &Row) -> Speech {
         let own = self.speech(row, self.end, Priority::Last);
         let Some(destination) = &self.destination else { return own };
-        let speaks = row.weight != Weight::Quiet && self.is_shown(row, self.end);
+        let speaks = row.importance != Importance::Quiet && self.is_shown(row, self.end);
         let words = match &destination.subtitle {
             Some(subtitle) => Some(subtitle.clone()),
             None if speaks => return own,
@@ -258,13 +260,13 @@ impl EventRange<'_> {
             events.contains(&cause) || cause > events[0] && self.run.change(event).moves_label
         };
         let is_their_message = is_message && record.cause.is_some_and(is_new);
-        !is_their_message && events.len() < TOGETHER_MAX && self.run.viewing.room.is_some()
+        !is_their_message && events.len() < TOGETHER_MAX && self.run.view_options.room.is_some()
     }
 
     /// Whether the scene shows what the subtitle of `event` says.
     fn is_shown(&self, row: &Row, event: u32) -> bool {
         let change = self.run.change(event);
-        let is_crowded_out = change.is_step() && !self.has_move(event);
+        let is_crowded_out = change.is_significant() && !self.has_move(event);
         row.is_shown(self.run.trace, event, change) && !is_crowded_out
     }
 
@@ -272,11 +274,11 @@ impl EventRange<'_> {
     /// that out takes two more scenes, so it is done only in a short range.
     pub(super) fn has_move(&self, event: u32) -> bool {
         let change = self.run.change(event);
-        let is_narrow = self.run.viewing.room == Some(Room::Narrow);
+        let is_narrow = self.run.view_options.room == Some(Room::Narrow);
         if is_narrow && self.end - self.start <= SHORT_RANGE && !change.changes_items {
             return change.moves_label && self.run.messages(event - 1) != self.run.messages(event);
         }
-        change.is_step()
+        change.is_significant()
     }
 }
 

@@ -6,16 +6,16 @@
 //! speeds, the clock keeps its pace instead.
 
 use super::clip::Clip;
-use super::displayed_run::Viewing;
+use super::displayed_run::ViewOptions;
 use crate::Session;
-use lesson::draw::{Capsule, CapsuleContent, Form, Progress, Room, Scene};
+use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, DeliveryProgress, Room, Scene};
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, RecordKind};
+use lesson::run::trace::{MessageOutcome, RecordKind};
 use sim::Time;
 use sim::sorted::{SortedMap, sort_by_key};
 use std::rc::Rc;
 use view::narration::{is_intervention, is_periodic, message_type};
-use view::stage::{Camera, Effect, frame, show_action};
+use view::stage::{Effect, SceneRenderer, frame, show_action};
 
 /// Duration of the change of items at an event, and of a step back.
 const CHANGE_MS: f64 = 260.0;
@@ -45,7 +45,7 @@ pub struct LivePicture {
     /// The messages in the picture, by their ids.
     flights: SortedMap<u32, Flight>,
     /// The form of each type of message, as the first of them had room for.
-    forms: SortedMap<String, Form>,
+    forms: SortedMap<String, CapsuleDetail>,
     /// The latest actions, each with the time for which its halo stays.
     actions: Vec<(Rc<Effect>, f64)>,
 }
@@ -68,7 +68,7 @@ enum ChangeKind {
 
 struct Flight {
     content: CapsuleContent,
-    form: Form,
+    form: CapsuleDetail,
     /// Whether it has a label, and is no routine.
     is_news: bool,
     /// The time until it leaves.
@@ -82,11 +82,11 @@ struct Flight {
 
 impl LivePicture {
     /// Takes in a new `session`, and starts the transition to it.
-    pub fn follow(&mut self, session: &Session, viewing: Viewing) {
+    pub fn transition_to(&mut self, session: &Session, viewing: ViewOptions) {
         let (trace, cursor) = (&session.trace, session.cursor);
-        let position = (cursor, trace.record(cursor).chain);
+        let position = (cursor, trace.record(cursor).running_digest);
         let (event, chain) = self.position.replace(position).unwrap_or(position);
-        let is_same_past = event <= cursor && trace.record(event).chain == chain;
+        let is_same_past = event <= cursor && trace.record(event).running_digest == chain;
         let is_same_room = self.shown.as_ref().map(|scene| scene.room) == viewing.room;
         if !is_same_past || !is_same_room {
             self.forms.clear();
@@ -117,7 +117,7 @@ impl LivePicture {
     }
 
     /// Lets `ms` milliseconds pass for the transition, which goes on while the clock stands.
-    pub fn age(&mut self, ms: f64) {
+    pub fn advance_transition(&mut self, ms: f64) {
         if let Some(change) = &mut self.change {
             change.elapsed_ms += ms;
         }
@@ -128,7 +128,7 @@ impl LivePicture {
     pub fn advance(&mut self, session: &Session, now_us: f64, ms: f64) -> f64 {
         let Some(run) = session.trace.live() else { return now_us };
         let speed = f64::from(session.clock_speed()) / 100.0;
-        let us_per_ms = speed * run.setup.screen_ms(1_000).0 as f64 / 1_000.0;
+        let us_per_ms = speed * run.setup.span_of_screen_ms(1_000).0 as f64 / 1_000.0;
         let mut next_us = now_us + ms * us_per_ms;
         for flight in self.flights.values_mut() {
             let left_us = flight.due.map_or(0.0, |due| (due.0 as f64 - now_us).max(0.0));
@@ -177,10 +177,11 @@ impl LivePicture {
 
     /// Gives a halo to the interventions from the event `first` on, and to the events in which a
     /// message leaves or a labeled one arrives, unless that is routine.
-    fn add_actions(&mut self, session: &Session, first: u32, viewing: Viewing) {
+    fn add_actions(&mut self, session: &Session, first: u32, viewing: ViewOptions) {
         let Some(room) = viewing.room else { return };
         let trace = &*session.trace;
-        let camera = Camera { trace, room, direction: &session.step_direction(), painter: None };
+        let camera =
+            SceneRenderer { trace, room, direction: &session.step_direction(), painter: None };
         let is_followed = |id: u32| self.flights.get(&id).is_some_and(|flight| flight.is_news);
         let interventions = |event: &u32| {
             let record = trace.record(*event);
@@ -205,40 +206,41 @@ impl LivePicture {
     }
 
     fn place_messages(&mut self, session: &Session, scene: &mut Scene) {
-        self.flights.retain(|id, _| scene.capsules.iter().any(|it| it.flight.id == *id));
+        self.flights.retain(|id, _| scene.capsules.iter().any(|it| it.message.id == *id));
         for capsule in &scene.capsules {
-            if !self.flights.contains_key(&capsule.flight.id) {
+            if !self.flights.contains_key(&capsule.message.id) {
                 let flight = self.new_flight(session, scene, capsule);
-                self.flights.insert(capsule.flight.id, flight);
+                self.flights.insert(capsule.message.id, flight);
             }
         }
         let (trace, is_paced) = (&session.trace, session.paces_messages());
-        let cuts = trace.stage().cuts(session.cursor);
+        let cuts = trace.state_queries().cuts(session.cursor);
         for capsule in &mut scene.capsules {
-            let Some(flight) = self.flights.get_mut(&capsule.flight.id) else { continue };
-            let message = &trace.messages[capsule.flight.id as usize];
-            let is_moving = matches!(capsule.flight.progress, Progress::Moving(_));
+            let Some(flight) = self.flights.get_mut(&capsule.message.id) else { continue };
+            let message = &trace.messages[capsule.message.id as usize];
+            let is_moving = matches!(capsule.message.progress, DeliveryProgress::Moving(_));
             let is_followed = is_paced && flight.is_news;
-            flight.due = trace.end_time(message).filter(|_| is_followed && is_moving);
+            flight.due = trace.message_end_time(message).filter(|_| is_followed && is_moving);
             if !is_followed {
                 (flight.wait_ms, flight.fraction) = (0.0, capsule.fraction);
             }
             let is_stopped = !is_moving || cuts.contains(&(message.name.from, message.name.to));
-            if matches!(message.ending, Ending::Lost(..)) && !is_stopped {
+            if matches!(message.outcome, MessageOutcome::Lost(..)) && !is_stopped {
                 flight.place(capsule, LOST_AT);
             } else {
                 flight.place(capsule, if is_stopped { capsule.fraction } else { 1.0 });
             }
         }
         // Dots pass under the labels.
-        sort_by_key(&mut scene.capsules, |capsule| capsule.form != Form::Dot);
+        sort_by_key(&mut scene.capsules, |capsule| capsule.detail != CapsuleDetail::Dot);
     }
 
     fn new_flight(&mut self, session: &Session, scene: &Scene, capsule: &Capsule) -> Flight {
-        let (trace, id) = (&session.trace, capsule.flight.id);
-        let labels = self.flights.values().filter(|flight| flight.form != Form::Dot).count();
+        let (trace, id) = (&session.trace, capsule.message.id);
+        let labels =
+            self.flights.values().filter(|flight| flight.form != CapsuleDetail::Dot).count();
         let form = if capsule.content.label.is_empty() || labels >= LABELED_MAX {
-            Form::Dot
+            CapsuleDetail::Dot
         } else {
             let kind = message_type(trace, id);
             let fitting = || fitting_form(scene, |other| message_type(trace, other) == kind);
@@ -249,7 +251,7 @@ impl LivePicture {
         Flight {
             content: capsule.content.clone(),
             form,
-            is_news: form != Form::Dot && !is_routine_message(trace, id),
+            is_news: form != CapsuleDetail::Dot && !is_routine_message(trace, id),
             wait_ms: if is_new { CHANGE_MS } else { 0.0 },
             least_ms: FLIGHT_MS.max(crossing_ms),
             fraction: if is_new { 0.0 } else { capsule.fraction },
@@ -295,13 +297,14 @@ impl Flight {
     /// there shows whether it is lost or waits.
     fn place(&self, capsule: &mut Capsule, end: f64) {
         if self.fraction < end {
-            capsule.flight.progress = Progress::Moving(self.fraction);
+            capsule.message.progress = DeliveryProgress::Moving(self.fraction);
         }
-        if matches!(capsule.flight.progress, Progress::Moving(_)) {
+        if matches!(capsule.message.progress, DeliveryProgress::Moving(_)) {
             capsule.content =
                 CapsuleContent { color: capsule.content.color, ..self.content.clone() };
         }
-        capsule.form = if capsule.content.label.is_empty() { Form::Dot } else { self.form };
+        capsule.detail =
+            if capsule.content.label.is_empty() { CapsuleDetail::Dot } else { self.form };
         capsule.fraction = self.fraction.min(end);
         if self.wait_ms > 0.0 {
             capsule.opacity = 0.0;
@@ -323,21 +326,25 @@ fn is_routine_message(trace: &Trace, id: u32) -> bool {
 }
 
 /// Returns the longest form for which all chosen messages of `scene` have room together.
-fn fitting_form(scene: &Scene, is_chosen: impl Fn(u32) -> bool) -> Form {
+fn fitting_form(scene: &Scene, is_chosen: impl Fn(u32) -> bool) -> CapsuleDetail {
     let mut resting = scene.clone();
-    resting.capsules.retain(|it| is_chosen(it.flight.id) && !it.content.label.is_empty());
+    resting.capsules.retain(|it| is_chosen(it.message.id) && !it.content.label.is_empty());
     for capsule in &mut resting.capsules {
-        (capsule.form, capsule.fraction) = (Form::Full, 0.5);
+        (capsule.detail, capsule.fraction) = (CapsuleDetail::Full, 0.5);
     }
     resting.place_capsules();
-    if resting.capsules.iter().all(|it| it.form == Form::Full) { Form::Full } else { Form::Short }
+    if resting.capsules.iter().all(|it| it.detail == CapsuleDetail::Full) {
+        CapsuleDetail::Full
+    } else {
+        CapsuleDetail::Short
+    }
 }
 
 impl Session {
     /// Whether the clock of a live run waits for its messages.
     fn paces_messages(&self) -> bool {
         let Some(run) = self.trace.live() else { return false };
-        let [has_traffic, _] = run.journal.switches_at(self.intervention_time());
+        let [has_traffic, _] = run.journal.traffic_and_chaos_at(self.intervention_time());
         !has_traffic && self.clock_speed() <= 100 && !self.is_challenge()
     }
 }

@@ -3,13 +3,13 @@
 //! row of such steps.
 
 use super::clip::Clip;
-use super::displayed_run::Viewing;
+use super::displayed_run::ViewOptions;
 use super::on_demand::motion;
 use super::paced::{Drive, Pacing};
 use crate::rehearsal::Reducer;
 use crate::{Action, Session};
 use course::catalog::Catalog;
-use lesson::{Direction, live};
+use lesson::{SceneOptions, live};
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
 
@@ -24,13 +24,13 @@ impl Session {
     }
 
     /// Returns the display options of a step's scene.
-    pub(super) fn step_direction(&self) -> Direction {
+    pub(super) fn step_direction(&self) -> SceneOptions {
         if self.live.is_none() {
             return self.direction();
         }
-        Direction {
+        SceneOptions {
             cues: [live::CUE].into_iter().chain(self.cue).collect(),
-            ..Direction::default()
+            ..SceneOptions::default()
         }
     }
 
@@ -40,11 +40,11 @@ impl Session {
         &self,
         catalog: &Catalog,
         action: Action,
-        viewing: Viewing,
+        viewing: ViewOptions,
         update: Reducer,
     ) -> Session {
         match action {
-            Action::TogglePlay | Action::NextPart if self.embedded() && self.is_running() => {
+            Action::TogglePlay | Action::NextPart if self.embedded() && self.can_pause() => {
                 self.clone().at_rest()
             }
             Action::TogglePlay | Action::NextPart if self.embedded() => {
@@ -76,17 +76,17 @@ impl Session {
         }
     }
 
-    fn before_step(&self, viewing: Viewing) -> Session {
+    fn before_step(&self, viewing: ViewOptions) -> Session {
         let mut resting = self.clone().at_rest();
         // The trace may have grown since the last step.
-        (resting.pacing.viewing, resting.pacing.cache) = (viewing, Rc::default());
+        (resting.pacing.view_options, resting.pacing.cache) = (viewing, Rc::default());
         resting
     }
 
     /// Plays the next visible step for as long as its subtitle needs. An embedded run has no clock,
     /// so that is how it plays.
-    fn played_step(&self, catalog: &Catalog, viewing: Viewing) -> Session {
-        let resting = self.before_step(Viewing { shows_events: false, ..viewing });
+    fn played_step(&self, catalog: &Catalog, viewing: ViewOptions) -> Session {
+        let resting = self.before_step(ViewOptions { shows_events: false, ..viewing });
         let Some((next, mut clips)) = resting.next_step(catalog) else { return resting };
         let words = first_sentence(&next.trace.record(next.cursor).text);
         if let Some(last) = clips.last_mut() {
@@ -98,7 +98,7 @@ impl Session {
 
     /// Returns the session after the next step, and the clips that lead there.
     fn next_step(&self, catalog: &Catalog) -> Option<(Session, Vec<Clip>)> {
-        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let steps = self.steps_from(self.cursor, self.pacing.view_options);
         let events = steps.after(self.cursor);
         if self.cursor == self.trace.last() || !steps.has(events[0]) {
             return None;
@@ -109,7 +109,7 @@ impl Session {
     }
 
     fn previous_step(&self, catalog: &Catalog) -> Option<Session> {
-        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let steps = self.steps_from(self.cursor, self.pacing.view_options);
         let first =
             if self.is_at_event() { steps.ending_at(self.cursor)[0] } else { self.cursor + 1 };
         let event = steps.before(first)?;

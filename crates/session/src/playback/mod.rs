@@ -40,7 +40,7 @@ impl Session {
         self.is_paused_midway = false;
         self.cursor = cursor.min(self.trace.last());
         self.furthest_seen = self.furthest_seen.max(self.cursor);
-        self.link.at = (self.cursor != self.opening()).then(|| self.cursor.to_string());
+        self.link.cursor_event = (self.cursor != self.opening()).then(|| self.cursor.to_string());
         self.complaints.retain(|complaint| !complaint.part.starts_with("at="));
         let time = self.trace.record(self.cursor).time;
         self.with_clock(time)
@@ -50,15 +50,17 @@ impl Session {
     pub(super) fn closed(self) -> Session {
         let last = self.trace.last();
         let mut closed = self.seek(last);
-        if closed.follows() && closed.embed().is_none() {
-            closed.link.at = Some(END.to_string());
+        if closed.follows_story() && closed.embed().is_none() {
+            closed.link.cursor_event = Some(END.to_string());
         }
         closed
     }
 
     /// Whether the story's closing page is shown instead of an event.
-    pub fn is_closed(&self) -> bool {
-        self.story.is_none() && self.link.at.as_deref() == Some(END) && !self.hides_story()
+    pub fn shows_closing_page(&self) -> bool {
+        self.story_return_link.is_none()
+            && self.link.cursor_event.as_deref() == Some(END)
+            && !self.hides_story()
     }
 
     pub(super) fn toggle_play(mut self) -> Session {
@@ -70,7 +72,7 @@ impl Session {
                 let part = part.name;
                 self.guesses.insert(part, Guess::Skipped);
             }
-            if self.tells_finding() && self.has_told_run() {
+            if self.tells_finding() && self.is_at_story_end() {
                 let opening = self.opening();
                 return self.with_cursor(opening);
             }
@@ -84,7 +86,7 @@ impl Session {
     fn played_to(mut self, next: u32) -> Session {
         self = self.with_cursor(next).at_first_part();
         if self.cursor == self.trace.last()
-            || self.follows() && self.stops_at(self.cursor)
+            || self.follows_story() && self.stops_at(self.cursor)
             || self.has_stopping_note(self.cursor)
         {
             self.playing = false;
@@ -101,7 +103,7 @@ impl Session {
     /// hides the story, returns the event of the teacher's next or previous note instead.
     pub(super) fn adjacent_part(&self, by: i32) -> u32 {
         let events: Vec<u32> = if self.hides_story() {
-            self.notes.iter().map(|note| note.at).collect()
+            self.notes.iter().map(|note| note.event).collect()
         } else {
             self.trace.parts.iter().filter_map(|part| part.at).collect()
         };

@@ -4,13 +4,14 @@
 use super::clip::{Clip, Kind, Pictures};
 use super::displayed_run::DisplayedRun;
 use super::plan::Destination;
-use lesson::draw::{Capsule, CapsuleContent, Form, Scene, Subject};
+use lesson::draw::{Capsule, CapsuleContent, CapsuleDetail, Scene, Subject};
 use lesson::run::trace::RecordKind;
 use std::rc::Rc;
 use view::narration::is_intervention;
 use view::narration::reading_ms;
 use view::stage::{
-    MoveContext, Sequence, Transition, actors, add_landings, show_action, with_arrivals, with_past,
+    MoveContext, Sequence, Transition, actors, add_landings, show_action, with_arrivals,
+    with_earlier_messages,
 };
 
 /// The time of a move in a run without a scene, and the least time of a still picture.
@@ -39,7 +40,8 @@ impl DisplayedRun<'_> {
         let from = events.first().map_or(to, |first| first - 1);
         let mut clip = Clip { move_ms: PLAIN_MOVE_MS, ..Clip::new(Kind::Move, from, to) };
         let rest = destination.and_then(|destination| destination.picture.clone());
-        let Some((before, drawn)) = before.zip(rest.clone().or_else(|| self.placed(to))) else {
+        let Some((before, drawn)) = before.zip(rest.clone().or_else(|| self.plain_scene(to)))
+        else {
             return clip;
         };
         let effects = self.effects(events);
@@ -55,9 +57,9 @@ impl DisplayedRun<'_> {
         // The halo goes ahead to the node that is about to act.
         let is_announced =
             events.first().is_some_and(|it| !is_intervention(self.trace.record(*it)));
-        pictures.waiting =
+        pictures.wait_display =
             (self.direction.clone(), if is_announced { actors.clone() } else { Vec::new() });
-        let before = &with_past(before, &lit, self.trace, from);
+        let before = &with_earlier_messages(before, &lit, self.trace, from);
         let moment = destination.and_then(|destination| destination.key_moment);
         let arrived = || with_arrivals(before, &pictures.end, self.trace, to);
         if let Some(sequence) = moment.and_then(|it| Sequence::new(it, before, &arrived())) {
@@ -72,9 +74,9 @@ impl DisplayedRun<'_> {
                 is_request: kind == Some(RecordKind::Command),
                 is_repeat: novelty == Novelty::Repeat,
             };
-            pictures.action = Some((Transition::new(before, &lit, context), lit));
-            let least_ms = if self.viewing.reduces_motion { PLAIN_MOVE_MS } else { 0.0 };
-            clip.move_ms = pictures.action_ms().max(least_ms);
+            pictures.move_transition = Some((Transition::new(before, &lit, context), lit));
+            let least_ms = if self.view_options.reduces_motion { PLAIN_MOVE_MS } else { 0.0 };
+            clip.move_ms = pictures.move_ms().max(least_ms);
         }
         Clip { pictures: Some(Rc::new(pictures)), ..clip }
     }
@@ -82,7 +84,7 @@ impl DisplayedRun<'_> {
     /// Returns the clip that leads from the picture `before` to this direction's layout at `event`,
     /// if the two differ.
     pub(super) fn layout_clip(&self, event: u32, before: &Rc<Scene>) -> Option<Clip> {
-        let after = self.placed(event)?;
+        let after = self.plain_scene(event)?;
         let has_moved = after.items.iter().any(|item| {
             let Some(Subject::Node(node)) = item.subject else { return false };
             let old = before.node(node).map(|old| old.bounds.center());
@@ -91,7 +93,7 @@ impl DisplayedRun<'_> {
         if !has_moved {
             return None;
         }
-        let pictures = Pictures::between(before.clone(), Rc::new(self.focused(event)?));
+        let pictures = Pictures::between(before.clone(), Rc::new(self.focused_scene(event)?));
         Some(told_layout(event, "The view changes.", Some(pictures)))
     }
 }
@@ -107,20 +109,20 @@ pub(super) fn told_layout(event: u32, words: &str, pictures: Option<Pictures>) -
 fn keep_labels(before: &Scene, scene: &mut Scene) {
     for index in 0..scene.capsules.len() {
         let new = &scene.capsules[index];
-        let is_same = |old: &&Capsule| old.flight.id == new.flight.id && old.track == new.track;
+        let is_same = |old: &&Capsule| old.message.id == new.message.id && old.track == new.track;
         let Some(old) = before.visible_capsules().find(is_same) else { continue };
-        if old.form == Form::Dot || new.is_hidden() || !new.flight.is_in_transit() {
+        if old.detail == CapsuleDetail::Dot || new.is_hidden() || !new.message.is_in_transit() {
             continue;
         }
         let content = CapsuleContent { color: new.content.color, ..old.content.clone() };
         let fraction = new.fraction.max(old.fraction);
-        let ahead = Capsule { content, form: old.form, fraction, ..new.clone() };
+        let ahead = Capsule { content, detail: old.detail, fraction, ..new.clone() };
         let in_place = Capsule { fraction: old.fraction, ..ahead.clone() };
         let is_free = |kept: &Capsule| {
-            let others = scene.visible_capsules().filter(|it| it.flight.id != new.flight.id);
+            let others = scene.visible_capsules().filter(|it| it.message.id != new.message.id);
             let solid = scene.items.iter().filter(|item| !item.is_backdrop);
             let mut taken = others.map(Capsule::bounds).chain(solid.map(|item| item.bounds));
-            !taken.any(|it| it.overlaps(kept.body()))
+            !taken.any(|it| it.overlaps(kept.body_bounds()))
         };
         if let Some(kept) = [ahead, in_place].into_iter().find(is_free) {
             scene.capsules[index] = kept;

@@ -3,12 +3,12 @@
 //! **Replay**.
 
 use super::clip::Kind;
-use super::displayed_run::Viewing;
+use super::displayed_run::ViewOptions;
 use super::paced::Drive;
-use crate::tour::{Page, Stop};
+use crate::tour::{PanelContent, Stop};
 use crate::{Action, Session};
 use lesson::run::trace::StoryPart;
-use view::narration::described;
+use view::narration::describe_event;
 
 /// The words below the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -22,12 +22,12 @@ pub enum Subtitle {
     /// No words, although the reader has moved on from the start.
     Blank,
     /// No words yet, which leaves room for a hint.
-    Unused,
+    NotStarted,
 }
 
 /// The text that goes with the picture.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Narrator {
+pub enum NarrationSource {
     /// The text of the story's part.
     Part,
     /// The sentence of the current event.
@@ -38,35 +38,38 @@ pub enum Narrator {
 
 impl Session {
     /// Returns the text that goes with the picture.
-    pub fn narrator(&self) -> Narrator {
-        if !self.follows() {
-            Narrator::Step
-        } else if self.playing || self.is_settling() {
-            Narrator::Title
+    pub fn narration_source(&self) -> NarrationSource {
+        if !self.follows_story() {
+            NarrationSource::Step
+        } else if self.playing || self.is_part_still_moving() {
+            NarrationSource::Title
         } else if self.is_between_parts() || self.coming_stop().is_some() {
-            Narrator::Step
+            NarrationSource::Step
         } else {
-            Narrator::Part
+            NarrationSource::Part
         }
     }
 
     /// Returns the words below the picture.
-    pub fn subtitle(&self, viewing: Viewing) -> Subtitle {
+    pub fn subtitle(&self, viewing: ViewOptions) -> Subtitle {
         let is_step = self.pacing.drive == Drive::Step;
-        let clip = self.clip().filter(|_| !self.is_reading());
+        let clip = self.clip().filter(|_| !self.is_in_reading_pause());
         if let Some(label) = self.fast_forward_label() {
             Subtitle::FastForward(label)
         } else if let Some(clip) = clip.filter(|clip| !is_step || clip.kind == Kind::Layout) {
             let words = clip.subtitle.as_deref();
             words.map_or(Subtitle::Blank, |words| Subtitle::Sentence(words.to_string()))
-        } else if self.narrator() == Narrator::Step || viewing.shows_events {
+        } else if self.narration_source() == NarrationSource::Step || viewing.shows_events {
             Subtitle::Sentence(self.step_sentence(viewing))
-        } else if self.narrator() == Narrator::Title {
+        } else if self.narration_source() == NarrationSource::Title {
             Subtitle::Blank
         } else if self.is_at_start() {
-            Subtitle::Unused
+            Subtitle::NotStarted
         } else {
-            self.page().parts.last().map_or(Subtitle::Unused, |part| Subtitle::Title(part.title))
+            self.panel_content()
+                .parts
+                .last()
+                .map_or(Subtitle::NotStarted, |part| Subtitle::Title(part.title))
         }
     }
 
@@ -74,7 +77,7 @@ impl Session {
     /// if several parts share it, they are hidden until the last one, as in the scene.
     pub fn event_sentence(&self) -> String {
         let record = self.trace.record(self.cursor);
-        if self.has_another_part_here() { record.text.clone() } else { described(record) }
+        if self.has_another_part_here() { record.text.clone() } else { describe_event(record) }
     }
 
     /// Returns the headline of the most important guarantee that the current event breaks, once its
@@ -82,21 +85,22 @@ impl Session {
     pub fn violation_headline(&self) -> Option<String> {
         if self.tells_violations()
             || !self.has_shown(self.cursor)
-            || self.is_running() && !self.is_reading() && self.live.is_none()
+            || self.can_pause() && !self.is_in_reading_pause() && self.live.is_none()
         {
             return None;
         }
         let (trace, statements) = (&self.trace, self.trace.statements());
         let broken =
             trace.record(self.cursor).breaks.iter().map(|at| &trace.verdicts[*at as usize]);
-        Some(format!("{}.", statements.headline(statements.most_important(broken)?)))
+        Some(format!("{}.", statements.violation_headline(statements.most_important(broken)?)))
     }
 
     /// Returns the parts that were told last, while the reader steps or pauses after them.
-    pub fn parts_behind(&self) -> Vec<&StoryPart> {
+    pub fn last_told_parts(&self) -> Vec<&StoryPart> {
         // The step that reaches a part still belongs to the way there.
-        let is_arriving = self.is_settling() && !self.is_running();
-        if !self.follows() || self.narrator() != Narrator::Step && !is_arriving {
+        let is_arriving = self.is_part_still_moving() && !self.can_pause();
+        if !self.follows_story() || self.narration_source() != NarrationSource::Step && !is_arriving
+        {
             return Vec::new();
         }
         let is_behind = |at: u32| at < self.cursor || at == self.cursor && !is_arriving;
@@ -107,15 +111,15 @@ impl Session {
     }
 
     /// Whether the part on `page` is still to be told.
-    pub fn is_heading_for(&self, page: &Page) -> bool {
+    pub fn is_heading_for(&self, page: &PanelContent) -> bool {
         let event = page.parts.first().and_then(|part| part.at);
-        event > Some(self.cursor) || event == Some(self.cursor) && self.is_settling()
+        event > Some(self.cursor) || event == Some(self.cursor) && self.is_part_still_moving()
     }
 
     /// Whether playback has reached a part whose picture is still moving.
-    pub fn is_settling(&self) -> bool {
-        let is_moving = self.clip().is_some() && !self.playing && !self.is_reading();
-        is_moving && self.follows() && self.has_text_at(self.cursor)
+    pub fn is_part_still_moving(&self) -> bool {
+        let is_moving = self.clip().is_some() && !self.playing && !self.is_in_reading_pause();
+        is_moving && self.follows_story() && self.has_text_at(self.cursor)
     }
 
     /// Whether the picture of `event` has been shown, so that a text may tell its result.
@@ -128,11 +132,11 @@ impl Session {
 
     /// Whether the story or a teacher has something to say at `event`.
     pub(super) fn has_text_at(&self, event: u32) -> bool {
-        if self.follows() { self.stops_at(event) } else { self.has_stopping_note(event) }
+        if self.follows_story() { self.stops_at(event) } else { self.has_stopping_note(event) }
     }
 
     pub(crate) fn is_between_parts(&self) -> bool {
-        if !self.follows() || self.has_text_at(self.cursor) {
+        if !self.follows_story() || self.has_text_at(self.cursor) {
             return false;
         }
         if self.place.is_in_chapter() {
@@ -159,14 +163,15 @@ impl Session {
     /// Returns the actions that play the range to the current part again, if it has one.
     pub fn replay_actions(&self) -> Option<[Action; 2]> {
         let part = self.part_now().filter(|part| part.at == Some(self.cursor))?;
-        if self.narrator() != Narrator::Part || self.is_at_start() {
+        if self.narration_source() != NarrationSource::Part || self.is_at_start() {
             return None;
         }
-        let back = match self.place.further_run().filter(|run| run.part == part.place as usize) {
-            Some(run) if run.start < self.cursor => Action::Go(run.start),
-            _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
-            _ => Action::Part(-1),
-        };
+        let back =
+            match self.place.further_run().filter(|run| run.part == part.declared_index as usize) {
+                Some(run) if run.start < self.cursor => Action::Go(run.start),
+                _ if self.part_elsewhere(&Action::Part(-1)).is_some() => return None,
+                _ => Action::Part(-1),
+            };
         Some([back, Action::NextPart])
     }
 }

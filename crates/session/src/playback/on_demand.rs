@@ -3,7 +3,7 @@
 //! the controls lead to the same places, with a plain transition.
 
 use super::clip::{Clip, Kind};
-use super::displayed_run::Viewing;
+use super::displayed_run::ViewOptions;
 use super::moves::PLAIN_MOVE_MS;
 use crate::Session;
 use lesson::chunk;
@@ -16,7 +16,7 @@ pub(crate) struct Motion {
     /// Plans the range from the cursor.
     pub range: fn(&Session) -> Vec<Clip>,
     /// Prepares that range and the next step, as [`Session::prepare_playback`] does.
-    pub prepare: fn(&Session, Viewing, &dyn Fn() -> bool) -> bool,
+    pub prepare: fn(&Session, ViewOptions, &dyn Fn() -> bool) -> bool,
     /// Plans the step over these events, from one resting session to the other.
     pub step: fn(&Session, &Session, &[u32]) -> Vec<Clip>,
     /// Plans the move from one part to the next at the same event.
@@ -53,7 +53,7 @@ const MOTION: Chunk<Motion> = chunk!(
 /// The functions that stand in until the chunk has loaded.
 const PLAIN: Motion = Motion {
     range: |session| {
-        let end = session.range_from(session.cursor, session.pacing.viewing).end;
+        let end = session.range_from(session.cursor, session.pacing.view_options).end;
         Vec::from_iter((end > session.cursor).then(|| plain_move(session.cursor, end)))
     },
     prepare: |_, _, _| true,
@@ -74,7 +74,7 @@ fn plain_move(from: u32, to: u32) -> Clip {
 
 /// Draws a frame of a clip that has no pictures of its own.
 pub(super) fn plain_frame(session: &Session, start: &Scene, target: &Scene, share: f64) -> Scene {
-    frame(start, target, if session.pacing.viewing.reduces_motion { 1.0 } else { share })
+    frame(start, target, if session.pacing.view_options.reduces_motion { 1.0 } else { share })
 }
 
 impl Session {

@@ -6,7 +6,7 @@
 //! plays no clips, and steps through single events.
 
 use super::clip::{Clip, Kind};
-use super::displayed_run::{Cache, Viewing};
+use super::displayed_run::{Cache, ViewOptions};
 use super::on_demand::motion;
 use crate::reducer::on_demand;
 use crate::rehearsal::Reducer;
@@ -24,7 +24,7 @@ const WORD_MS: f64 = 250.0;
 pub(crate) struct Pacing {
     /// Whether the session is the page's. A live run is paced only after a step.
     pub is_on: bool,
-    pub viewing: Viewing,
+    pub view_options: ViewOptions,
     pub(super) cache: Rc<RefCell<Cache>>,
     /// The rest of the range in reverse, so that the clip that is playing comes last.
     clips: Vec<Rc<Clip>>,
@@ -56,7 +56,7 @@ impl PartialEq for Pacing {
 
 impl Session {
     /// Returns this session as the page shows it. Between two parts, it is on its way to the next.
-    pub fn paced(mut self) -> Session {
+    pub fn with_pacing(mut self) -> Session {
         if self.live.is_some() {
             return self;
         }
@@ -65,9 +65,9 @@ impl Session {
         self
     }
 
-    pub(super) fn seen_as(&self, viewing: Viewing) -> Session {
-        let mut session = self.clone().paced();
-        session.pacing.viewing = viewing;
+    pub(super) fn seen_as(&self, viewing: ViewOptions) -> Session {
+        let mut session = self.clone().with_pacing();
+        session.pacing.view_options = viewing;
         session
     }
 
@@ -76,7 +76,7 @@ impl Session {
         &self,
         catalog: &Catalog,
         action: Action,
-        viewing: Viewing,
+        viewing: ViewOptions,
         update: Reducer,
     ) -> Session {
         let now = self.seen_as(viewing);
@@ -86,15 +86,15 @@ impl Session {
             }
             Action::Tick => now.after_clip().with_playback_after(self, &action),
             Action::Step(by @ (1 | -1)) => now.stepped(catalog, by),
-            Action::NextPart | Action::Part(1..) if self.is_settling() => now.settled(),
-            Action::TogglePlay if self.is_running() => now.at_rest(),
-            Action::TogglePlay if self.is_settling() => now.driven_by(Drive::Play),
+            Action::NextPart | Action::Part(1..) if self.is_part_still_moving() => now.settled(),
+            Action::TogglePlay if self.can_pause() => now.at_rest(),
+            Action::TogglePlay if self.is_part_still_moving() => now.driven_by(Drive::Play),
             Action::TogglePlay if self.has_next_part_elsewhere() => {
                 now.driven_by(Drive::Play).reading_for(0.0)
             }
             _ => update(&now, catalog, action.clone()).paced_after(&now, &action),
         };
-        next.paced()
+        next.with_pacing()
     }
 
     /// Returns the clip that is playing.
@@ -109,16 +109,16 @@ impl Session {
 
     /// Returns the action to send when the clip has ended.
     pub fn action_after_clip(&self) -> Action {
-        if self.is_reading() { Action::NextPart } else { Action::Tick }
+        if self.is_in_reading_pause() { Action::NextPart } else { Action::Tick }
     }
 
     /// Whether **Play** rests at a part.
-    pub fn is_reading(&self) -> bool {
+    pub fn is_in_reading_pause(&self) -> bool {
         self.clip().is_some_and(|clip| clip.kind == Kind::Reading)
     }
 
     /// Whether there is playback for **Pause** to stop.
-    pub fn is_running(&self) -> bool {
+    pub fn can_pause(&self) -> bool {
         self.playing || self.clip().is_some() && self.pacing.drive != Drive::Step
     }
 
@@ -144,10 +144,14 @@ impl Session {
         let is_in_place = is_same_event && self.pending_parts == before.pending_parts;
         let is_aside = matches!(action, Action::Hover(_) | Action::Speed(_) | Action::Present(_));
         let is_unaffected = is_in_place && self.playing == before.playing;
-        if is_aside || is_unaffected && !before.is_reading() && self.follows() == before.follows() {
+        if is_aside
+            || is_unaffected
+                && !before.is_in_reading_pause()
+                && self.follows_story() == before.follows_story()
+        {
             return self;
         }
-        self.pacing.viewing = before.pacing.viewing;
+        self.pacing.view_options = before.pacing.view_options;
         self.pacing.clips.clear();
         self.pacing.drive = match (action, before.pacing.drive) {
             (Action::TogglePlay, _) | (_, Drive::Play) => Drive::Play,
@@ -207,7 +211,7 @@ impl Session {
     /// With reduced motion, ends a last move at once, unless it is a key moment.
     fn with_arrival_clip(self) -> Session {
         let is_key_moment = self.clip().is_some_and(|clip| matches!(clip.kind, Kind::KeyMoment(_)));
-        let is_over = self.pacing.viewing.reduces_motion && !self.playing && !is_key_moment;
+        let is_over = self.pacing.view_options.reduces_motion && !self.playing && !is_key_moment;
         if is_over { self.settled() } else { self }
     }
 
@@ -218,24 +222,26 @@ impl Session {
         if clip.from == clip.to && self.pending_parts + 1 < self.parts_at(self.cursor) {
             return Some(start.with_pending_parts(self.pending_parts + 1));
         }
-        Some(start.with_cursor(clip.from).paced())
+        Some(start.with_cursor(clip.from).with_pacing())
     }
 
     /// Whether the clip shows again what `earlier` has shown, as after **Replay**.
     pub fn rewinds_from(&self, earlier: &Session) -> bool {
         let is_at_same_part =
             self.cursor == earlier.cursor && self.pending_parts == earlier.pending_parts;
-        let goes_back = self.cursor < earlier.cursor || is_at_same_part && self.is_settling();
-        goes_back && !earlier.is_settling() && Rc::ptr_eq(&self.trace, &earlier.trace)
+        let goes_back =
+            self.cursor < earlier.cursor || is_at_same_part && self.is_part_still_moving();
+        goes_back && !earlier.is_part_still_moving() && Rc::ptr_eq(&self.trace, &earlier.trace)
     }
 
     /// Comes to rest. **Play** only waits until the part has been read.
     fn settled(mut self) -> Session {
         self.pacing.clips.clear();
-        let has_more =
-            self.has_another_part_here() || self.has_next_part_elsewhere() || !self.has_told_run();
+        let has_more = self.has_another_part_here()
+            || self.has_next_part_elsewhere()
+            || !self.is_at_story_end();
         let plays_on = self.pacing.drive == Drive::Play
-            && self.follows()
+            && self.follows_story()
             && has_more
             && !self.ends_chapter()
             && self.question().is_none()
@@ -243,9 +249,10 @@ impl Session {
         if !plays_on {
             return self.at_rest();
         }
-        let page = self.page();
+        let page = self.panel_content();
         let texts = page.parts.iter().map(|part| &part.text);
-        let texts = texts.chain(page.judged.iter().filter_map(|answer| answer.reason.as_ref()));
+        let texts =
+            texts.chain(page.recent_answers.iter().filter_map(|answer| answer.reason.as_ref()));
         let words: usize = texts.map(|text| text.split(' ').count()).sum();
         self.reading_for(resting_ms(words))
     }

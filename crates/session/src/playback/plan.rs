@@ -24,9 +24,9 @@ use super::clip::Clip;
 use super::displayed_run::DisplayedRun;
 use super::groups::{GroupKind, Priority, StepGroup, least_important};
 use lesson::draw::Scene;
-use lesson::telling::{KeyMoment, Repetition};
+use lesson::telling::{KeyMoment, RepeatedEvents};
 use std::rc::Rc;
-use view::narration::{Row, Table, Weight};
+use view::narration::{Importance, Row, Table};
 
 /// A range that misses its aim anyway loses subtitles only as far as that saves this much time.
 const SAVING_MIN_MS: f64 = 2_000.0;
@@ -46,11 +46,11 @@ pub(crate) struct EventRange<'r> {
     /// The time that has gone into introducing the range.
     pub opening_ms: f64,
     /// The words that follow its last move, such as a broken guarantee.
-    pub closing: Option<String>,
+    pub closing_subtitle: Option<String>,
     pub limit: Limit,
     /// The rows that apply in the run beside this one. An event with another row tells the two
     /// runs apart, so it keeps its subtitle longer.
-    pub other_rows: Option<Vec<&'static str>>,
+    pub other_run_rows: Option<Vec<&'static str>>,
 }
 
 /// The place at which playback comes to rest.
@@ -60,7 +60,7 @@ pub(crate) struct Destination {
     pub picture: Option<Rc<Scene>>,
     pub key_moment: Option<&'static KeyMoment>,
     /// The events before it that the story declares to be repeats.
-    pub repetitions: Vec<&'static Repetition>,
+    pub repetitions: Vec<&'static RepeatedEvents>,
     /// The words of the last move, in place of the table's.
     pub subtitle: Option<String>,
     /// The words of the last move if the table has none.
@@ -77,14 +77,15 @@ pub(crate) struct Destination {
 pub(crate) struct Limit {
     /// Beyond this time, plain events lose their subtitles.
     pub aim_ms: f64,
-    /// Beyond this time, so does any group with a lower priority than `kept`.
+    /// Beyond this time, so does any group with a lower priority than `min_kept_priority`.
     pub max_ms: f64,
-    pub kept: Priority,
+    pub min_kept_priority: Priority,
 }
 
 impl Limit {
     /// The limit between two parts. The first event of each key row outranks it.
-    const STORY: Limit = Limit { aim_ms: 14_900.0, max_ms: 19_900.0, kept: Priority::Key };
+    const STORY: Limit =
+        Limit { aim_ms: 14_900.0, max_ms: 19_900.0, min_kept_priority: Priority::Key };
 }
 
 impl<'r> EventRange<'r> {
@@ -97,9 +98,9 @@ impl<'r> EventRange<'r> {
             before: None,
             destination: None,
             opening_ms: 0.0,
-            closing: None,
+            closing_subtitle: None,
             limit: Limit::STORY,
-            other_rows: None,
+            other_run_rows: None,
         }
     }
 
@@ -122,7 +123,8 @@ impl<'r> EventRange<'r> {
         while total_ms(&best) > aim_ms {
             let is_over_max = total_ms(&best) > max_ms;
             let plain = least_important(&groups, Priority::Repeat);
-            let other = least_important(&groups, self.limit.kept).filter(|_| is_over_max);
+            let other =
+                least_important(&groups, self.limit.min_kept_priority).filter(|_| is_over_max);
             if pace == Pace::USUAL {
                 pace = Pace::BRISK;
             } else if plain.is_none() && is_over_max && pace == Pace::BRISK {
@@ -135,7 +137,9 @@ impl<'r> EventRange<'r> {
             }
             // Reading time is known without drawing a scene.
             let reading_ms: f64 = groups.iter().map(StepGroup::reading_ms).sum();
-            if reading_ms > max_ms && least_important(&groups, self.limit.kept).is_some() {
+            if reading_ms > max_ms
+                && least_important(&groups, self.limit.min_kept_priority).is_some()
+            {
                 continue;
             }
             let shorter = self.clips(&groups, pace);
@@ -157,7 +161,7 @@ impl<'r> EventRange<'r> {
     pub fn prepare(&self, has_time: &dyn Fn() -> bool) -> bool {
         let table = self.run.table();
         for event in (self.start + 1..=self.end).take(PREPARED_MAX) {
-            let is_quiet = table.row(self.run.trace, event).weight == Weight::Quiet;
+            let is_quiet = table.row(self.run.trace, event).importance == Importance::Quiet;
             if is_quiet || self.declared_label(event).is_some() {
                 continue;
             }
@@ -166,7 +170,7 @@ impl<'r> EventRange<'r> {
                 return false;
             }
         }
-        self.run.placed(self.start);
+        self.run.plain_scene(self.start);
         for group in self.groups(&self.rows(&table), &[]) {
             let moves = match group.kind {
                 GroupKind::Spoken(speech) => speech.moves,
@@ -174,7 +178,7 @@ impl<'r> EventRange<'r> {
                 GroupKind::Declared(_) => Vec::new(),
             };
             for events in moves {
-                self.run.acted(&events);
+                self.run.action_scene(&events);
                 if !has_time() {
                     return false;
                 }

@@ -4,15 +4,15 @@
 
 use super::captions::SILENT_EVENTS_MAX;
 use super::clip::{Clip, Kind, Pictures};
-use super::displayed_run::{DisplayedRun, Viewing};
+use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::{Novelty, PLAIN_MOVE_MS, told_layout};
 use super::on_demand::motion;
 use super::plan::{Destination, EventRange};
 use crate::Session;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::Scene;
 use lesson::run::trace::StoryPart;
-use lesson::telling::{KeyMoment, Repetition};
+use lesson::telling::{KeyMoment, RepeatedEvents};
 use std::rc::Rc;
 use view::narration::{first_sentence, reading_ms};
 
@@ -21,26 +21,30 @@ const IN_PLACE_MS: f64 = 1_200.0;
 
 impl Session {
     /// Returns this session's run under `direction`.
-    pub(crate) fn displayed(&self, viewing: Viewing, direction: Direction) -> DisplayedRun<'_> {
+    pub(crate) fn displayed(
+        &self,
+        view_options: ViewOptions,
+        direction: SceneOptions,
+    ) -> DisplayedRun<'_> {
         let (trace, cache) = (&*self.trace, &*self.pacing.cache);
-        DisplayedRun { trace, lesson: self.lesson, viewing, direction, painter: None, cache }
+        DisplayedRun { trace, lesson: self.lesson, view_options, direction, painter: None, cache }
     }
 
     /// Returns the range from the event `start` to the next part or note, without its pictures. An
     /// exercise, in which the learner acts while the run plays, has short ranges instead, until
     /// it plays the result of their interventions.
-    pub(super) fn range_from(&self, start: u32, viewing: Viewing) -> EventRange<'_> {
+    pub(super) fn range_from(&self, start: u32, viewing: ViewOptions) -> EventRange<'_> {
         let here = self.under_way_at(start);
         let has_parts = self.exercise.is_none() && !self.hides_story();
         let mut end = if self.exercise.is_none() { here.next_stop() } else { self.trace.last() };
-        for note in self.notes.iter().filter(|note| note.at > start) {
-            end = end.min(note.at);
+        for note in self.notes.iter().filter(|note| note.event > start) {
+            end = end.min(note.event);
         }
         let plays_result = self.plays_result_from(start);
         if plays_result {
             end = end.min(self.result_event());
         }
-        let has_destination = self.follows()
+        let has_destination = self.follows_story()
             || plays_result
             || has_parts && self.stops_at(end)
             || self.exercise.is_none() && self.has_stopping_note(end);
@@ -64,8 +68,8 @@ impl Session {
 
     /// Returns the range from the cursor, ready to be played.
     pub(super) fn coming_range(&self) -> EventRange<'_> {
-        let range = self.range_from(self.cursor, self.pacing.viewing);
-        let arrived = self.clone().at_rest().played_to(range.end).paced();
+        let range = self.range_from(self.cursor, self.pacing.view_options);
+        let arrived = self.clone().at_rest().played_to(range.end).with_pacing();
         let is_midway = range.destination.is_none() && range.end < self.trace.last();
         EventRange {
             before: self.resting_picture(),
@@ -73,7 +77,7 @@ impl Session {
                 needs_examples: known.needs_examples,
                 ..arrived.destination()
             }),
-            closing: arrived.violation_headline().filter(|_| is_midway),
+            closing_subtitle: arrived.violation_headline().filter(|_| is_midway),
             opening_ms: self.opening_clip().map_or(0.0, |clip| clip.ms()),
             ..range
         }
@@ -95,14 +99,15 @@ impl Session {
 
     /// Returns the pictures of a clip that leads here from whatever is showing.
     fn own_pictures(&self) -> Option<Pictures> {
-        let picture = self.displayed(self.pacing.viewing, self.direction()).placed(self.cursor)?;
+        let picture =
+            self.displayed(self.pacing.view_options, self.direction()).plain_scene(self.cursor)?;
         Some(Pictures::between(picture.clone(), picture))
     }
 
     /// Returns the move to `next`, which shows the next part at the same event.
     pub(super) fn move_in_place(&self, next: &Session) -> Clip {
         let (run, destination) =
-            (next.displayed(next.pacing.viewing, next.direction()), next.destination());
+            (next.displayed(next.pacing.view_options, next.direction()), next.destination());
         let before = self.resting_picture();
         let clip =
             run.move_clip((&[], next.cursor), before.as_ref(), Some(&destination), Novelty::New);
@@ -119,12 +124,13 @@ impl Session {
 
     /// Returns the picture at the cursor while nothing plays.
     pub(super) fn resting_picture(&self) -> Option<Rc<Scene>> {
-        self.clone().at_rest().paced().scene(self.pacing.viewing.room?).map(Rc::new)
+        self.clone().at_rest().with_pacing().scene(self.pacing.view_options.room?).map(Rc::new)
     }
 
     /// Returns this resting session as the end of a range.
     pub(super) fn destination(&self) -> Destination {
-        let part = self.part_now().filter(|part| part.at == Some(self.cursor) && self.follows());
+        let part =
+            self.part_now().filter(|part| part.at == Some(self.cursor) && self.follows_story());
         let title = match part {
             Some(part) => part.title,
             None => first_sentence(&self.trace.record(self.cursor).text),
@@ -135,7 +141,7 @@ impl Session {
             repetitions: self.repetitions_before(self.cursor),
             subtitle: self.reveals_outcome_later().then(|| title.to_string()),
             title: Some(title.to_string()),
-            has_text: self.follows() || self.has_text_at(self.cursor),
+            has_text: self.follows_story() || self.has_text_at(self.cursor),
             needs_examples: false,
         }
     }
@@ -164,7 +170,7 @@ impl Session {
     }
 
     /// Returns the fast-forwards that an unchanged chapter declares before its parts at `event`.
-    fn repetitions_before(&self, event: u32) -> Vec<&'static Repetition> {
+    fn repetitions_before(&self, event: u32) -> Vec<&'static RepeatedEvents> {
         let Some(story) = self.lesson.and_then(|lesson| lesson.story()) else { return Vec::new() };
         if self.is_changed() || !self.place.is_in_chapter() {
             return Vec::new();
@@ -176,7 +182,7 @@ impl Session {
             let mut placed = self.trace.parts.iter().filter(|it| it.at == Some(event));
             placed.any(|it| it.name == id) && own.clone().any(|it| it.id == id)
         };
-        story.repetitions().iter().filter(|(id, ..)| is_here(id)).collect()
+        story.fast_forwarded_events().iter().filter(|(id, ..)| is_here(id)).collect()
     }
 
     fn under_way_at(&self, event: u32) -> Session {
@@ -187,7 +193,7 @@ impl Session {
 
     /// Prepares the coming range and step for as long as `has_time` allows. Returns whether nothing
     /// is left to do.
-    pub fn prepare_playback(&self, viewing: Viewing, has_time: &dyn Fn() -> bool) -> bool {
+    pub fn prepare_playback(&self, viewing: ViewOptions, has_time: &dyn Fn() -> bool) -> bool {
         (motion().prepare)(self, viewing, has_time)
     }
 }

@@ -2,7 +2,7 @@
 //! open. In an exercise, an intervention plays its result, and the verdict waits for that result.
 
 use crate::{Action, Session};
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use view::Target;
 
 impl Session {
@@ -19,7 +19,7 @@ impl Session {
             .trace
             .interventions
             .iter()
-            .filter(|intervention| matches!(intervention.source, Source::Link(_)));
+            .filter(|intervention| matches!(intervention.source, InterventionSource::Link(_)));
         let latest = own.filter_map(|intervention| intervention.event).max();
         let has_acted = self.awaits_result || latest.is_some_and(|event| event <= start);
         self.exercise.is_some() && has_acted && start < self.result_event()
@@ -32,7 +32,7 @@ impl Session {
         }
         let has_menu = matches!(self.selected, Some(Target::Node(_) | Target::Message(_)));
         match action {
-            Action::Select(_) | Action::Next(_) | Action::Escape => {
+            Action::Select(_) | Action::SelectNext(_) | Action::Escape => {
                 let runs = before.playing || before.is_held;
                 (self.playing, self.is_held) = (runs && !has_menu, runs && has_menu);
             }

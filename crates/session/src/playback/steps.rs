@@ -5,17 +5,19 @@
 
 use super::captions::WAIT_MIN_MS;
 use super::clip::Clip;
-use super::displayed_run::{DisplayedRun, Viewing};
+use super::displayed_run::{DisplayedRun, ViewOptions};
 use super::moves::Novelty;
 use super::on_demand::motion;
 use super::paced::Drive;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::draw::{Room, Scene};
-use lesson::run::trace::{Ending, RecordKind, Source};
+use lesson::run::trace::{InterventionSource, MessageOutcome, RecordKind};
 use std::hint::black_box;
 use std::iter::successors;
-use view::narration::{are_alike, described, described_together, have_same_values, is_periodic};
+use view::narration::{
+    are_alike, describe_event, described_together, have_same_values, is_periodic,
+};
 
 /// The limit for the wait of a single step.
 const STEP_WAIT_MAX_MS: f64 = 1_000.0;
@@ -41,7 +43,8 @@ pub(super) struct Steps<'s> {
 impl Session {
     /// Takes one step forward, or back if `by` is negative.
     pub(super) fn stepped(self, catalog: &Catalog, by: i32) -> Session {
-        let has_unread_part = self.is_settling() && !self.steps_by_event(self.pacing.viewing);
+        let has_unread_part =
+            self.is_part_still_moving() && !self.steps_by_event(self.pacing.view_options);
         let resting = self.at_rest();
         if by < 0 {
             resting.stepped_back(catalog)
@@ -52,12 +55,12 @@ impl Session {
         }
     }
 
-    fn steps_by_event(&self, viewing: Viewing) -> bool {
+    fn steps_by_event(&self, viewing: ViewOptions) -> bool {
         viewing.shows_events || viewing.room.is_none() || self.exercise.is_some()
     }
 
     /// Returns the steps of the range that goes on after the event `start`.
-    pub(super) fn steps_from(&self, start: u32, viewing: Viewing) -> Steps<'_> {
+    pub(super) fn steps_from(&self, start: u32, viewing: ViewOptions) -> Steps<'_> {
         let run = match self.live {
             Some(_) => self.displayed(viewing, self.step_direction()),
             None => self.range_from(start, viewing).run,
@@ -66,7 +69,7 @@ impl Session {
     }
 
     fn stepped_forward(self, catalog: &Catalog) -> Session {
-        let viewing = self.pacing.viewing;
+        let viewing = self.pacing.view_options;
         let is_at_end = self.cursor == self.trace.last();
         let leaves_run = is_at_end || self.has_another_part_here() || !self.steps_by_event(viewing);
         if leaves_run && self.has_next_part_elsewhere() {
@@ -81,22 +84,22 @@ impl Session {
         }
         let events = self.steps_from(self.cursor, viewing).after(self.cursor);
         let to = events[events.len() - 1];
-        let next = self.update(catalog, Action::Go(to)).at_first_part().paced();
+        let next = self.update(catalog, Action::Go(to)).at_first_part().with_pacing();
         let clips = (motion().step)(&self, &next, &events);
         next.driven_by(Drive::Step).with_clips(clips)
     }
 
     /// Returns the clips of the step over `events`, which leads to `next`.
     pub(super) fn step_clips(&self, next: &Session, events: &[u32]) -> Vec<Clip> {
-        let (steps, to) = (self.steps_from(self.cursor, self.pacing.viewing), next.cursor);
+        let (steps, to) = (self.steps_from(self.cursor, self.pacing.view_options), next.cursor);
         let mut before = self.resting_picture();
         let layout = before.as_ref().and_then(|it| steps.run.layout_clip(self.cursor, it));
-        before = layout.as_ref().map_or(before, |clip| clip.end().cloned());
+        before = layout.as_ref().map_or(before, |clip| clip.end_scene().cloned());
         let sending = steps.sending_before(events[0]).filter(|event| *event > self.cursor);
         let sending = sending.map(|event| {
             steps.run.move_clip((&[event], event), before.as_ref(), None, Novelty::Repeat)
         });
-        before = sending.as_ref().map_or(before, |clip| clip.end().cloned());
+        before = sending.as_ref().map_or(before, |clip| clip.end_scene().cloned());
         let clip = steps.run.move_clip(
             (events, to),
             before.as_ref(),
@@ -115,15 +118,15 @@ impl Session {
     /// Draws the scenes and the first frame of the coming step, if it is near. That also makes a
     /// browser compile their code.
     pub(super) fn prepare_step(&self) {
-        let steps = self.steps_from(self.cursor, self.pacing.viewing);
+        let steps = self.steps_from(self.cursor, self.pacing.view_options);
         let mut coming = (self.cursor + 1..=self.trace.last()).take(PREPARED_MAX);
         if !coming.any(|event| steps.has(event)) {
             return;
         }
         let events = steps.after(self.cursor);
-        let next = self.clone().at_rest().with_cursor(events[events.len() - 1]).paced();
+        let next = self.clone().at_rest().with_cursor(events[events.len() - 1]).with_pacing();
         if let Some(clip) = self.step_clips(&next, &events).first()
-            && let Some(start) = clip.start(&self.trace)
+            && let Some(start) = clip.start_scene(&self.trace)
         {
             black_box(clip.frame(&self.trace, &start, 0.01));
         }
@@ -134,7 +137,7 @@ impl Session {
             return self.update(catalog, Action::Part(-1));
         }
         let Some(previous) = self.cursor.checked_sub(1) else { return self };
-        let steps = self.steps_from(previous, self.pacing.viewing);
+        let steps = self.steps_from(previous, self.pacing.view_options);
         let first = steps.ending_at(self.cursor)[0];
         self.update(catalog, Action::Go(steps.before(first).unwrap_or(0)))
     }
@@ -142,7 +145,7 @@ impl Session {
     /// Whether the previous step is a part at the same event, or in another run.
     pub(crate) fn steps_back_to_part(&self) -> bool {
         let is_at_entrance = self.place.further_run().is_none_or(|run| self.cursor <= run.start);
-        let by_event = self.steps_by_event(self.pacing.viewing);
+        let by_event = self.steps_by_event(self.pacing.view_options);
         let leaves_run = is_at_entrance && (self.cursor == 0 || !by_event);
         self.pending_parts + 1 < self.parts_at(self.cursor)
             || leaves_run && self.part_elsewhere(&Action::Part(-1)).is_some()
@@ -159,21 +162,24 @@ impl Session {
             return None;
         }
         let place = (self.place.chapter_index()?, Some(self.part()?.id));
-        let own = self.lesson?.story()?.opening_of(place).filter(|_| !self.is_changed());
-        let progress = if self.cursor > self.trace.opening { " It has already begun." } else { "" };
+        let own = self.lesson?.story()?.opening_statement(place).filter(|_| !self.is_changed());
+        let progress =
+            if self.cursor > self.trace.opening_event { " It has already begun." } else { "" };
         Some([own.unwrap_or("This is a new run."), progress].concat())
     }
 
     /// Returns the scene of the current step, with the halo on whatever acts in it.
     pub(super) fn step_scene(&self, room: Room) -> Option<Scene> {
-        let viewing = Viewing { room: Some(room), ..self.pacing.viewing };
+        let viewing = ViewOptions { room: Some(room), ..self.pacing.view_options };
         let run = self.displayed(viewing, self.step_direction());
-        run.acted(&self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor))
+        run.action_scene(
+            &self.steps_from(self.cursor.saturating_sub(1), viewing).ending_at(self.cursor),
+        )
     }
 
     /// Returns the subtitle of the current step. A step that only reaches the start or the end of a
     /// run says so, because the event there is not what the picture shows.
-    pub(super) fn step_sentence(&self, viewing: Viewing) -> String {
+    pub(super) fn step_sentence(&self, viewing: ViewOptions) -> String {
         let sentence = self.event_sentence();
         if self.steps_by_event(viewing) || self.live.is_some() && !self.is_stepped() {
             return sentence;
@@ -191,7 +197,7 @@ impl Session {
             return together;
         }
         let is_same = |event: u32| {
-            described(self.trace.record(event)) == sentence && !self.has_text_at(event)
+            describe_event(self.trace.record(event)) == sentence && !self.has_text_at(event)
         };
         match successors(Some(self.cursor), |it| steps.before_if(*it, &is_same)).count() {
             1 => sentence,
@@ -207,13 +213,13 @@ impl Session {
             .map(|intervention| self.trace.interventions[intervention as usize].source);
         // In a chapter, the link holds the script, and the reader's faults have parts.
         let has_script = self.place.is_in_chapter() || self.experiment().is_some();
-        let opening = self.place.further_run().map_or(self.trace.opening, |run| run.start);
+        let opening = self.place.further_run().map_or(self.trace.opening_event, |run| run.start);
         event == opening
             || self.experiment().is_some() && [self.intro(), self.setup()].contains(&event)
             || self.has_text_at(event)
-            || self.notes.iter().any(|note| note.at == event)
+            || self.notes.iter().any(|note| note.event == event)
             || !record.breaks.is_empty() && !self.tells_violations()
-            || matches!(source, Some(Source::Link(_))) && !has_script
+            || matches!(source, Some(InterventionSource::Link(_))) && !has_script
     }
 }
 
@@ -234,7 +240,9 @@ impl<'s> Steps<'s> {
         let trace = self.run.trace;
         let record = trace.record(event);
         let [sent] = record.sent[..] else { return false };
-        let Ending::Arrived(arrival) = trace.messages[sent as usize].ending else { return false };
+        let MessageOutcome::Arrived(arrival) = trace.messages[sent as usize].outcome else {
+            return false;
+        };
         let shows = |event: u32| self.stands_alone(event) || self.is_visible(event);
         record.notes.is_empty()
             && arrival <= self.last.min(event + FLIGHT_EVENTS_MAX)
@@ -252,7 +260,7 @@ impl<'s> Steps<'s> {
             return has_reply;
         }
         let previous = (1..sending).rfind(|event| self.is_visible(*event)).unwrap_or(0);
-        let pictures = self.run.placed(previous).zip(self.run.placed(arrival));
+        let pictures = self.run.plain_scene(previous).zip(self.run.plain_scene(arrival));
         pictures.is_none_or(|(before, after)| before.items != after.items)
     }
 
@@ -265,7 +273,7 @@ impl<'s> Steps<'s> {
 
     fn stands_alone(&self, event: u32) -> bool {
         let Some(session) = self.session else { return event == self.last };
-        session.steps_by_event(self.run.viewing)
+        session.steps_by_event(self.run.view_options)
             || session.is_landmark(event)
             || self.is_milestone(event)
     }
@@ -290,8 +298,8 @@ impl<'s> Steps<'s> {
             let Some(session) = self.session.filter(|it| it.live.is_none()) else {
                 return self.run.messages(event);
             };
-            let resting = session.clone().at_rest().with_cursor(event).paced();
-            session.displayed(self.run.viewing, resting.direction()).messages(event)
+            let resting = session.clone().at_rest().with_cursor(event).with_pacing();
+            session.displayed(self.run.view_options, resting.direction()).messages(event)
         };
         change.changes_items || change.moves_label && messages(event - 1) != messages(event)
     }

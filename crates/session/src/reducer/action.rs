@@ -1,7 +1,7 @@
 //! Lists the actions that change a session (the learner's state in the lab). Actions come from the
 //! user or from automatic playback. `update.rs` defines what each action does.
 
-use crate::settings::showing::Showing;
+use crate::settings::showing::DemonstrationSpec;
 use crate::teaching::notes::Note;
 use lesson::link::Link;
 use lesson::run::cut::Cut;
@@ -10,7 +10,7 @@ use view::Target;
 
 /// A kind of item that the selection can cycle through.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Kind {
+pub enum SelectionKind {
     /// The messages in flight.
     Message,
     /// The nodes.
@@ -54,12 +54,12 @@ pub enum Action {
     Hover(Option<Target>),
     /// Compare the selected event with this one, or stop comparing. If no event is selected, the
     /// current event is selected first.
-    Compare(Option<u32>),
+    CompareEvents(Option<u32>),
     /// Select a node, and set or clear the node to compare it with.
-    Beside(NodeId, Option<NodeId>),
+    CompareNodes(NodeId, Option<NodeId>),
     /// Select the event that gave a cell on a node's card its current value. The fields are the
     /// node, the row's name and the cell's label.
-    Origin(NodeId, String, String),
+    SelectCellOrigin(NodeId, String, String),
     /// Show or hide the logical clock beside each event.
     ToggleClocks,
     /// Select the current event.
@@ -69,7 +69,7 @@ pub enum Action {
     /// Clear the selection or, if nothing is selected, remove the cut.
     Escape,
     /// Select the next message in flight, or the next node.
-    Next(Kind),
+    SelectNext(SelectionKind),
     /// Set or remove the cut: a line across the diagram's lanes that selects a global state.
     Cut(Option<Cut>),
     /// Place a cut right after the current event, or remove the cut.
@@ -77,17 +77,17 @@ pub enum Action {
     /// Show or hide the run from before the last edit, behind the current one.
     ShowPreviousRun(bool),
     /// Show the current run without its story.
-    Explore,
+    LeaveStory,
     /// Return to the story's run, at the point where the user left it.
     BackToStory,
     /// Narrate the current run again.
-    Tell,
+    NarrateRun,
     /// Answer the question of the story part with this name.
     Guess(&'static str, Guess),
     /// Set a parameter, or reset it to its default.
     SetParam(&'static str, Option<String>),
     /// Switch the pseudocode line with this id on (true) or off (false).
-    Switch(&'static str, bool),
+    SwitchLine(&'static str, bool),
     /// Add an intervention at the current time. The text has no time prefix: `crash.E`.
     AddIntervention(String),
     /// Set a node's clock at the current moment. The fields are the node, the offset in
@@ -97,15 +97,15 @@ pub enum Action {
     /// Add an intervention at the time given in the text: `12ms.crash.E`.
     Insert(String),
     /// Deliver a message (an index into the trace's `letters`) at this time.
-    Arrive(u32, Time),
+    DeliverAt(u32, Time),
     /// Replace the link's intervention at this index with this text, which includes the time.
     EditIntervention(u32, String),
     /// Remove the link's intervention at this index.
     RemoveIntervention(u32),
     /// Leave out the line of the story's script with this number, from 1.
-    Skip(u32),
+    SkipScriptLine(u32),
     /// Restore the skipped script line with this number.
-    Unskip(u32),
+    UnskipScriptLine(u32),
     /// Leave the whole script out.
     SkipScript,
     /// Replace the run's notes (a teacher's annotations) with these.
@@ -113,7 +113,7 @@ pub enum Action {
     /// Reset all parameters and interventions to the defaults, or to the exercise's starting state.
     Reset,
     /// Discard the previous run, which ends the comparison with it.
-    Settle,
+    DiscardPreviousRun,
     /// Open another link of this pattern.
     Open(Box<Link>),
     /// Move the running clock of free play on to this time.
@@ -127,7 +127,7 @@ pub enum Action {
     /// Set several parameters as one change. The fields are (name, value) pairs.
     SetParams(Vec<(&'static str, String)>),
     /// Open a demonstration over the run, or close it.
-    Show(Option<Showing>),
+    ShowDemonstration(Option<DemonstrationSpec>),
     /// Open **All values** for the setting with this name, or close it.
     ShowValues(Option<&'static str>),
     /// Enter presentation mode (true), or leave it (false).

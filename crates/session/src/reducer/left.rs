@@ -11,12 +11,12 @@ pub(crate) struct Left {
     /// The chapters that the reader has left from their last part, by index.
     pub chapters: SortedMap<usize, Rc<LeftChapter>>,
     /// The link to the chapter and part that the reader saw last, while another run is open.
-    pub part: Option<Rc<Link>>,
+    pub last_part_link: Option<Rc<Link>>,
     /// The link and the speed at which the learner left free play.
-    pub play: Option<Rc<(Link, u16)>>,
+    pub free_play: Option<Rc<(Link, u16)>>,
     /// The link at which the learner left a story with settings of their own for free play or the
     /// summary.
-    pub story: Option<Rc<Link>>,
+    pub changed_story_link: Option<Rc<Link>>,
     /// The link to the part whose button opened this run.
     pub detour: Option<Rc<Link>>,
     /// In a further run, the link of the chapter's latest run that had a **What if** card.

@@ -38,7 +38,7 @@ impl Session {
             match origin {
                 Origin::Chapter(..) => "story".to_string(),
                 Origin::Experiment(experiment) => {
-                    format!("experiment {}", experiment.opening(pattern))
+                    format!("experiment {}", experiment.opening_link(pattern))
                 }
             }
         } else if current.is_told(pattern) {
@@ -51,10 +51,10 @@ impl Session {
 
     /// Whether following `link` from this session, which is in `mode`, is a change for Undo to take
     /// back. Any other link is a visit, from which the browser's Back returns.
-    pub fn is_changed_by(&self, link: &Link, mode: &Mode) -> bool {
-        let is_closing = self.is_closed() || link.at.as_deref() == Some(END);
+    pub fn is_undoable_change(&self, link: &Link, mode: &Mode) -> bool {
+        let is_closing = self.shows_closing_page() || link.cursor_event.as_deref() == Some(END);
         let has_own_text = !link.notes.is_empty() && link.notes != self.link.notes;
-        let is_jump = self.live.is_none() && link.same_experiment(&self.link);
+        let is_jump = self.live.is_none() && link.same_run(&self.link);
         // A challenge's links differ in their code, and a visit keeps each version within reach.
         link.pattern == self.link.pattern
             && link.pattern != CHALLENGES
@@ -68,6 +68,6 @@ impl Session {
             .then(|| (on_demand::later().live_until_now)(story))?;
         let mut link = self.link.clone();
         link.interventions.pop()?;
-        link.same_experiment(&stem).then_some(stem)
+        link.same_run(&stem).then_some(stem)
     }
 }

@@ -10,7 +10,7 @@ use crate::rehearsal::Reducer;
 use crate::story::narration::can_narrate;
 use crate::story::origin::Origin;
 use crate::teaching::notes::is_reserved;
-use crate::{Action, Session, Viewing};
+use crate::{Action, Session, ViewOptions};
 use course::catalog::Catalog;
 use course::exercise::{Attempt, Exercise};
 use lesson::chunk;
@@ -110,7 +110,7 @@ impl Action {
                 | Action::Guess(..)
                 | Action::SetParam(..)
                 | Action::SetParams(_)
-                | Action::Show(_)
+                | Action::ShowDemonstration(_)
                 | Action::ShowValues(_)
                 | Action::Advance(_)
                 | Action::Seek(_)
@@ -128,11 +128,11 @@ pub(crate) struct Later {
     pub judge: fn(&Session, &Exercise) -> Attempt,
     pub refusal: fn(&Session, &Session) -> Option<String>,
     pub setup_end: fn(&Session, &Exercise) -> Option<u32>,
-    pub start_of: fn(&Session, &Exercise) -> Link,
-    pub brief: fn(&Exercise, &Link) -> Link,
+    pub link_to_start: fn(&Session, &Exercise) -> Link,
+    pub shortest_link: fn(&Exercise, &Link) -> Link,
     pub unknown_exercise: fn(&str) -> String,
     pub update_live: fn(&Session, &Catalog, &Action) -> Option<Session>,
-    pub update_paced_live: fn(&Session, &Catalog, Action, Viewing, Reducer) -> Session,
+    pub update_paced_live: fn(&Session, &Catalog, Action, ViewOptions, Reducer) -> Session,
     pub with_live_stop: fn(Session, &Session, &Action) -> Session,
     pub with_clock: fn(Session, Time) -> Session,
     pub label_messages: fn(&mut Scene, &Trace, u32),
@@ -151,8 +151,8 @@ const LATER: Chunk<Later> = chunk!(
         judge: Session::judge,
         refusal: Session::refusal,
         setup_end: Session::setup_end,
-        start_of: Session::link_to_start,
-        brief: Exercise::brief,
+        link_to_start: Session::link_to_start,
+        shortest_link: Exercise::hand_in_link,
         unknown_exercise: crate::opening::view_state::unknown_exercise,
         update_live: Session::update_live,
         update_paced_live: Session::update_paced_live,
@@ -160,7 +160,7 @@ const LATER: Chunk<Later> = chunk!(
         with_clock: Session::with_live_clock,
         label_messages: view::stage::label_messages,
         restored: Session::restored,
-        live_until_now: |session| session.live_until(session.cursor),
+        live_until_now: |session| session.live_link_until(session.cursor),
         challenge_name: |link| challenges::challenge_of(link).name(),
         open_at_part: Session::open_at_part,
     }

@@ -16,12 +16,12 @@ use what_if::first_difference;
 
 impl Session {
     /// Returns the link that `action` would run, or `None` if the action needs no new run.
-    pub fn leads_to(&self, action: &Action) -> Option<Link> {
+    pub fn rerun_link(&self, action: &Action) -> Option<Link> {
         Some(match action {
             _ if self.is_stale(action) => return None,
             Action::SetParam(name, text) => self.applied(&[(name, text.as_deref())])?.link,
             Action::SetParams(all) => self.applied(&chosen(all))?.link,
-            Action::BackToStory => match (&self.story, &self.exercise) {
+            Action::BackToStory => match (&self.story_return_link, &self.exercise) {
                 (Some(link), _) => (**link).clone(),
                 (None, Some(_)) => self.story_link(),
                 (None, None) if self.live.is_some() => self.with_choices(self.left_story()),
@@ -31,7 +31,7 @@ impl Session {
                 self.part_elsewhere(action).or_else(|| self.link_after_chapter())?
             }
             Action::Part(_) => self.part_elsewhere(action)?,
-            Action::Open(link) if !link.same_experiment(&self.link) => (**link).clone(),
+            Action::Open(link) if !link.same_run(&self.link) => (**link).clone(),
             _ if action.needs_later_code() => (on_demand::later().edited_link)(self, action)?,
             _ => return None,
         })
@@ -40,7 +40,7 @@ impl Session {
     /// Returns the link with the rule or the intervention that `action` changes.
     pub(crate) fn edited_link(&self, action: &Action) -> Option<Link> {
         Some(match action {
-            Action::Switch(line, on) => self.switched(line, *on),
+            Action::SwitchLine(line, on) => self.switched(line, *on),
             Action::AddIntervention(text) => match self.live {
                 None => self.with_intervention(self.intervention(text)),
                 Some(clock) if clock.is_rewound() => self.with_live_action(clock, text),
@@ -51,21 +51,23 @@ impl Session {
                 self.with_intervention(self.clock_intervention(*node, *offset_us, *rate_ppm))
             }
             Action::Insert(text) => self.with_appended_intervention(text.clone()),
-            Action::Arrive(message, time) => self.with_arrival(*message, *time),
+            Action::DeliverAt(message, time) => self.with_arrival(*message, *time),
             Action::EditIntervention(index, text) => {
                 self.with_edited_intervention(*index, Some(text.clone()))
             }
             Action::RemoveIntervention(index) => self.with_edited_intervention(*index, None),
-            Action::Skip(line) => self.with_skip(*line),
-            Action::SkipScript => Link { skips: vec!["all".to_string()], ..self.link.clone() },
-            Action::Unskip(line) => self.without_skip(*line),
+            Action::SkipScriptLine(line) => self.with_skip(*line),
+            Action::SkipScript => {
+                Link { skipped_script_lines: vec!["all".to_string()], ..self.link.clone() }
+            }
+            Action::UnskipScriptLine(line) => self.without_skip(*line),
             Action::Reset if self.exercise.is_some() => self.starting_link()?,
             Action::Reset if self.live.is_some() => {
-                live::opening_link(&self.link.pattern, self.trace.live()?.setup.query)
+                live::opening_link(&self.link.pattern, self.trace.live()?.setup.opening_query)
             }
             Action::Reset => {
-                let (clocks, embed) = (self.link.clocks.clone(), self.link.embed.clone());
-                Link { clocks, embed, ..Link::of(&self.link.pattern) }
+                let (show_clocks, embed) = (self.link.show_clocks.clone(), self.link.embed.clone());
+                Link { show_clocks, embed, ..Link::of(&self.link.pattern) }
             }
             _ => return None,
         })
@@ -79,14 +81,14 @@ impl Session {
     /// Runs `link`, keeping the current moment and selection.
     pub(crate) fn rerun_as_is(&self, catalog: &Catalog, link: Link) -> Session {
         let link = Link { run: None, ..link };
-        let (select, keeps_time) = (self.link.select.clone(), link.at.is_some());
+        let (select, keeps_time) = (self.link.select.clone(), link.cursor_event.is_some());
         let Some(fresh) = self.open_next(catalog, link) else {
             return self.clone();
         };
         let fresh = fresh.without_lost_view(self);
         let has_exercise = self.exercise.is_some() || fresh.exercise.is_some();
         if has_exercise && let Some(why) = (on_demand::later().refusal)(self, &fresh) {
-            return Session { refused: Some(why), ..self.clone() };
+            return Session { refusal_reason: Some(why), ..self.clone() };
         }
         let authorship = self.authorship_of(&fresh);
         let next = Session { authorship, ..self.carry_over(fresh) };
@@ -129,15 +131,15 @@ impl Session {
             previous: (self.live.or(fresh.live).is_none()).then(|| (self.trace.clone(), differs)),
             playing: self.playing && self.live.and(fresh.live).is_some(),
             shows_previous_run: self.shows_previous_run,
-            shown_values: fresh
-                .shown_values
-                .or(self.shown_values)
+            all_values_setting: fresh
+                .all_values_setting
+                .or(self.all_values_setting)
                 .filter(|_| fresh.exercise.is_none()),
-            story: self.story.clone(),
+            story_return_link: self.story_return_link.clone(),
             choices: self.choices_for(&fresh),
             left: Left {
                 what_if: self.earlier_what_if_for(&fresh),
-                part: self.last_part_link(),
+                last_part_link: self.last_part_link(),
                 chapters: self.chapters_left_for(fresh.place.chapter_index()),
                 ..fresh.left
             },
@@ -147,7 +149,7 @@ impl Session {
 
     /// Opens another link of this pattern, after the address was edited or Back was pressed.
     pub(crate) fn opened(&self, catalog: &Catalog, link: Link) -> Session {
-        let is_same_story = link.same_experiment(&self.link)
+        let is_same_story = link.same_run(&self.link)
             && link.origin() == self.link.origin()
             && told_finding(&link) == told_finding(&self.link);
         if is_same_story && link.run == self.link.run {
@@ -157,7 +159,7 @@ impl Session {
             let playing = self.playing && self.live.is_some();
             let mut next = Session { link, exercise, authorship, playing, ..self.clone() };
             if next.exercise.is_some() {
-                (next.before, next.shown_values) = (None, None);
+                (next.before, next.all_values_setting) = (None, None);
             }
             return next.with_view_state();
         }
@@ -176,7 +178,7 @@ impl Session {
                     let mut next = self.carry_over(fresh);
                     next.left.has_changes = has_changes;
                     Session { previous: None, furthest_seen, ..next }
-                } else if fresh.exercise != self.exercise || self.is_closed() {
+                } else if fresh.exercise != self.exercise || self.shows_closing_page() {
                     Session { previous: None, ..self.carry_over(fresh) }
                 } else {
                     self.carry_over(fresh)

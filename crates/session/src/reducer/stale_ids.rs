@@ -4,7 +4,7 @@
 use crate::{Action, Guess, Session};
 use lesson::run::Trace;
 use lesson::run::cut::Cut;
-use lesson::run::trace::{Question, Source};
+use lesson::run::trace::{InterventionSource, Question};
 use sim::NodeId;
 use view::Target;
 
@@ -41,14 +41,14 @@ impl Session {
         let lacks = |target| !exists(trace, target);
         match action {
             Action::Select(Some(target)) | Action::Hover(Some(target)) => lacks(*target),
-            Action::Compare(Some(event)) => lacks(Target::Event(*event)),
-            Action::Arrive(message, _) => lacks(Target::Message(*message)),
-            Action::Beside(node, other) => {
+            Action::CompareEvents(Some(event)) => lacks(Target::Event(*event)),
+            Action::DeliverAt(message, _) => lacks(Target::Message(*message)),
+            Action::CompareNodes(node, other) => {
                 !self.has_node(*node) || other.is_some_and(|other| !self.has_node(other))
             }
-            Action::Origin(node, ..) | Action::SetClock(node, ..) | Action::ShowRows(node, _) => {
-                !self.has_node(*node)
-            }
+            Action::SelectCellOrigin(node, ..)
+            | Action::SetClock(node, ..)
+            | Action::ShowRows(node, _) => !self.has_node(*node),
             Action::Cut(Some(cut)) => Cut::read(trace, &cut.text()).as_ref() != Some(cut),
             Action::Guess(name, guess) => {
                 let parts = trace.parts.iter().filter(|part| part.name == *name);
@@ -58,8 +58,8 @@ impl Session {
             Action::EditIntervention(index, _) | Action::RemoveIntervention(index) => {
                 *index as usize >= self.link.interventions.len()
             }
-            Action::Skip(line) => {
-                trace.interventions.iter().all(|it| it.source != Source::Script(*line))
+            Action::SkipScriptLine(line) => {
+                trace.interventions.iter().all(|it| it.source != InterventionSource::Script(*line))
             }
             Action::SetParam(name, _) => !self.has_setting(name),
             Action::SetParams(all) => !all.iter().all(|(name, _)| self.has_setting(name)),
@@ -74,7 +74,7 @@ impl Session {
         if self.is_stale(&Action::Select(self.selected)) {
             self = self.with_selection(None);
         }
-        if self.is_stale(&Action::Compare(self.compared)) {
+        if self.is_stale(&Action::CompareEvents(self.compared_event)) {
             self = self.with_compared_event(None);
         }
         if self.is_stale(&Action::Cut(self.cut.clone())) {

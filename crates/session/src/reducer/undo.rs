@@ -26,7 +26,7 @@ struct Steps {
 
 /// The steps of all modes.
 #[derive(Debug, Default)]
-pub struct Undo {
+pub struct UndoHistory {
     open: Steps,
     /// The other modes, most recent first.
     others: Vec<Steps>,
@@ -42,14 +42,14 @@ pub struct Undo {
     branch: Option<Link>,
 }
 
-impl Undo {
+impl UndoHistory {
     /// Returns the mode that is open.
     pub fn mode(&self) -> &Mode {
         &self.open.mode
     }
 
     /// Records that a link led to `next`. `mode` is given if the learner has returned to it.
-    pub fn visit(&mut self, before: Option<&Session>, next: &Session, mode: Option<Mode>) {
+    pub fn record_visit(&mut self, before: Option<&Session>, next: &Session, mode: Option<Mode>) {
         before.into_iter().for_each(|before| self.open.move_to(before));
         let mode = mode.unwrap_or_else(|| self.mode_of(next));
         if mode != self.open.mode {
@@ -76,12 +76,17 @@ impl Undo {
     }
 
     /// Records that `action` made `next` of `before` at the time `now_ms`.
-    pub fn follow(&mut self, (before, next): (&Session, &Session), action: &Action, now_ms: f64) {
-        let is_same = next.link.same_experiment(&before.link) && next.exercise == before.exercise;
+    pub fn record_action(
+        &mut self,
+        (before, next): (&Session, &Session),
+        action: &Action,
+        now_ms: f64,
+    ) {
+        let is_same = next.link.same_run(&before.link) && next.exercise == before.exercise;
         let setting = match action {
             _ if is_same => return,
-            Action::Open(_) | Action::BackToStory | Action::Explore => {
-                return self.visit(Some(before), next, None);
+            Action::Open(_) | Action::BackToStory | Action::LeaveStory => {
+                return self.record_visit(Some(before), next, None);
             }
             Action::SetParam(name, _) => Some(*name),
             Action::SetParams(all) => all.first().map(|(name, _)| *name),
@@ -96,7 +101,7 @@ impl Undo {
             return self.open.change_to(&next.own_link());
         }
         self.open.current = next.own_link();
-        self.is_at_start = self.open.earlier.pop_if(|it| it.same_experiment(&next.link)).is_some();
+        self.is_at_start = self.open.earlier.pop_if(|it| it.same_run(&next.link)).is_some();
     }
 
     /// Whether the latest change of a setting continued the step before it.
@@ -105,13 +110,13 @@ impl Undo {
     }
 
     /// Records that a pointer went down at the time `now_ms`.
-    pub fn press(&mut self, now_ms: f64) {
+    pub fn record_pointer_down(&mut self, now_ms: f64) {
         self.is_pressed = true;
         self.gesture.take_if(|(_, at)| now_ms - *at >= GESTURE_MS);
     }
 
     /// Records that the pointer was released.
-    pub fn release(&mut self) {
+    pub fn record_pointer_up(&mut self) {
         self.is_pressed = false;
     }
 
@@ -123,7 +128,7 @@ impl Undo {
     /// Whether the last action of `session` is the one that left the story, so that taking it back
     /// returns there.
     pub fn returns_to_story(&self, session: &Session) -> bool {
-        self.branch.as_ref().is_some_and(|branch| branch.same_experiment(&session.link))
+        self.branch.as_ref().is_some_and(|branch| branch.same_run(&session.link))
     }
 
     /// Whether [`redo`](Self::redo) has a step.
@@ -172,7 +177,7 @@ impl Undo {
     }
 
     /// Reads the result of [`text`](Self::text). Skips any other line.
-    pub fn read(text: &str) -> Undo {
+    pub fn read(text: &str) -> UndoHistory {
         let mut others: Vec<Steps> = Vec::new();
         for (sign, rest) in text.lines().filter_map(|line| line.split_at_checked(1)) {
             match (sign, rest.split_once('\t'), others.last_mut()) {
@@ -185,7 +190,7 @@ impl Undo {
                 _ => {}
             }
         }
-        Undo { others, ..Undo::default() }
+        UndoHistory { others, ..UndoHistory::default() }
     }
 
     /// Returns the mode of `next`. A step may lead to the run of a chapter or of an experiment,
@@ -200,7 +205,7 @@ impl Undo {
 
 impl Steps {
     fn shows(&self, session: &Session) -> bool {
-        self.current.same_experiment(&session.link)
+        self.current.same_run(&session.link)
     }
 
     /// Takes the moment of `session`, if it shows the current run.
@@ -214,7 +219,7 @@ impl Steps {
 
     fn change_to(&mut self, link: &Link) {
         let left = std::mem::replace(&mut self.current, link.clone());
-        if !left.same_experiment(link) {
+        if !left.same_run(link) {
             self.earlier.push(left);
             self.earlier.drain(..self.earlier.len().saturating_sub(STEPS_MAX));
             self.later.clear();
@@ -224,7 +229,8 @@ impl Steps {
 
 /// Whether `link`, a run of the free play in `session`, ends with an action of the learner.
 fn has_own_action(link: &Link, session: &Session) -> bool {
-    let is_found = link.notes.iter().any(|note| note.starts_with(fault_search::FOUND));
+    let is_found =
+        link.notes.iter().any(|note| note.starts_with(fault_search::FINDING_NOTE_PREFIX));
     session.live.is_some() && !is_found && link.interventions.len() > session.inherited.unwrap_or(0)
 }
 
@@ -232,6 +238,6 @@ fn has_own_action(link: &Link, session: &Session) -> bool {
 fn without_last_action(link: &Link, session: &Session) -> Option<Link> {
     let mut link = has_own_action(link, session).then(|| link.clone())?;
     let action = link.interventions.pop()?;
-    let at = split_time(&action).map(|(time, _)| time_text(time)).or(link.at);
-    Some(Link { at, ..link })
+    let cursor_event = split_time(&action).map(|(time, _)| time_text(time)).or(link.cursor_event);
+    Some(Link { cursor_event, ..link })
 }

@@ -22,8 +22,8 @@ impl Session {
     }
 
     fn reduce(&self, catalog: &Catalog, action: Action) -> Session {
-        if self.refused.is_some() && !matches!(action, Action::Hover(_)) {
-            return Session { refused: None, ..self.clone() }.reduce(catalog, action);
+        if self.refusal_reason.is_some() && !matches!(action, Action::Hover(_)) {
+            return Session { refusal_reason: None, ..self.clone() }.reduce(catalog, action);
         }
         if let Some(next) =
             self.live.and_then(|_| (on_demand::later().update_live)(self, catalog, &action))
@@ -56,27 +56,29 @@ impl Session {
             Action::End => self.clone().seek(self.trace.last()),
             Action::TogglePlay => self.clone().toggle_play(),
             Action::NextPart if self.playing => self.clone().seek(self.next_stop()).at_first_part(),
-            Action::NextPart if self.has_told_run() => self.clone().closed(),
+            Action::NextPart if self.is_at_story_end() => self.clone().closed(),
             Action::NextPart => self.clone().toggle_play(),
             Action::Speed(speed) => Session { speed, ..self.clone() },
             Action::Select(target) => self.clone().with_selection(target).with_compared_event(None),
             Action::Hover(hovered) => Session { hovered, ..self.clone() },
-            Action::ToggleClocks => self.clone().with_clocks(!self.clocks()),
-            Action::Escape if self.showing().is_some() => self.clone().with_showing(None),
+            Action::ToggleClocks => self.clone().with_clocks(!self.shows_clocks()),
+            Action::Escape if self.demonstration_spec().is_some() => {
+                self.clone().with_showing(None)
+            }
             Action::Escape if self.selected.is_some() => self.clone().with_selection(None),
-            Action::Escape if self.shown_values.is_some() => {
-                Session { shown_values: None, ..self.clone() }
+            Action::Escape if self.all_values_setting.is_some() => {
+                Session { all_values_setting: None, ..self.clone() }
             }
             Action::Escape => self.clone().with_cut(None),
             Action::ShowPreviousRun(shows_previous_run) => {
                 Session { shows_previous_run, ..self.clone() }
             }
-            Action::BackToStory if self.live.is_some() && self.story.is_none() => {
+            Action::BackToStory if self.live.is_some() && self.story_return_link.is_none() => {
                 self.switched_to(catalog, self.left_story())
             }
-            Action::BackToStory => match self.leads_to(&action) {
-                Some(link) => Session { story: None, ..self.opened(catalog, link) },
-                None if self.showing().is_some() => self.clone().with_showing(None),
+            Action::BackToStory => match self.rerun_link(&action) {
+                Some(link) => Session { story_return_link: None, ..self.opened(catalog, link) },
+                None if self.demonstration_spec().is_some() => self.clone().with_showing(None),
                 None => self.clone(),
             },
             Action::Guess(part, guess) => {
@@ -86,12 +88,14 @@ impl Session {
             }
             Action::SetParam(name, text) => self.with_setting(catalog, name, text.as_deref()),
             Action::SetParams(all) => self.with_settings(catalog, &chosen(&all)).without_note(),
-            Action::Show(showing) => self.clone().with_showing(showing.as_ref()),
+            Action::ShowDemonstration(showing) => self.clone().with_showing(showing.as_ref()),
             Action::ShowValues(_) if self.exercise.is_some() => self.clone(),
-            Action::ShowValues(shown_values) if self.showing().is_some() => {
-                Session { shown_values, ..self.clone().with_showing(None) }
+            Action::ShowValues(all_values_setting) if self.demonstration_spec().is_some() => {
+                Session { all_values_setting, ..self.clone().with_showing(None) }
             }
-            Action::ShowValues(shown_values) => Session { shown_values, ..self.clone() },
+            Action::ShowValues(all_values_setting) => {
+                Session { all_values_setting, ..self.clone() }
+            }
             Action::Tick | Action::Advance(_) | Action::Seek(_) | Action::Present(_) => {
                 self.clone()
             }
@@ -105,29 +109,37 @@ impl Session {
     pub(crate) fn explore(&self, catalog: &Catalog, action: &Action) -> Session {
         assert!(action.needs_later_code(), "the page would not have loaded this code");
         match action.clone() {
-            Action::Compare(event) => self.clone().with_compared_event(event),
+            Action::CompareEvents(event) => self.clone().with_compared_event(event),
             Action::SelectHere => {
                 let here = Target::Event(self.cursor);
                 self.clone().with_selection(Some(here)).with_compared_event(None)
             }
             Action::CompareHere => self.clone().with_compared_event(Some(self.cursor)),
-            Action::Beside(node, other) => self.clone().with_compared_node(node, other),
-            Action::Origin(node, row, cell) => match self.origin(node, &row, &cell) {
-                Some(event) => self.clone().with_selection(Some(Target::Event(event))),
-                None => self.clone(),
-            },
+            Action::CompareNodes(node, other) => self.clone().with_compared_node(node, other),
+            Action::SelectCellOrigin(node, row, cell) => {
+                match self.last_cell_change(node, &row, &cell) {
+                    Some(event) => self.clone().with_selection(Some(Target::Event(event))),
+                    None => self.clone(),
+                }
+            }
             Action::ToggleCut => self.clone().with_cut_toggled(),
-            Action::Next(kind) => self.clone().select_next(kind),
+            Action::SelectNext(kind) => self.clone().select_next(kind),
             Action::Cut(cut) => self.clone().with_cut(cut),
-            Action::Explore if self.story.is_some() => self.clone(),
-            Action::Explore => {
+            Action::LeaveStory if self.story_return_link.is_some() => self.clone(),
+            Action::LeaveStory => {
                 let free = match &self.exercise {
                     Some(_) => self.opened(catalog, self.without_exercise()),
                     None => self.clone(),
                 };
-                Session { story: Some(Rc::new(self.own_link())), pending_parts: 0, ..free }
+                Session {
+                    story_return_link: Some(Rc::new(self.own_link())),
+                    pending_parts: 0,
+                    ..free
+                }
             }
-            Action::Tell => Session { story: None, ..self.opened(catalog, self.link.clone()) },
+            Action::NarrateRun => {
+                Session { story_return_link: None, ..self.opened(catalog, self.link.clone()) }
+            }
             Action::Notes(notes) => self.clone().with_notes(&notes),
             Action::AddIntervention(text) => self.intervened(catalog, self.intervention(&text)),
             Action::Insert(text) if self.exercise.is_some() => {
@@ -137,15 +149,15 @@ impl Session {
                 self.intervened(catalog, self.clock_intervention(node, offset_us, rate_ppm))
             }
             Action::Reset if self.exercise.is_some() => self.restarted(catalog),
-            Action::Switch(..)
+            Action::SwitchLine(..)
             | Action::Insert(_)
-            | Action::Arrive(..)
+            | Action::DeliverAt(..)
             | Action::EditIntervention(..)
             | Action::RemoveIntervention(_)
-            | Action::Skip(_)
-            | Action::Unskip(_)
+            | Action::SkipScriptLine(_)
+            | Action::UnskipScriptLine(_)
             | Action::SkipScript
-            | Action::Reset => match self.leads_to(action) {
+            | Action::Reset => match self.rerun_link(action) {
                 Some(link) if matches!(action, Action::Reset) => self.rerun_as_is(catalog, link),
                 Some(link) => self.rerun(catalog, link),
                 None => self.clone(),
@@ -154,8 +166,9 @@ impl Session {
                 let next = self.clone().with_selection(Some(Target::Node(node)));
                 Session { shown_operator: Some(operator), ..next }
             }
-            Action::Settle => {
-                let next = Session { previous: None, before: None, shared: None, ..self.clone() };
+            Action::DiscardPreviousRun => {
+                let next =
+                    Session { previous: None, before: None, digest_match: None, ..self.clone() };
                 next.with_showing_of(self)
             }
             _ => self.clone(),

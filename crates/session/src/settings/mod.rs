@@ -11,13 +11,13 @@ use super::{Action, Declarations, Session};
 use crate::story::origin::Origin;
 use course::catalog::Catalog;
 use lesson::Param;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::live::is_live;
-use lesson::setting_change::{self, Applied};
+use lesson::setting_change::{self, AppliedChange};
 use sim::time::Time;
 use std::rc::Rc;
-use what_if::Requests;
+use what_if::ConditionalRequests;
 
 /// The learner's choices of settings.
 #[derive(Clone, Default)]
@@ -25,7 +25,7 @@ pub(super) struct Choices {
     /// The names of the settings that the learner has changed.
     touched: Vec<&'static str>,
     /// The result of the latest change.
-    latest: Option<Rc<Applied>>,
+    latest: Option<Rc<AppliedChange>>,
     /// The reason why the latest value was not used as it was typed.
     pub(super) note: Option<Rc<str>>,
     /// The name of the setting that the note is about.
@@ -55,7 +55,8 @@ impl Session {
     /// Returns a label such as "Set N, R and W", and the link to the next chapter, if that chapter
     /// has settings above the scene and this one has none of them.
     pub fn way_to_key_settings(&self) -> Option<(String, Link)> {
-        let (index, _) = self.chapter().filter(|_| self.follows() && self.notes.is_empty())?;
+        let (index, _) =
+            self.chapter().filter(|_| self.follows_story() && self.notes.is_empty())?;
         let storyboard = self.storyboard?;
         let next = storyboard.chapters.get(index + 1).filter(|_| index == 0)?;
         let link = next.link(&self.link.pattern);
@@ -76,7 +77,7 @@ impl Session {
         if symbols.is_empty() {
             return Some(("Change the main settings".to_string(), link));
         }
-        Some((format!("Set {}", listed(&symbols)), link))
+        Some((format!("Set {}", english_list(&symbols)), link))
     }
 
     /// Returns the reason why the value that the learner typed last was not used as it was typed.
@@ -90,7 +91,7 @@ impl Session {
     }
 
     /// Returns the names of the settings that have another value because the learner chose it.
-    pub fn own_settings(&self) -> Vec<&'static str> {
+    pub fn learner_settings(&self) -> Vec<&'static str> {
         let base = match &self.exercise {
             Some(exercise) => exercise.start.clone(),
             None => self.base_of(&self.link, self.place.chapter_index()),
@@ -104,7 +105,7 @@ impl Session {
 
     /// Returns the action that gives `param` the value that it has in the exercise, the chapter or
     /// free play as they open, or else its default. Returns `None` if there is nothing to reset.
-    pub fn reset_of(&self, param: &Param) -> Option<Action> {
+    pub fn reset_action(&self, param: &Param) -> Option<Action> {
         let Declarations { params, values, .. } = &*self.declared;
         let prepared = self.starting_value(param).or_else(|| {
             let base = self.base_of(&self.link, self.place.chapter_index());
@@ -155,7 +156,7 @@ impl Session {
         next.choices.latest = Some(applied.clone());
         let names: Vec<&str> = changes.iter().map(|(name, _)| *name).collect();
         next.choices.touch(&names);
-        next.shown_values = next.shown_values.and(names.first().copied());
+        next.all_values_setting = next.all_values_setting.and(names.first().copied());
         next.with_change_from(catalog, self, &names, &applied).with_showing_of(self)
     }
 
@@ -164,8 +165,10 @@ impl Session {
         param.parse(text, values).err()?;
         let (least, most) = param.range_for(values);
         let note = match param.nearest(text, values) {
-            Ok(it) if it == param.of(most) => format!("{label} can be at most {}.", param.text(it)),
-            Ok(it) if it == param.of(least) => {
+            Ok(it) if it == param.value_from_amount(most) => {
+                format!("{label} can be at most {}.", param.text(it))
+            }
+            Ok(it) if it == param.value_from_amount(least) => {
                 format!("{label} must be at least {}.", param.text(it))
             }
             Ok(it) => format!("{label} was rounded to {}.", param.text(it)),
@@ -174,26 +177,27 @@ impl Session {
         Some(note.into())
     }
 
-    fn latest_change(&self) -> Option<&Applied> {
+    fn latest_change(&self) -> Option<&AppliedChange> {
         self.choices.latest.as_deref().filter(|it| it.link.params == self.link.params)
     }
 
     /// Returns a link with the settings as the learner asked for them, before any had to move.
     pub(super) fn wanted_link(&self) -> &Link {
-        self.latest_change().map_or(&self.link, |it| &it.wanted)
+        self.latest_change().map_or(&self.link, |it| &it.requested_settings)
     }
 
     /// Returns the result of changing this run's settings, or `None` if a text is not a value.
-    pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<Applied> {
+    pub(super) fn applied(&self, changes: &Changes<'_>) -> Option<AppliedChange> {
         // A live link keeps the spelling in which it was typed.
         let params = self.declared.params.canonicalize(&self.link.params);
-        let with = self.link.with.clone().filter(|_| self.showing().is_none());
-        let (lesson, origin) = (self.lesson?, self.place.origin().filter(|_| self.keeps_faults()));
+        let with = self.link.with.clone().filter(|_| self.demonstration_spec().is_none());
+        let (lesson, origin) =
+            (self.lesson?, self.place.origin().filter(|_| self.keeps_faults_in_story()));
         let place = origin.and_then(Origin::place);
-        let old = Requests::of(lesson, place, &self.link, &self.baselines)
-            .release(self.link.clone(), Time(0));
+        let old = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
+            .unpin_requests_after(self.link.clone(), Time(0));
         let link = Link { params, with, ..old.clone() };
-        let wanted = self.latest_change().map_or(&link, |it| &it.wanted);
+        let wanted = self.latest_change().map_or(&link, |it| &it.requested_settings);
         let mut applied = setting_change::apply(lesson, (&link, wanted), changes).ok()?;
         if self.exercise.is_some() {
             // An exercise judges each changed setting, so no other one may move. It also gives an
@@ -208,8 +212,8 @@ impl Session {
             }
         } else if self.live.is_none() {
             self.adapt_chapter_script(&old, changes, &mut applied);
-            let requests = Requests::of(lesson, place, &applied.link, &self.baselines);
-            applied.link = requests.keep(lesson, applied.link.clone(), Time(0));
+            let requests = ConditionalRequests::of(lesson, place, &applied.link, &self.baselines);
+            applied.link = requests.pin_requests_after(lesson, applied.link.clone(), Time(0));
         }
         Some(applied)
     }
@@ -217,7 +221,7 @@ impl Session {
     /// Returns the link that opens free play: where the learner left it, and with their settings.
     pub fn free_play_link(&self) -> Option<Link> {
         let opening = self.lesson?.free_play();
-        Some(self.with_choices(self.left_play().cloned().unwrap_or(opening)))
+        Some(self.with_choices(self.last_free_play_link().cloned().unwrap_or(opening)))
     }
 
     /// Returns `link`, which belongs to the other mode, with the settings that the learner chose.
@@ -236,7 +240,7 @@ impl Session {
     /// Opens `link`, which belongs to the other mode, and applies the learner's choices.
     pub(super) fn switched_to(&self, catalog: &Catalog, link: Link) -> Session {
         let texts = self.choices_missing_from(&link);
-        let other = Session { story: None, ..self.opened(catalog, link) };
+        let other = Session { story_return_link: None, ..self.opened(catalog, link) };
         let mut next =
             if texts.is_empty() { other } else { other.with_settings(catalog, &borrowed(&texts)) };
         next.choices.touch(&self.choices.touched);
@@ -248,9 +252,10 @@ impl Session {
     pub(super) fn visited(&self, catalog: &Catalog, link: Link) -> Session {
         let is_switch = self.live.is_none()
             && is_live(&link)
-            && self.free_play_link().is_some_and(|it| it.same_experiment(&link));
-        if let Some(left) =
-            self.left_play().filter(|left| is_switch && left.interventions != link.interventions)
+            && self.free_play_link().is_some_and(|it| it.same_run(&link));
+        if let Some(left) = self
+            .last_free_play_link()
+            .filter(|left| is_switch && left.interventions != link.interventions)
         {
             return self.switched_to(catalog, left.clone());
         }
@@ -289,7 +294,7 @@ impl Session {
     /// Returns the choices of this newly opened session: the settings in which its link differs
     /// from the chapter or the opening that it is based on. Prepared runs have none.
     pub(super) fn choices_in_link(&self) -> Choices {
-        if self.is_prepared()
+        if self.is_unchanged_original()
             || self.is_branch()
             || self.lesson.is_none()
             || self.exercise.is_some()

@@ -4,7 +4,7 @@
 //! Each setting above the scene moves one step down and up, or to each of its other options.
 //! Exercises, free play and long runs are not rehearsed.
 
-use crate::{Action, Credit, Session, Undo};
+use crate::{Action, AuthorshipTracker, Session, UndoHistory};
 use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::run::IncrementalRun;
@@ -20,7 +20,7 @@ const EVENTS_MAX: u32 = 2_000;
 pub type Reducer = fn(&Session, &Catalog, Action) -> Session;
 
 /// The result of one step.
-pub enum Step {
+pub enum WarmUpStep {
     Working,
     /// The session to which one change would lead.
     Changed(Rc<Session>),
@@ -34,7 +34,7 @@ enum Phase {
     Apply(Action),
 }
 
-pub struct Rehearsal {
+pub struct SettingsWarmUp {
     session: Rc<Session>,
     /// Its own catalog, so that it never displaces a run that the page has cached.
     catalog: Catalog,
@@ -43,19 +43,19 @@ pub struct Rehearsal {
     phase: Phase,
 }
 
-impl Rehearsal {
-    pub fn new(session: Rc<Session>, catalog: Catalog, reducer: Reducer) -> Rehearsal {
+impl SettingsWarmUp {
+    pub fn new(session: Rc<Session>, catalog: Catalog, reducer: Reducer) -> SettingsWarmUp {
         let changes = likely_changes(&session).into_iter();
-        Rehearsal { session, catalog, reducer, changes, phase: Phase::Choose }
+        SettingsWarmUp { session, catalog, reducer, changes, phase: Phase::Choose }
     }
 
     /// Takes one step. A simulation goes on while `has_time` returns true.
-    pub fn step(&mut self, has_time: impl FnMut() -> bool) -> Step {
+    pub fn step(&mut self, has_time: impl FnMut() -> bool) -> WarmUpStep {
         match std::mem::replace(&mut self.phase, Phase::Choose) {
             Phase::Choose => {
-                let Some(action) = self.changes.next() else { return Step::Done };
+                let Some(action) = self.changes.next() else { return WarmUpStep::Done };
                 if let Some((lesson, link)) =
-                    self.session.lesson.zip(self.session.leads_to(&action))
+                    self.session.lesson.zip(self.session.rerun_link(&action))
                 {
                     let run = lesson.derive(&link);
                     self.phase = Phase::Simulate(action, link.into(), run);
@@ -65,24 +65,24 @@ impl Rehearsal {
                 None => self.phase = Phase::Simulate(action, link, run),
                 Some(trace) if trace.last() > EVENTS_MAX => {}
                 Some(trace) => {
-                    self.catalog.keep(&link, trace);
+                    self.catalog.cache_trace(&link, trace);
                     self.phase = Phase::Apply(action);
                 }
             },
-            Phase::Apply(action) => return Step::Changed(self.apply(&action).into()),
+            Phase::Apply(action) => return WarmUpStep::Changed(self.apply(&action).into()),
         }
-        Step::Working
+        WarmUpStep::Working
     }
 
     /// Applies `action`, and records it in a history that is thrown away.
     fn apply(&self, action: &Action) -> Session {
         let before = &*self.session;
         let next = (self.reducer)(before, &self.catalog, action.clone());
-        let mut undo = Undo::read("");
-        undo.visit(None, before, None);
-        undo.follow((before, &next), action, 0.0);
-        let mut credit = Credit::read("");
-        credit.follow(Some(before), &next, Some(action));
+        let mut undo = UndoHistory::read("");
+        undo.record_visit(None, before, None);
+        undo.record_action((before, &next), action, 0.0);
+        let mut credit = AuthorshipTracker::read("");
+        credit.record_run_change(Some(before), &next, Some(action));
         black_box((undo.can_undo(&next), credit));
         next
     }
@@ -116,7 +116,7 @@ fn neighbors(param: &Param, present: &Values) -> Vec<Value> {
         let steps = [number.saturating_sub(1), number.saturating_add(1)].into_iter();
         return steps.filter(|it| (least..=most).contains(it)).map(Value::Number).collect();
     }
-    let all = values::of(param, present);
+    let all = values::values_to_compare(param, present);
     let place = all.iter().position(|value| *value == now).unwrap_or(0);
     let reach = if matches!(param.kind, Kind::Choice(_)) { all.len() } else { 1 };
     let near = (0..all.len()).filter(|index| (1..=reach).contains(&index.abs_diff(place)));

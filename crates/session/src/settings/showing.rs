@@ -29,7 +29,7 @@ pub enum Subject {
     Effect,
     OwnRun,
     /// A counted run: the id of its column, and its seed.
-    One(String, u32),
+    CountedRun(String, u32),
 }
 
 const WORDS: [(&str, Subject); 4] = [
@@ -41,7 +41,7 @@ const WORDS: [(&str, Subject); 4] = [
 
 /// The value of `with`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Showing {
+pub struct DemonstrationSpec {
     pub subject: Subject,
     /// The changed settings before the change, or the settings of the counted run.
     pub settings: Settings,
@@ -49,14 +49,14 @@ pub struct Showing {
     pub further: Settings,
 }
 
-impl Showing {
+impl DemonstrationSpec {
     /// Reads `text`, with the time of the change if it has one.
-    fn parse(text: &str) -> Option<(Showing, Option<Time>)> {
+    fn parse(text: &str) -> Option<(DemonstrationSpec, Option<Time>)> {
         let mut groups = text.split('~');
         let head = groups.next()?;
         let time = head.strip_prefix("own.").and_then(parse_us).map(Time);
         let subject = match head.strip_prefix("one.").and_then(|rest| rest.split_once('.')) {
-            Some((column, seed)) => Subject::One(column.to_string(), seed.parse().ok()?),
+            Some((column, seed)) => Subject::CountedRun(column.to_string(), seed.parse().ok()?),
             None if time.is_some() => Subject::OwnRun,
             None => WORDS.into_iter().find(|(word, _)| *word == head)?.1,
         };
@@ -66,12 +66,12 @@ impl Showing {
         };
         let (settings, further) =
             (settings(groups.next()?)?, groups.next().map_or(Some(Vec::new()), settings)?);
-        groups.next().is_none().then_some((Showing { subject, settings, further }, time))
+        groups.next().is_none().then_some((DemonstrationSpec { subject, settings, further }, time))
     }
 
     fn text(&self, changed_at: Option<Time>) -> String {
         let mut text = match (&self.subject, changed_at) {
-            (Subject::One(column, seed), _) => format!("one.{column}.{seed}"),
+            (Subject::CountedRun(column, seed), _) => format!("one.{column}.{seed}"),
             (Subject::OwnRun, Some(time)) => format!("own.{}", time_text(time)),
             (other, _) => {
                 WORDS.iter().find(|(_, it)| it == other).map_or("", |it| it.0).to_string()
@@ -90,14 +90,14 @@ impl Showing {
 impl Session {
     /// Returns what the link shows over the run. An exercise shows nothing, because a demonstration
     /// could solve it.
-    pub fn showing(&self) -> Option<Showing> {
-        let showing = Showing::parse(self.link.with.as_ref()?)?.0;
+    pub fn demonstration_spec(&self) -> Option<DemonstrationSpec> {
+        let showing = DemonstrationSpec::parse(self.link.with.as_ref()?)?.0;
         let is_valid = !self.complaints.iter().any(|it| it.part.starts_with("with="));
         (is_valid && self.exercise.is_none()).then_some(showing)
     }
 
     /// Returns what shows `subject` for the latest change of settings.
-    pub fn showing_of(&self, subject: Subject) -> Option<Showing> {
+    pub fn demonstration_spec_for(&self, subject: Subject) -> Option<DemonstrationSpec> {
         let before = self.before()?;
         let typed = self.changed_settings(before).0;
         let was = |it: &Param| (it.name.to_string(), it.text(before.values.get(it.name)));
@@ -107,12 +107,12 @@ impl Session {
         };
         let further = self.declared.params.iter().filter(has_moved).map(was).collect();
         let settings: Settings = typed.iter().copied().map(was).collect();
-        (!settings.is_empty()).then_some(Showing { subject, settings, further })
+        (!settings.is_empty()).then_some(DemonstrationSpec { subject, settings, further })
     }
 
     /// Returns the settings before the latest change, in the form of `with=own…` without that word.
     pub(crate) fn earlier_settings(&self) -> Option<String> {
-        let text = self.showing_of(Subject::OwnRun)?.text(self.live_change_time());
+        let text = self.demonstration_spec_for(Subject::OwnRun)?.text(self.live_change_time());
         Some(text.split_once(['.', '~'])?.1.to_string())
     }
 
@@ -143,7 +143,7 @@ impl Session {
 
     /// Opens `showing` over the paused run, or closes what is open. Free play then goes on if it
     /// was running.
-    pub(crate) fn with_showing(self, showing: Option<&Showing>) -> Session {
+    pub(crate) fn with_showing(self, showing: Option<&DemonstrationSpec>) -> Session {
         let runs = self.live.is_some() && (self.playing || self.is_held);
         let changed_at = self.live_change_time();
         let mut next = self.with_compared_event(None);
@@ -154,12 +154,12 @@ impl Session {
     /// Returns this session, whose settings were changed while `earlier` was shown. The same
     /// subject is shown for the new change.
     pub(crate) fn with_showing_of(self, earlier: &Session) -> Session {
-        let subject = earlier.showing().map(|showing| showing.subject);
+        let subject = earlier.demonstration_spec().map(|showing| showing.subject);
         if subject.is_none() && !self.asks_to_show() {
             return self;
         }
-        let subject = subject.filter(|it| !matches!(it, Subject::One(..)));
-        let showing = subject.and_then(|subject| self.showing_of(subject));
+        let subject = subject.filter(|it| !matches!(it, Subject::CountedRun(..)));
+        let showing = subject.and_then(|subject| self.demonstration_spec_for(subject));
         Session { is_held: earlier.is_held, ..self }.with_showing(showing.as_ref())
     }
 
@@ -180,7 +180,7 @@ impl Session {
             return Err("exercises and challenges have no demonstrations");
         }
         let (shown, changed_at) =
-            Showing::parse(text).ok_or("that is not the form of a demonstration")?;
+            DemonstrationSpec::parse(text).ok_or("that is not the form of a demonstration")?;
         let (params, mut link) = (&self.declared.params, Link { run: None, ..self.own_link() });
         let mut names = Vec::new();
         for (name, value) in shown.settings.iter().chain(&shown.further) {
@@ -189,16 +189,20 @@ impl Session {
         }
         names.truncate(shown.settings.len());
         let mut next = Session { playing: false, ..self.clone() };
-        if matches!(shown.subject, Subject::One(..)) {
-            return Ok(Session { shown_values: next.shown_values.or(names.pop()), ..next });
+        if matches!(shown.subject, Subject::CountedRun(..)) {
+            return Ok(Session {
+                all_values_setting: next.all_values_setting.or(names.pop()),
+                ..next
+            });
         }
-        if next.showing_of(shown.subject.clone()).as_ref() != Some(&shown) {
+        if next.demonstration_spec_for(shown.subject.clone()).as_ref() != Some(&shown) {
             let complaints = |link: &Link| params.resolve(&link.params).1;
             if complaints(&link).iter().any(|it| !complaints(&self.link).contains(it)) {
                 return Err("the setting cannot have had that value");
             }
             next = next.with_before(link, names);
-            next.showing_of(shown.subject).ok_or("that is no change of the settings")?;
+            next.demonstration_spec_for(shown.subject)
+                .ok_or("that is no change of the settings")?;
         }
         if let Some((before, time)) = next.before.as_mut().zip(changed_at) {
             Rc::make_mut(before).changed_at = time.min(self.intervention_time());

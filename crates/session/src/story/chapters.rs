@@ -7,7 +7,7 @@
 
 use super::place::StoryPlace;
 use crate::Session;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::link::Link;
 use lesson::storyboard::{Chapter, Storyboard};
 use lesson::telling::{Telling, ToldPart};
@@ -30,15 +30,18 @@ impl Session {
     }
 
     /// Returns the index of the written part that the chapter's part with this index stands for.
-    pub fn origin_of(&self, index: usize) -> Option<usize> {
-        self.chapter()?.1.parts.get(index)?.origin
+    pub fn written_part_index(&self, index: usize) -> Option<usize> {
+        self.chapter()?.1.parts.get(index)?.original_index
     }
 
     /// Returns the index of the latest written part that the reader has reached.
     pub(crate) fn written_part(&self) -> usize {
         match self.written_chapter().filter(|_| self.ends_chapter()) {
             Some(chapter) => chapter.parts.len() - 1,
-            None => (0..self.parts_shown()).rev().find_map(|it| self.origin_of(it)).unwrap_or(0),
+            None => (0..self.parts_shown())
+                .rev()
+                .find_map(|it| self.written_part_index(it))
+                .unwrap_or(0),
         }
     }
 
@@ -76,15 +79,15 @@ impl Session {
 
     /// Returns the link to the chapter's part that is showing, or else to the one shown last.
     pub(crate) fn last_part_link(&self) -> Option<Rc<Link>> {
-        if !self.place.is_in_chapter() || self.exercise.is_some() || self.is_closed() {
-            return self.left.part.clone();
+        if !self.place.is_in_chapter() || self.exercise.is_some() || self.shows_closing_page() {
+            return self.left.last_part_link.clone();
         }
-        Some(self.story.clone().unwrap_or_else(|| Rc::new(self.own_link())))
+        Some(self.story_return_link.clone().unwrap_or_else(|| Rc::new(self.own_link())))
     }
 
     /// Returns the chapter's current part.
     pub fn part(&self) -> Option<&ToldPart> {
-        let (_, chapter) = self.chapter().filter(|_| self.follows())?;
+        let (_, chapter) = self.chapter().filter(|_| self.follows_story())?;
         if let Some(id) = self.coming_part() {
             return chapter.parts.iter().find(|part| part.id == id);
         }
@@ -105,7 +108,7 @@ impl Session {
         }
         // Going to the next chapter opens another link, which drops the notes that a teacher
         // attached to this one. So the chapter does not end until all notes have been shown.
-        self.follows() && self.is_at_last_part() && self.next_note().is_none()
+        self.follows_story() && self.is_at_last_part() && self.next_note().is_none()
     }
 
     fn is_at_last_part(&self) -> bool {
@@ -134,12 +137,12 @@ impl Session {
         let event = self.trace.parts[index].at?;
         let number = self.trace.parts[..=index].iter().filter(|it| it.at == Some(event)).count();
         let at = (number < self.parts_at(event)).then(|| format!("{event}.{number}"))?;
-        Some(Link { at: Some(at), ..self.link.clone() })
+        Some(Link { cursor_event: Some(at), ..self.link.clone() })
     }
 
     /// Returns the display options (cues and highlights) that the story gives the scene at this
     /// moment.
-    pub fn direction(&self) -> Direction {
+    pub fn direction(&self) -> SceneOptions {
         let at_rest = || self.direction_at(self.cursor, self.part().map_or("", |part| part.id));
         self.coming_direction().unwrap_or_else(at_rest)
     }
@@ -147,18 +150,18 @@ impl Session {
     /// Returns the scene's display options at `event`. If several story parts share the event,
     /// `part` is the id of the one to use. The default is the first. An event without parts uses
     /// the latest earlier part.
-    pub fn direction_at(&self, event: u32, part: &str) -> Direction {
-        let chapter = self.chapter().filter(|_| self.follows());
+    pub fn direction_at(&self, event: u32, part: &str) -> SceneOptions {
+        let chapter = self.chapter().filter(|_| self.follows_story());
         let Some((storyboard, (_, chapter))) = self.storyboard.zip(chapter) else {
-            return Direction::default();
+            return SceneOptions::default();
         };
         let (direction, shown) = match self.place.further_run() {
             Some(run) => {
                 let shown = run.part_at(&self.trace, event, part);
                 let direction = run.direction(storyboard, chapter, &self.trace, shown, event);
-                (direction, chapter.parts.get(shown.place as usize))
+                (direction, chapter.parts.get(shown.declared_index as usize))
             }
-            None => (chapter.direction(storyboard, event, part), chapter.part_at(event, part)),
+            None => (chapter.scene_options(storyboard, event, part), chapter.part_at(event, part)),
         };
         match shown.filter(|_| self.is_changed()) {
             Some(shown) => self.with_named_nodes(direction, shown),
@@ -169,7 +172,7 @@ impl Session {
     /// Returns the position of the current part, counted from 1 across all chapters, and the total
     /// number of parts.
     pub fn place_in_story(&self) -> Option<(usize, usize)> {
-        let (index, _) = self.chapter().filter(|_| self.follows())?;
+        let (index, _) = self.chapter().filter(|_| self.follows_story())?;
         let counts = self.storyboard?.chapters.iter().map(|chapter| chapter.parts.len());
         Some((counts.clone().take(index).sum::<usize>() + self.written_part() + 1, counts.sum()))
     }
@@ -178,10 +181,10 @@ impl Session {
     /// after the last chapter, to the story's closing page. An embedded page has no closing page.
     /// The end of a detour leads back to its chapter.
     pub(crate) fn link_after_chapter(&self) -> Option<Link> {
-        if let Some(link) = self.after_detour() {
+        if let Some(link) = self.detour_return_link() {
             return Some(link.clone());
         }
-        if !self.ends_chapter() || self.is_closed() {
+        if !self.ends_chapter() || self.shows_closing_page() {
             return None;
         }
         let pattern = &self.link.pattern;
@@ -195,7 +198,7 @@ impl Session {
     /// Returns the number of the chapter's parts at this event.
     pub(crate) fn parts_at(&self, event: u32) -> usize {
         let here = self.trace.parts.iter().filter(|part| part.at == Some(event));
-        if self.place.is_in_chapter() && self.follows() { here.count() } else { 0 }
+        if self.place.is_in_chapter() && self.follows_story() { here.count() } else { 0 }
     }
 
     /// Returns the number of parts at `event` that a link without a part's number skips: 1 if the
@@ -204,7 +207,11 @@ impl Session {
         let is_own_run = !self.is_changed() && !self.is_further_run() && self.notes.is_empty();
         let chapter = self.written_chapter().filter(|_| is_own_run && self.parts_at(event) > 1);
         let last = self.trace.parts.iter().rfind(|part| part.at == Some(event));
-        usize::from(chapter.zip(last).is_some_and(|(it, part)| it.is_sequel(part.place as usize)))
+        usize::from(
+            chapter
+                .zip(last)
+                .is_some_and(|(it, part)| it.ends_multi_part_run(part.declared_index as usize)),
+        )
     }
 
     /// Shows the first of the parts at the current event.
@@ -218,7 +225,8 @@ impl Session {
         let (cursor, from) = (self.cursor, self.previous_cursor);
         let mut next = Session { pending_parts, previous_cursor: from, ..self.with_cursor(cursor) };
         if pending_parts > 0 {
-            next.link.at = Some(format!("{cursor}.{}", next.parts_at(cursor) - pending_parts));
+            next.link.cursor_event =
+                Some(format!("{cursor}.{}", next.parts_at(cursor) - pending_parts));
         }
         next
     }
@@ -237,7 +245,7 @@ impl Session {
     /// Returns the number of the chapter's parts up to and including the current one.
     pub(crate) fn parts_shown(&self) -> usize {
         match self.part_now().filter(|_| self.place.is_in_chapter()) {
-            Some(part) => part.place as usize + 1,
+            Some(part) => part.declared_index as usize + 1,
             None => self.place.further_run().map_or(0, |run| run.part + 1),
         }
     }

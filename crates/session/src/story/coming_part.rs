@@ -2,7 +2,7 @@
 //! watch. The part's question, and the cues that assert something, wait until playback arrives.
 
 use crate::{Guess, Session};
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::run::trace::StoryPart;
 
 /// The end of an `at` value such as `12.next`: event 12, on the way to the next part.
@@ -27,7 +27,7 @@ impl Session {
     /// that stop could give away the answer to a question that the reader has taken a guess at.
     pub(crate) fn coming_stop(&self) -> Option<usize> {
         let is_under_way = self.playing || self.is_paused_midway;
-        if !is_under_way || !self.follows() || self.is_entering_further_run() {
+        if !is_under_way || !self.follows_story() || self.is_entering_further_run() {
             return None;
         }
         let event = self.next_stop();
@@ -39,7 +39,7 @@ impl Session {
         if event <= self.cursor || self.trace.parts.iter().any(is_decided_on_the_way) {
             return None;
         }
-        self.stops().iter().position(|stop| stop.at == event)
+        self.stops().iter().position(|stop| stop.event == event)
     }
 
     /// Returns the id of the first part of the [coming stop](Self::coming_stop).
@@ -50,7 +50,7 @@ impl Session {
 
     /// Returns the scene's display options on the way to a part: its highlights, its layout, and
     /// those of its other cues that are set already.
-    pub(crate) fn coming_direction(&self) -> Option<Direction> {
+    pub(crate) fn coming_direction(&self) -> Option<SceneOptions> {
         let mut direction = self.direction_at(self.next_stop(), self.coming_part()?);
         let present = self.direction_at(self.cursor, self.part_now().map_or("", |part| part.name));
         let layouts = self.lesson?.story()?.layout_cues();

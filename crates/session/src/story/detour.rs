@@ -20,12 +20,12 @@ impl Session {
 
     /// Returns the link to the part that opened this run.
     pub fn detour_origin(&self) -> Option<&Link> {
-        self.left.detour.as_deref().filter(|_| self.follows())
+        self.left.detour.as_deref().filter(|_| self.follows_story())
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), once the run has been told.
-    pub fn after_detour(&self) -> Option<&Link> {
-        self.detour_origin().filter(|_| self.has_told_run() && !self.playing)
+    pub fn detour_return_link(&self) -> Option<&Link> {
+        self.detour_origin().filter(|_| self.is_at_story_end() && !self.playing)
     }
 
     /// Returns the [part that opened this run](Self::detour_origin), if no part is left to go back
@@ -54,7 +54,7 @@ impl Session {
 
     /// Returns this session, which follows `before`, with the way back to the part that opened it.
     pub(crate) fn with_detour_from(mut self, before: &Session) -> Session {
-        self.left.detour = if self.place.is_in_chapter() || !self.follows() {
+        self.left.detour = if self.place.is_in_chapter() || !self.follows_story() {
             None
         } else if before.has_button_for(&self.link) {
             Some(Rc::new(before.story_link()))
@@ -66,7 +66,7 @@ impl Session {
     }
 
     fn has_button_for(&self, link: &Link) -> bool {
-        let mut runs = self.part().into_iter().flat_map(|part| &part.runs);
-        runs.any(|(_, query)| self.offered_link(query).same_experiment(link))
+        let mut runs = self.part().into_iter().flat_map(|part| &part.run_buttons);
+        runs.any(|(_, query)| self.offered_link(query).same_run(link))
     }
 }

@@ -6,9 +6,9 @@ use super::place::StoryPlace;
 use crate::Session;
 use export::narrator::is_about_faults;
 use lesson::link::Link;
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, Source, StoryPart, VerdictStatus};
+use lesson::run::trace::{InterventionSource, RecordKind, StoryPart, VerdictStatus};
 use lesson::{AnyLesson, Experiment};
 
 /// The `at` value that opens an experiment just before its first stop.
@@ -16,7 +16,10 @@ pub(crate) const INTRO: &str = "intro";
 
 /// Returns the link with which the page opens an experiment.
 pub fn link_to(lesson: &dyn AnyLesson, experiment: &Experiment) -> Link {
-    let link = Link { at: Some(INTRO.to_string()), ..experiment.opening(lesson.about().name) };
+    let link = Link {
+        cursor_event: Some(INTRO.to_string()),
+        ..experiment.opening_link(lesson.about().name)
+    };
     // A chapter with the same run would outrank the experiment.
     let is_chapter = lesson.storyboard().is_some_and(|it| it.chapter_of(&link).is_some());
     link.with_origin(is_chapter.then(|| format!("experiment.{}", experiment.id)))
@@ -24,8 +27,7 @@ pub fn link_to(lesson: &dyn AnyLesson, experiment: &Experiment) -> Link {
 
 /// Returns the experiment that has the same run as `link`, if any.
 pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Experiment> {
-    let is_match =
-        |experiment: &&Experiment| experiment.opening(&link.pattern).same_experiment(link);
+    let is_match = |experiment: &&Experiment| experiment.opening_link(&link.pattern).same_run(link);
     // If `link` has no interventions, skip the experiments that have some, without parsing them.
     // This runs at each step of a slider, and parsing them all would be slow.
     let has_interventions =
@@ -39,8 +41,10 @@ pub(crate) fn find(lesson: &dyn AnyLesson, link: &Link) -> Option<&'static Exper
 /// Returns the event of the link's first command or fault, or of the first violation if that is
 /// earlier. Returns `None` if the link has no command or fault. Message faults do not count.
 fn first_own_event(trace: &Trace) -> Option<u32> {
-    let own =
-        trace.interventions.iter().filter(|planned| matches!(planned.source, Source::Link(_)));
+    let own = trace
+        .interventions
+        .iter()
+        .filter(|planned| matches!(planned.source, InterventionSource::Link(_)));
     let is_visible = |event: &u32| trace.record(*event).kind != RecordKind::MessageFault;
     let first = own.filter_map(|planned| planned.event).filter(is_visible).min()?;
     Some(first_violation(trace).map_or(first, |broken| broken.min(first)))
@@ -48,7 +52,8 @@ fn first_own_event(trace: &Trace) -> Option<u32> {
 
 /// Returns the first event that an experiment plays.
 pub(crate) fn first_told_event(trace: &Trace) -> u32 {
-    let parts = trace.parts.iter().filter(|part| part.name != ENDING && !is_about_faults(part));
+    let parts =
+        trace.parts.iter().filter(|part| part.name != ENDING_PART_ID && !is_about_faults(part));
     let first_part = parts.filter_map(|part| part.at).chain(first_violation(trace));
     first_own_event(trace).or(first_part.min()).unwrap_or(0)
 }
@@ -65,10 +70,13 @@ pub(crate) fn drop_repeats(trace: &mut Trace, story: &Trace) {
     trace.parts.retain(|part| part.at.is_none_or(|at| at >= first));
     let answer = |part: &StoryPart| part.question.as_ref()?.answer;
     let is_repeat = |part: &StoryPart| {
-        story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING).any(|original| {
-            let right = |part| answer(part).map(|(option, _)| option);
-            (original.name, &original.text, right(original)) == (part.name, &part.text, right(part))
-        })
+        story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING_PART_ID).any(
+            |original| {
+                let right = |part| answer(part).map(|(option, _)| option);
+                (original.name, &original.text, right(original))
+                    == (part.name, &part.text, right(part))
+            },
+        )
     };
     // Keep a repeated part if its event reveals the answer to another part's question, because its
     // text explains that answer.
@@ -98,7 +106,7 @@ impl Session {
             _ => None,
         });
         Some(match (statements.most_important(broken), unjudged) {
-            (Some(verdict), _) => format!("{}.", statements.headline(verdict)),
+            (Some(verdict), _) => format!("{}.", statements.violation_headline(verdict)),
             (None, Some((title, why))) => {
                 format!("No guarantee was broken in this run. “{title}” is not judged: {why}.")
             }
@@ -110,7 +118,7 @@ impl Session {
     /// guarantee and each failed request. Declared stops end with their own result.
     pub fn experiment_ending(&self) -> Option<String> {
         let result = self.experiment_result().filter(|_| self.declared_stops().is_empty())?;
-        let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING) else {
+        let Some(ending) = self.trace.parts.iter().find(|part| part.name == ENDING_PART_ID) else {
             return Some(result);
         };
         Some(match first_violation(&self.trace) {
@@ -139,8 +147,8 @@ impl Session {
     }
 
     /// Whether the cursor is at the last event, or has reached an experiment's last declared stop.
-    pub fn has_told_run(&self) -> bool {
-        let is_told = self.follows() && self.next_note().is_none();
+    pub fn is_at_story_end(&self) -> bool {
+        let is_told = self.follows_story() && self.next_note().is_none();
         let last_stop = self.declared_stops().last().and_then(|stop| stop.at).filter(|_| is_told);
         self.cursor >= last_stop.unwrap_or(self.trace.last())
     }
@@ -178,7 +186,7 @@ mod tests {
         let mut dropped = 0;
         for (part, at) in whole.parts.iter().filter_map(|part| Some((part, part.at?))) {
             let mut originals =
-                story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING);
+                story.parts.iter().filter(|it| it.at.is_some() && it.name != ENDING_PART_ID);
             let original = originals.find(|it| it.name == part.name && it.text == part.text);
             let is_new =
                 original.is_none_or(|it| it.text != part.text || option(it) != option(part));
@@ -198,7 +206,9 @@ mod tests {
         let (mut skipped, mut dropped) = (0, 0);
         for lesson in catalog().iter() {
             let story = lesson.run(&Link::of(lesson.about().name));
-            for id in lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested) {
+            for id in
+                lesson.storyboard().map_or(&[][..], |storyboard| storyboard.suggested_experiments)
+            {
                 let experiment = lesson.experiment(id).expect("an experiment");
                 let session = open(link_to(lesson, experiment));
                 assert_eq!(session.experiment().map(|it| it.id), Some(experiment.id));
@@ -207,11 +217,14 @@ mod tests {
                 assert!(past.iter().all(|record| record.breaks.is_empty()), "{id}");
                 assert_eq!(session.experiment_result(), None, "{id}");
                 assert!(session.update(&catalog(), Action::End).experiment_result().is_some());
-                assert_ne!(session.share().at.as_deref(), Some(INTRO), "{id}");
+                assert_ne!(session.share().cursor_event.as_deref(), Some(INTRO), "{id}");
                 skipped += session.cursor;
 
-                let stored = open(Link { at: None, ..link_to(lesson, experiment) });
-                assert_eq!(stored.cursor, stored.trace.opening, "a stored link keeps its moment");
+                let stored = open(Link { cursor_event: None, ..link_to(lesson, experiment) });
+                assert_eq!(
+                    stored.cursor, stored.trace.opening_event,
+                    "a stored link keeps its moment"
+                );
                 let adaptive = without_stops(lesson, stored);
                 dropped +=
                     assert_keeps_only_new_parts(&adaptive, &lesson.run(&adaptive.link), &story);
@@ -228,7 +241,7 @@ mod tests {
             (lesson.run(&Link::of("quorum")), Link::parse("quorum?read_repair=off"));
         let (mut same, mut other) = (lesson.run(&Link::of("quorum")), lesson.run(&link));
         drop_repeats(&mut same, &story);
-        assert!(same.parts.iter().all(|part| part.at.is_none() || part.name == ENDING));
+        assert!(same.parts.iter().all(|part| part.at.is_none() || part.name == ENDING_PART_ID));
         let all = other.parts.len();
         drop_repeats(&mut other, &story);
         assert!((1..all).contains(&other.parts.len()), "{} of {all}", other.parts.len());
@@ -242,8 +255,9 @@ mod tests {
             let (name, Some(storyboard)) = (lesson.about().name, lesson.storyboard()) else {
                 continue;
             };
-            let experiments = storyboard.suggested.iter().filter_map(|id| lesson.experiment(id));
-            let links = experiments.map(|experiment| experiment.opening(name));
+            let experiments =
+                storyboard.suggested_experiments.iter().filter_map(|id| lesson.experiment(id));
+            let links = experiments.map(|experiment| experiment.opening_link(name));
             let links: Vec<Link> = links.filter(|it| storyboard.chapter_of(it).is_none()).collect();
             let Some(first) = links.first() else { continue };
             assert_eq!(open(first.clone()).story_link(), Link::of(name));

@@ -3,7 +3,7 @@
 use crate::Session;
 use export::json::Document;
 use lesson::run::trace::StoryPart;
-use lesson::telling::{ELSEWHERE, ToldPart};
+use lesson::telling::{OTHER_RUN_EVENT, ToldPart};
 use serde::Serialize;
 
 /// The output of `--json`.
@@ -64,11 +64,11 @@ impl Session {
     }
 
     fn exported_part<'s>(&self, part: &'s ToldPart, narrated: &StoryPart) -> ExportedPart<'s> {
-        let event = narrated.at.unwrap_or(ELSEWHERE);
+        let event = narrated.at.unwrap_or(OTHER_RUN_EVENT);
         let ToldPart { id, title, text, detail, .. } = part;
-        let is_elsewhere = event == ELSEWHERE || part.further_run("").is_some();
+        let is_elsewhere = event == OTHER_RUN_EVENT || part.further_run("").is_some();
         if is_elsewhere && !self.is_further_run() {
-            let runs = part.runs.iter().take(1).map(|run| self.exported_run(*run)).collect();
+            let runs = part.run_buttons.iter().take(1).map(|run| self.exported_run(*run)).collect();
             return ExportedPart { id, title, runs, ..ExportedPart::default() };
         }
         let question = part.question.as_ref().map(|asked| ExportedQuestion {

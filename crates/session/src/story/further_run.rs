@@ -12,8 +12,8 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
 use lesson::storyboard::{Chapter, Part, Storyboard};
-use lesson::telling::{ELSEWHERE, Telling, ToldPart};
-use lesson::{AnyLesson, Direction};
+use lesson::telling::{OTHER_RUN_EVENT, Telling, ToldPart};
+use lesson::{AnyLesson, SceneOptions};
 use std::rc::Rc;
 use what_if::first_difference;
 
@@ -43,8 +43,8 @@ impl FurtherRun {
         let mut chapters = lesson.storyboard()?.chapters.iter().enumerate();
         chapters.find_map(|(index, chapter)| {
             let first = chapter.parts.iter().position(has_run)?;
-            let last = chapter.last_of_run(first);
-            Some((index, if chapter.parts[last].has_place() { last } else { first }))
+            let last = chapter.last_part_of_run(first);
+            Some((index, if chapter.parts[last].is_in_chapter_run() { last } else { first }))
         })
     }
 
@@ -57,20 +57,20 @@ impl FurtherRun {
     ) -> FurtherRun {
         let differs = first_difference(&lesson.run(&chapter.link(trace.pattern)), trace);
         let shared = differs.filter(|first| *first <= event).unwrap_or(0).saturating_sub(1);
-        let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening);
+        let start = shared.max(event.saturating_sub(PLAYED_EVENTS_MAX)).max(trace.opening_event);
         FurtherRun { part, written_part: part, start, event }
     }
 
     /// Returns the parts of `chapter` in the unchanged further run. Only its own have an event.
-    pub fn narrated(self, written: &Chapter, chapter: &Telling) -> Vec<StoryPart> {
-        let own = self.written_part..=written.last_of_run(self.written_part);
+    pub fn story_parts(self, written: &Chapter, chapter: &Telling) -> Vec<StoryPart> {
+        let own = self.written_part..=written.last_part_of_run(self.written_part);
         let mut placed = chapter.clone();
         for part in &mut placed.parts {
-            let origin = part.origin.filter(|index| own.contains(index));
+            let origin = part.original_index.filter(|index| own.contains(index));
             let run = origin.and_then(|index| written.parts[index].further_run(""));
-            part.event = run.map_or(ELSEWHERE, |(_, event)| event);
+            part.event = run.map_or(OTHER_RUN_EVENT, |(_, event)| event);
         }
-        placed.narrated()
+        placed.to_story_parts()
     }
 
     /// Returns the part of `trace` that is shown at `event`. Of several there, it is the one with
@@ -89,14 +89,14 @@ impl FurtherRun {
         trace: &Trace,
         shown: &StoryPart,
         event: u32,
-    ) -> Direction {
-        let part = &chapter.parts[shown.place as usize];
-        let own = chapter.direction(storyboard, part.event, part.id);
-        let has_cues = shown.at == Some(event) || part.is_lasting;
+    ) -> SceneOptions {
+        let part = &chapter.parts[shown.declared_index as usize];
+        let own = chapter.scene_options(storyboard, part.event, part.id);
+        let has_cues = shown.at == Some(event) || part.has_lasting_cues;
         let cues = if has_cues { own.cues.clone() } else { chapter.cues.to_vec() };
         let earlier = trace.parts.iter().filter_map(|part| part.at).rfind(|at| *at < event);
         let previous = earlier.filter(|_| trace.parts.iter().any(|part| part.at >= Some(event)));
-        Direction { cues, losses_after: Some(previous.unwrap_or(self.start)), ..own }
+        SceneOptions { cues, losses_after: Some(previous.unwrap_or(self.start)), ..own }
     }
 }
 
@@ -118,14 +118,14 @@ impl Session {
 
     /// Returns the runs that `part` offers as buttons, without the one that is open.
     pub fn offered_runs<'p>(&self, part: &'p ToldPart) -> &'p [(&'static str, &'static str)] {
-        part.runs.get(usize::from(self.is_further_run())..).unwrap_or_default()
+        part.run_buttons.get(usize::from(self.is_further_run())..).unwrap_or_default()
     }
 
     /// Returns the link to the part that `action` leads to, if that part is in another run of this
     /// chapter.
     pub(crate) fn part_elsewhere(&self, action: &Action) -> Option<Link> {
         // Another link would drop the notes that a teacher attached to this one.
-        if !self.follows() || !self.notes.is_empty() {
+        if !self.follows_story() || !self.notes.is_empty() {
             return None;
         }
         let current = self.parts_shown().checked_sub(1)?;
@@ -150,7 +150,7 @@ impl Session {
             (Some((link, _)), _) => link,
             (None, StoryPlace::Chapter(_)) => return None,
             (None, StoryPlace::Further(ToldChapter { changed_run: Some(link), .. }, _)) => {
-                Link { at: Some(chapter.moment_of(index)), ..Link::clone(link) }
+                Link { cursor_event: Some(chapter.at_value_for_part(index)), ..Link::clone(link) }
             }
             (None, _) => self.written_chapter()?.part_link(pattern, index),
         };
@@ -165,14 +165,15 @@ impl Session {
             earlier.place.changed_chapter()
         } else {
             let left = earlier.left.chapters.get(&index);
-            let left = left.filter(|left| left.link.same_experiment(&self.link));
+            let left = left.filter(|left| left.link.same_run(&self.link));
             left.and_then(|left| left.place.changed_chapter())
         };
         let Some((chapter, written)) = changed.zip(self.written_chapter()) else { return self };
-        let part = chapter.telling.parts.iter().position(|it| it.origin == Some(run.written_part));
+        let part =
+            chapter.telling.parts.iter().position(|it| it.original_index == Some(run.written_part));
         if let Some((part, trace)) = part.zip(Rc::get_mut(&mut self.trace)) {
             let run = FurtherRun { part, ..run };
-            trace.parts = run.narrated(written, &chapter.telling);
+            trace.parts = run.story_parts(written, &chapter.telling);
             self.place = StoryPlace::Further(chapter.clone(), run);
         }
         self

@@ -17,8 +17,9 @@ use what_if::PartWriters;
 
 /// The session's functions in the chunk `narration`.
 pub(crate) struct Narration {
-    pub outside: fn(&dyn AnyLesson, &Link, &mut Trace) -> StoryPlace,
-    pub experiment: fn(&dyn AnyLesson, &'static Experiment, &Link, &mut Trace) -> StoryPlace,
+    pub narrate_outside_chapter: fn(&dyn AnyLesson, &Link, &mut Trace) -> StoryPlace,
+    pub narrate_experiment:
+        fn(&dyn AnyLesson, &'static Experiment, &Link, &mut Trace) -> StoryPlace,
     pub part_writers: PartWriters,
     pub as_main_chapter: fn(&Session, &Catalog, &Link) -> Option<Session>,
 }
@@ -27,8 +28,8 @@ const NARRATION: Chunk<Narration> = chunk!(
     "narration",
     Narration,
     Narration {
-        outside,
-        experiment,
+        narrate_outside_chapter: outside,
+        narrate_experiment: experiment,
         part_writers: PartWriters::ALL,
         as_main_chapter: Session::as_main_chapter,
     }
@@ -54,7 +55,7 @@ fn outside(lesson: &dyn AnyLesson, link: &Link, trace: &mut Trace) -> StoryPlace
     };
     trace.parts = super::found::parts(lesson, link, trace, verdict);
     let first = trace.parts.iter().find_map(|part| part.at).unwrap_or_default();
-    trace.opening = trace.opening.min(first.saturating_sub(1));
+    trace.opening_event = trace.opening_event.min(first.saturating_sub(1));
     StoryPlace::Found
 }
 
@@ -82,22 +83,22 @@ fn experiment(
 
 /// Adds the shared narrator's parts to the adaptive story of `trace`.
 fn add_narrator(trace: &mut Trace) {
-    let outcomes = narrator::outcomes(trace);
+    let outcomes = narrator::untold_outcome_parts(trace);
     narrator::insert(&mut trace.parts, outcomes);
-    let faults = narrator::faults(trace, &trace.parts);
+    let faults = narrator::untold_fault_parts(trace, &trace.parts);
     narrator::insert(&mut trace.parts, faults);
 }
 
 /// Like [`add_narrator`], but leaves out what an experiment does not need.
 pub(crate) fn tell_experiment(lesson: &dyn AnyLesson, trace: &mut Trace) {
-    let outcomes = narrator::outcomes(trace);
+    let outcomes = narrator::untold_outcome_parts(trace);
     narrator::insert(&mut trace.parts, outcomes);
     if lesson.storyboard().is_some() {
         experiments::drop_repeats(trace, &lesson.run(&Link::of(trace.pattern)));
     }
     // An experiment opens with its instructions, which an earlier part would replace.
     let first = experiments::first_told_event(trace);
-    let mut faults = narrator::faults(trace, &trace.parts);
+    let mut faults = narrator::untold_fault_parts(trace, &trace.parts);
     faults.retain(|part| part.at >= Some(first));
     narrator::insert(&mut trace.parts, faults);
 }

@@ -14,7 +14,7 @@ use lesson::link::Link;
 use lesson::live::is_live;
 use lesson::storyboard::Part;
 use lesson::{AnyLesson, Experiment};
-use what_if::scripts::{Place, own_link};
+use what_if::scripts::{ScriptLocation, unedited_link};
 
 #[derive(Copy, Clone)]
 pub(crate) enum Origin {
@@ -42,7 +42,7 @@ impl Origin {
             ["chapter", chapter] => Origin::Chapter(index(chapter)?, None),
             ["chapter", chapter, part] => {
                 let parts = lesson.storyboard()?.chapters.get(index(chapter)?)?.parts;
-                let mut placed = (0..parts.len()).filter(|it| parts[*it].has_place());
+                let mut placed = (0..parts.len()).filter(|it| parts[*it].is_in_chapter_run());
                 let part = match index(part) {
                     Some(position) => placed.nth(position)?,
                     None => parts.iter().position(|it| it.id == part)?,
@@ -67,13 +67,13 @@ impl Origin {
     /// Returns the link of the origin's own run.
     pub fn link(self, lesson: &dyn AnyLesson) -> Option<Link> {
         match self {
-            Origin::Chapter(index, part) => own_link(lesson, (index, part)),
-            Origin::Experiment(experiment) => Some(experiment.opening(lesson.about().name)),
+            Origin::Chapter(index, part) => unedited_link(lesson, (index, part)),
+            Origin::Experiment(experiment) => Some(experiment.opening_link(lesson.about().name)),
         }
     }
 
     /// Returns the chapter and its further run, unless this is an experiment.
-    pub fn place(self) -> Option<Place> {
+    pub fn place(self) -> Option<ScriptLocation> {
         match self {
             Origin::Chapter(index, part) => Some((index, part)),
             Origin::Experiment(_) => None,
@@ -85,7 +85,7 @@ impl Origin {
         self.link(lesson).is_none_or(|own| !own.same_run_in_any_order(link))
     }
 
-    pub fn note(self, lesson: &dyn AnyLesson) -> Option<String> {
+    pub fn to_note_value(self, lesson: &dyn AnyLesson) -> Option<String> {
         Some(match self {
             Origin::Chapter(index, None) => format!("chapter.{}", index + 1),
             Origin::Chapter(index, Some(part)) => {
@@ -101,10 +101,10 @@ impl Origin {
 
 /// Returns the number or the id by which a note names the part with this index.
 fn name_of(parts: &[Part], index: usize) -> String {
-    if !parts[index].has_place() {
+    if !parts[index].is_in_chapter_run() {
         return parts[index].id.to_string();
     }
-    parts[..=index].iter().filter(|part| part.has_place()).count().to_string()
+    parts[..=index].iter().filter(|part| part.is_in_chapter_run()).count().to_string()
 }
 
 impl Session {
@@ -118,7 +118,7 @@ impl Session {
         let is_always_named =
             is_outranked || origin.link(lesson).is_some_and(|own| own.origin().is_some());
         let is_needed = is_story && (is_always_named || origin.is_changed_in(lesson, &link));
-        link.with_origin(origin.note(lesson).filter(|_| is_needed))
+        link.with_origin(origin.to_note_value(lesson).filter(|_| is_needed))
     }
 
     /// Whether the reader has changed the run of a chapter or an experiment.
@@ -127,7 +127,7 @@ impl Session {
     }
 
     /// Whether this is the unchanged run of a chapter or an experiment, which explains itself.
-    pub fn is_prepared(&self) -> bool {
+    pub fn is_unchanged_original(&self) -> bool {
         self.place.origin().is_some() && !self.is_changed()
     }
 

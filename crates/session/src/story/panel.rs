@@ -22,22 +22,22 @@ impl GradedAnswer<'_> {
         let Some(Guess::Chose(chosen)) = self.question.guess else { return None };
         let runs = &self.question.question.alternate_answers;
         let own = runs.iter().find(|(answer, _)| *answer == chosen);
-        own.map(|(_, run)| *run).filter(|_| self.question.verdict() == Some(false))
+        own.map(|(_, run)| *run).filter(|_| self.question.is_correct() == Some(false))
     }
 }
 
 /// The content of the story panel at one event.
 #[derive(Clone, Debug, Default)]
-pub struct Page<'s> {
+pub struct PanelContent<'s> {
     /// The number of the current stop, counted from 1, or 0 before the first. A stop is a point at
     /// which the story pauses to show its text.
-    pub number: usize,
+    pub stop_number: usize,
     /// The total number of stops.
-    pub of: usize,
+    pub total_stops: usize,
     /// The parts to show.
     pub parts: Vec<&'s StoryPart>,
     /// The answers graded during the reader's last move, or since the current stop.
-    pub judged: Vec<GradedAnswer<'s>>,
+    pub recent_answers: Vec<GradedAnswer<'s>>,
     /// The question that the reader has yet to answer, or that the run has yet to decide.
     pub question: Option<Question<'s>>,
     /// The answers graded earlier.
@@ -47,19 +47,22 @@ pub struct Page<'s> {
 impl Session {
     /// Returns the current content of the story panel. During playback, it has the parts that come
     /// next, unless they would give away an answer.
-    pub fn page(&self) -> Page<'_> {
+    pub fn panel_content(&self) -> PanelContent<'_> {
         let mut page = self.page_at_rest();
-        if self.is_settling() {
+        if self.is_part_still_moving() {
             return self.before_settling(page);
         }
         // A reader who steps past a question can still answer it, so the next title has to wait.
         let is_asking = self.pacing.is_on && self.question().is_some();
         if let Some(index) = self.coming_stop().filter(|_| !is_asking) {
             page.parts = self.stops().swap_remove(index).parts;
-            let listed =
-                if self.place.is_in_chapter() { page.parts[0].place as usize } else { index };
-            page.number = listed + 1;
-            page.earlier.append(&mut page.judged);
+            let listed = if self.place.is_in_chapter() {
+                page.parts[0].declared_index as usize
+            } else {
+                index
+            };
+            page.stop_number = listed + 1;
+            page.earlier.append(&mut page.recent_answers);
             page.question.take_if(|question| question.guess.is_none());
         }
         page
@@ -67,54 +70,57 @@ impl Session {
 
     /// Returns `page` without its new question and verdicts. If the reader has taken a guess, that
     /// question stays under its own title.
-    fn before_settling<'s>(&'s self, mut page: Page<'s>) -> Page<'s> {
-        let mut questions = page.judged.iter().map(|it| it.question).chain(page.question);
+    fn before_settling<'s>(&'s self, mut page: PanelContent<'s>) -> PanelContent<'s> {
+        let mut questions = page.recent_answers.iter().map(|it| it.question).chain(page.question);
         let guessed = questions
-            .find(|it| matches!(it.guess, Some(Guess::Chose(_))) && it.told.at < Some(self.cursor));
-        page.judged.clear();
+            .find(|it| matches!(it.guess, Some(Guess::Chose(_))) && it.part.at < Some(self.cursor));
+        page.recent_answers.clear();
         page.question = guessed.map(|question| Question { answer: None, ..question });
         if guessed.is_some_and(|question| question.answer.is_some()) {
             let mut stops = self.listed_stops();
-            if let Some(index) = stops[..page.number].iter().rposition(|it| it.at < self.cursor) {
-                page.number = index + 1;
+            if let Some(index) =
+                stops[..page.stop_number].iter().rposition(|it| it.event < self.cursor)
+            {
+                page.stop_number = index + 1;
                 page.parts = stops.swap_remove(index).parts;
             }
         }
         page
     }
 
-    fn page_at_rest(&self) -> Page<'_> {
+    fn page_at_rest(&self) -> PanelContent<'_> {
         let stops = self.listed_stops();
-        let reached = stops.iter().take_while(|stop| stop.at <= self.cursor).count();
-        let number = if self.place.is_in_chapter() { self.parts_shown() } else { reached };
-        let here = number.checked_sub(1).map(|at| &stops[at]);
-        let since = here.map_or(0, |stop| stop.at);
-        let mut page = Page {
-            number,
-            of: stops.len(),
+        let reached = stops.iter().take_while(|stop| stop.event <= self.cursor).count();
+        let stop_number = if self.place.is_in_chapter() { self.parts_shown() } else { reached };
+        let here = stop_number.checked_sub(1).map(|at| &stops[at]);
+        let since = here.map_or(0, |stop| stop.event);
+        let mut page = PanelContent {
+            stop_number,
+            total_stops: stops.len(),
             parts: here.map(|stop| stop.parts.clone()).unwrap_or_default(),
-            ..Page::default()
+            ..PanelContent::default()
         };
         let shown = self.predictions();
-        let mut answered = shown.judged;
+        let mut answered = shown.graded;
         match shown.now {
             Some(question) if question.answer.is_some() => answered.push(question),
             pending => page.question = pending.filter(|it| it.guess != Some(Guess::Skipped)),
         }
         for question in answered.into_iter().filter(|it| it.guess.is_some()) {
             let Some((_, event)) = question.answer else { continue };
-            if let Some(reason) = self.question_reason(question.told) {
+            if let Some(reason) = self.question_reason(question.part) {
                 // In a chapter, the verdict is new only in the part that answers the question.
                 let chapter = self.chapter().map(|(_, chapter)| chapter);
-                let answering = chapter.and_then(|it| it.answering(question.told.place as usize));
-                let is_next = answering.is_some_and(|index| index + 1 == number);
+                let answering = chapter
+                    .and_then(|it| it.answer_part_index(question.part.declared_index as usize));
+                let is_next = answering.is_some_and(|index| index + 1 == stop_number);
                 let judged = GradedAnswer { question, reason: Some(reason.to_string()) };
-                if is_next { &mut page.judged } else { &mut page.earlier }.push(judged);
+                if is_next { &mut page.recent_answers } else { &mut page.earlier }.push(judged);
             } else if event > self.previous_cursor || event >= since {
-                let reason = self.reason(question.told, event, &mut page.parts);
-                page.judged.push(GradedAnswer { question, reason });
+                let reason = self.reason(question.part, event, &mut page.parts);
+                page.recent_answers.push(GradedAnswer { question, reason });
             } else {
-                let reason = self.reason(question.told, event, &mut Vec::new());
+                let reason = self.reason(question.part, event, &mut Vec::new());
                 page.earlier.push(GradedAnswer { question, reason });
             }
         }
@@ -124,7 +130,7 @@ impl Session {
     /// Returns the reason that a chapter gives for the answer to this part's question.
     pub(super) fn question_reason(&self, part: &StoryPart) -> Option<&str> {
         let (_, chapter) = self.chapter()?;
-        Some(&chapter.parts.get(part.place as usize)?.question.as_ref()?.reason)
+        Some(&chapter.parts.get(part.declared_index as usize)?.question.as_ref()?.reason)
     }
 
     /// Returns the explanation of the answer to the question of `asking`, decided at `event`.
@@ -152,7 +158,7 @@ impl Session {
     /// the answer to a question that was declared without explanations.
     fn text_at(&self, event: u32) -> Option<String> {
         let parts = self.trace.parts.iter().filter(|part| part.at == Some(event));
-        if let Some(part) = parts.min_by_key(|part| part.place) {
+        if let Some(part) = parts.min_by_key(|part| part.declared_index) {
             return Some(part.text.clone());
         }
         let notes: Vec<&str> = self.trace.record(event).notes.iter().map(|it| &*it.text).collect();
@@ -180,21 +186,21 @@ mod tests {
             let name = part.name;
             assert_eq!(question.options.len(), 4);
             session = session.update(&catalog, Action::Guess(name, Guess::Chose(chosen)));
-            let page = session.page();
-            assert!(page.judged.is_empty(), "not before it is seen");
-            assert_eq!(page.question.map(|it| it.told.name), Some(name), "it waits for the run");
+            let page = session.panel_content();
+            assert!(page.recent_answers.is_empty(), "not before it is seen");
+            assert_eq!(page.question.map(|it| it.part.name), Some(name), "it waits for the run");
             let event = session.next_stop();
             session = session.update(&catalog, Action::Go(event));
-            let page = session.page();
-            let judged = page.judged.last().expect("a verdict");
-            assert_eq!(judged.question.verdict(), Some(chosen == 0));
+            let page = session.panel_content();
+            let judged = page.recent_answers.last().expect("a verdict");
+            assert_eq!(judged.question.is_correct(), Some(chosen == 0));
             let reason = judged.reason.as_deref().unwrap_or_default();
             assert!(reason.len() > 40 && !page.parts.is_empty(), "{reason}");
             assert!(page.parts.iter().all(|part| part.text != reason), "nothing is shown twice");
             assert_eq!(judged.alternate_run().is_some(), elsewhere);
             // Later it is one of the earlier answers.
             let end = session.update(&catalog, Action::Step(1)).update(&catalog, Action::End);
-            assert_eq!(end.page().earlier.len(), 1, "{chosen}");
+            assert_eq!(end.panel_content().earlier.len(), 1, "{chosen}");
         }
     }
 }

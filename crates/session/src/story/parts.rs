@@ -17,13 +17,13 @@ impl Session {
     /// have occurred come first, in event order. Those that may still occur follow in the pattern's
     /// declared order. Parts that are already known not to occur come last. A part about a fault
     /// is listed only once it has occurred.
-    pub fn parts_now(&self) -> Vec<&StoryPart> {
+    pub fn spoiler_free_parts(&self) -> Vec<&StoryPart> {
         let mut parts: Vec<&StoryPart> = self.trace.parts.iter().collect();
         parts.retain(|part| !is_about_faults(part) || part.at <= Some(self.cursor));
         sort_by_key(&mut parts, |part| match part.at {
-            Some(at) if at <= self.cursor => (0, at, part.place),
-            _ if self.missed(part) => (2, 0, part.place),
-            _ => (1, 0, part.place),
+            Some(at) if at <= self.cursor => (0, at, part.declared_index),
+            _ if self.may_reveal_as_missed(part) => (2, 0, part.declared_index),
+            _ => (1, 0, part.declared_index),
         });
         parts
     }
@@ -31,10 +31,11 @@ impl Session {
     /// Whether the page may reveal that `part` does not occur in this run. Doing so early would be
     /// a spoiler. It is allowed at the end of the run. It is also allowed after a later part has
     /// occurred, unless a question is open.
-    pub fn missed(&self, part: &StoryPart) -> bool {
+    pub fn may_reveal_as_missed(&self, part: &StoryPart) -> bool {
         let is_at_end = self.cursor == self.trace.last();
         let past = |other: &StoryPart| {
-            let is_later = other.place > part.place && self.trace.is_declared(other);
+            let is_later =
+                other.declared_index > part.declared_index && self.trace.is_declared_part(other);
             is_later && other.at.is_some_and(|at| at <= self.cursor)
         };
         part.at.is_none()
@@ -56,7 +57,8 @@ impl Session {
     /// Whether a changed chapter makes a request or a fault of its own between two events.
     fn script_lines_between(&self, earlier: u32, later: u32) -> bool {
         let Some(edits) = self.place.edits() else { return false };
-        let is_readers = |event: u32| edits.faults.iter().any(|fault| fault.injected == event);
+        let is_readers =
+            |event: u32| edits.faults.iter().any(|fault| fault.injection_event == event);
         let mut events =
             self.trace.interventions.iter().filter_map(|intervention| intervention.event);
         events.any(|event| earlier < event && event < later && !is_readers(event))

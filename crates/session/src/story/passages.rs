@@ -1,10 +1,10 @@
 //! Colors the names in the story's texts.
 
 use crate::Session;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::Color;
 use lesson::storyboard::Storyboard;
-use lesson::telling::{ToldPart, label};
+use lesson::telling::{ToldPart, intern_label};
 use sim::time::NodeId;
 use std::cmp::Reverse;
 
@@ -35,32 +35,36 @@ impl Session {
             rest = after;
             if is_marked { self.marked(storyboard, part, text) } else { plain(text) }
         };
-        part.pieces().map(passage).collect()
+        part.text_segments().map(passage).collect()
     }
 
     fn marked<'t>(&self, storyboard: &Storyboard, part: &ToldPart, text: &'t str) -> Passage<'t> {
         let word = storyboard.word(text);
-        let own = part.words.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
+        let own = part.word_colors.iter().find(|(own, _)| own == text).map(|(_, color)| *color);
         let color = own.or(word.map(|word| word.color)).unwrap_or(Color::Ink);
         let named = (0..).map(NodeId).zip(&self.trace.cast).find(|(_, it)| it.name == text);
-        let node = word.and_then(|it| self.trace.node(it.node)).or(named.map(|(id, _)| id));
+        let node = word.and_then(|it| self.trace.node_by_code(it.node)).or(named.map(|(id, _)| id));
         Passage { text, color: Some(color), node }
     }
 
     /// Returns `direction` with the nodes that `part` names. In a changed run, the storyboard's
     /// words may not have them all.
-    pub(crate) fn with_named_nodes(&self, direction: Direction, part: &ToldPart) -> Direction {
-        let text: String = part.pieces().map(|(piece, _)| piece).collect();
+    pub(crate) fn with_named_nodes(
+        &self,
+        direction: SceneOptions,
+        part: &ToldPart,
+    ) -> SceneOptions {
+        let text: String = part.text_segments().map(|(piece, _)| piece).collect();
         let nodes = self.passages(&text).into_iter().filter_map(|passage| passage.node);
-        let named = nodes.map(|node| label(&*self.trace.cast[node.index()].code)).collect();
-        Direction { named, ..direction }
+        let named = nodes.map(|node| intern_label(&*self.trace.cast[node.index()].code)).collect();
+        SceneOptions { named, ..direction }
     }
 
     /// Returns the names of the nodes and people in the scene. The chapters' other colored words,
     /// such as "both", name an item only in their own sentences.
     fn names(&self, storyboard: &Storyboard) -> Vec<Passage<'_>> {
-        let words = storyboard.words.iter().filter_map(|word| {
-            let node = self.trace.node(word.node);
+        let words = storyboard.colored_words.iter().filter_map(|word| {
+            let node = self.trace.node_by_code(word.node);
             let is_name = match node {
                 Some(node) if self.trace.name(node).eq_ignore_ascii_case(word.text) => true,
                 _ => word.text.starts_with(char::is_uppercase) && node.is_some(),
@@ -81,7 +85,7 @@ impl Session {
 }
 
 fn has_text(part: &ToldPart, text: &str) -> bool {
-    part.pieces().try_fold(text, |rest, (piece, _)| rest.strip_prefix(piece)) == Some("")
+    part.text_segments().try_fold(text, |rest, (piece, _)| rest.strip_prefix(piece)) == Some("")
 }
 
 fn plain(text: &str) -> Passage<'_> {

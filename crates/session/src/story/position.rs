@@ -9,7 +9,7 @@ impl Session {
     /// Returns the reader's position, if this run is a chapter or a pattern's default run. The
     /// summary has none, because it can be opened without reading the story.
     pub fn position(&self) -> Option<Position<'static>> {
-        if self.entered_at == Some(self.cursor) || self.is_closed() {
+        if self.entered_at == Some(self.cursor) || self.shows_closing_page() {
             return None;
         }
         self.position_in_chapter().or_else(|| self.position_in_default_run())
@@ -37,14 +37,14 @@ impl Session {
         let is_own = !self.is_further_run() && !self.place.has_changed_parts();
         let link = match self.bookmarked_link().filter(|_| !is_own) {
             Some(link) => link,
-            None => Link { at: self.link.at.clone(), ..self.link.experiment() },
+            None => Link { cursor_event: self.link.cursor_event.clone(), ..self.link.run_inputs() },
         };
         Some(Position {
             pattern: self.declared.about.name,
             part: part as u32,
-            of: of as u32,
+            total_parts: of as u32,
             kind,
-            ends: self.place.chapter_index().filter(|_| self.ends_chapter()),
+            ends_chapter: self.place.chapter_index().filter(|_| self.ends_chapter()),
             link: link.to_string(),
         })
     }
@@ -56,14 +56,14 @@ impl Session {
             return None;
         }
         let pattern = self.declared.about.name;
-        let page = self.page();
-        let is_default = self.follows() && Link::of(pattern).same_experiment(&self.link);
-        (is_default && page.number > 0).then(|| Position {
+        let page = self.panel_content();
+        let is_default = self.follows_story() && Link::of(pattern).same_run(&self.link);
+        (is_default && page.stop_number > 0).then(|| Position {
             pattern,
-            part: page.number as u32,
-            of: page.of as u32,
+            part: page.stop_number as u32,
+            total_parts: page.total_stops as u32,
             kind: PositionKind::Story,
-            ends: None,
+            ends_chapter: None,
             link: String::new(),
         })
     }
@@ -73,10 +73,10 @@ impl Session {
     fn bookmarked_link(&self) -> Option<Link> {
         let lesson = self.lesson?;
         let link = self.written_part_link()?;
-        if self.written_chapter()?.parts[self.written_part()].has_place() {
+        if self.written_chapter()?.parts[self.written_part()].is_in_chapter_run() {
             return Some(link);
         }
-        let note = Origin::of(lesson, &link)?.note(lesson);
+        let note = Origin::of(lesson, &link)?.to_note_value(lesson);
         Some(link.with_origin(note))
     }
 }

@@ -18,7 +18,7 @@ use sim::sorted::sort_by_key;
 #[derive(Copy, Clone, Debug)]
 pub struct Question<'s> {
     /// The story part that asks the question.
-    pub told: &'s StoryPart,
+    pub part: &'s StoryPart,
     /// The question's text and options.
     pub question: &'s trace::Question,
     /// The reader's answer.
@@ -31,7 +31,7 @@ pub struct Question<'s> {
 impl Question<'_> {
     /// Whether the reader was right. `None` if the reader has not chosen an option, or the cursor
     /// has not reached the deciding event.
-    pub fn verdict(&self) -> Option<bool> {
+    pub fn is_correct(&self) -> Option<bool> {
         match (self.guess?, self.answer?) {
             (Guess::Chose(chosen), (right, _)) => Some(chosen == right),
             (Guess::Skipped, _) => None,
@@ -45,15 +45,18 @@ pub struct Predictions<'s> {
     /// The question that is shown with its options.
     pub now: Option<Question<'s>>,
     /// The other questions that have a verdict, oldest first.
-    pub judged: Vec<Question<'s>>,
+    pub graded: Vec<Question<'s>>,
 }
 
 impl Session {
     /// Returns the open question, if any. A question is open until the reader answers it, the run
     /// reveals its answer, or the story moves past it.
     pub fn question(&self) -> Option<(&StoryPart, &trace::Question)> {
-        let now = self.predictions().now.filter(|_| self.follows() && !self.is_settling())?;
-        (now.answer.is_none() && now.guess.is_none()).then_some((now.told, now.question))
+        let now = self
+            .predictions()
+            .now
+            .filter(|_| self.follows_story() && !self.is_part_still_moving())?;
+        (now.answer.is_none() && now.guess.is_none()).then_some((now.part, now.question))
     }
 
     /// Whether a question is open and the run has events left to answer it.
@@ -82,13 +85,13 @@ impl Session {
         // 2. The latest open question.
         // 3. The latest question that the reader has answered but the run has not decided yet.
         // 4. The question that was decided last, unless the story has since reached a new part.
-        let here = |question: &Question| question.told.at == Some(self.cursor);
+        let here = |question: &Question| question.part.at == Some(self.cursor);
         // A question is open only while its part is current, so moving on without an answer skips
         // it.
         let open = |question: &Question| {
             question.answer.is_none()
                 && question.guess.is_none()
-                && self.is_current_part(question.told)
+                && self.is_current_part(question.part)
         };
         let is_undecided =
             |question: &Question| question.answer.is_none() && question.guess.is_some();
@@ -102,9 +105,9 @@ impl Session {
             (part_event <= decided_at(&reached[last])).then_some(last)
         });
         let now = now.map(|at| reached.remove(at));
-        reached.retain(|question| question.verdict().is_some());
+        reached.retain(|question| question.is_correct().is_some());
         sort_by_key(&mut reached, |question| question.answer.map(|(_, event)| event));
-        Predictions { now, judged: reached }
+        Predictions { now, graded: reached }
     }
 
     /// Returns the indexes of a question's options in the order in which they are shown.
@@ -124,8 +127,8 @@ impl Session {
     }
 
     /// Returns the number of answers that have a verdict.
-    pub fn verdicts(&self) -> usize {
-        self.reached().filter(|question| question.verdict().is_some()).count()
+    pub fn graded_answer_count(&self) -> usize {
+        self.reached().filter(|question| question.is_correct().is_some()).count()
     }
 
     /// Returns the questions reached so far, in order.
@@ -134,15 +137,17 @@ impl Session {
         let past = self.trace.parts.iter().filter(move |part| part.at.is_some_and(seen));
         // A part may wait behind another at its event, and so may the answer that it shows.
         let shown = if self.pending_parts > 0 { self.parts_shown() } else { usize::MAX };
-        past.filter(move |part| (part.place as usize) < shown).filter_map(move |part| {
+        past.filter(move |part| (part.declared_index as usize) < shown).filter_map(move |part| {
             let question = part.question.as_ref()?;
             let guess = self.guesses.get(part.name).copied();
             // After a change of the run, a part of the same name may have fewer options.
             let guess = guess.filter(|guess| is_answer_to(question, *guess));
-            let answering = self.chapter().and_then(|(_, it)| it.answering(part.place as usize));
+            let answering = self
+                .chapter()
+                .and_then(|(_, it)| it.answer_part_index(part.declared_index as usize));
             let is_shown = self.question_reason(part).is_none() || answering < Some(shown);
             let answer = question.answer.filter(|(_, event)| seen(*event) && is_shown);
-            Some(Question { told: part, question, guess, answer })
+            Some(Question { part, question, guess, answer })
         })
     }
 }
@@ -174,7 +179,7 @@ mod tests {
     /// Answers every open question, varying the option so that some answers are wrong.
     fn answered(catalog: &Catalog, mut session: Session) -> Session {
         while let Some((part, question)) = session.question() {
-            let shown = session.predictions().now.expect("what is asked is shown").told.name;
+            let shown = session.predictions().now.expect("what is asked is shown").part.name;
             assert_eq!(shown, part.name, "{}: another question is shown", session.link);
             let chosen = session.guesses.iter().count() % question.options.len();
             let guess = Action::Guess(part.name, Guess::Chose(chosen));
@@ -216,8 +221,8 @@ mod tests {
                 while session.cursor < session.trace.last() {
                     session = answered(catalog, navigated(catalog, &session, next(&session)));
                     let shown = session.predictions();
-                    let graded = shown.judged.iter().chain(&shown.now);
-                    let graded = graded.filter(|question| question.verdict().is_some()).count();
+                    let graded = shown.graded.iter().chain(&shown.now);
+                    let graded = graded.filter(|question| question.is_correct().is_some()).count();
                     let due = session.trace.parts.iter().filter(|part| {
                         let answer = part.question.as_ref().and_then(|asked| asked.answer);
                         session.guesses.contains_key(part.name)
@@ -225,9 +230,13 @@ mod tests {
                     });
                     let due = due.count();
                     assert_eq!(graded, due, "{way}: {link} at {}", session.cursor);
-                    assert_eq!(session.verdicts(), due, "{way}: {link}");
+                    assert_eq!(session.graded_answer_count(), due, "{way}: {link}");
                 }
-                assert_eq!(session.verdicts(), guess_count(&session), "{way}: {link} at its end");
+                assert_eq!(
+                    session.graded_answer_count(),
+                    guess_count(&session),
+                    "{way}: {link} at its end"
+                );
                 let asked = session.trace.parts.iter().filter(|part| part.question.is_some());
                 if way != "by jumps" {
                     assert_eq!(
@@ -256,8 +265,10 @@ mod tests {
             let (_, event) = answer.expect("the run answers");
             let verdict = |session: &Session| {
                 let shown = session.predictions();
-                let mut all = shown.judged.iter().chain(&shown.now);
-                all.any(|question| question.told.name == part_name && question.verdict().is_some())
+                let mut all = shown.graded.iter().chain(&shown.now);
+                all.any(|question| {
+                    question.part.name == part_name && question.is_correct().is_some()
+                })
             };
             while session.cursor < session.trace.last() {
                 assert_eq!(verdict(&session), session.cursor >= event, "{link}");

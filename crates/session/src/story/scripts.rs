@@ -5,8 +5,10 @@ use super::origin::Origin;
 use crate::Session;
 use lesson::AnyLesson;
 use lesson::link::Link;
-use lesson::setting_change::{self, Applied};
-use what_if::scripts::{Place, as_written, script_in, scripted};
+use lesson::setting_change::{self, AppliedChange};
+use what_if::scripts::{
+    ScriptLocation, longest_matching_script, script_links, unfiltered_script_links,
+};
 
 /// Returns `interventions` without one occurrence of each of `others`.
 pub(crate) fn without(interventions: &[String], others: &[String]) -> Vec<String> {
@@ -27,19 +29,22 @@ impl Session {
         &self,
         old: &Link,
         changes: &[(&str, Option<&str>)],
-        applied: &mut Applied,
+        applied: &mut AppliedChange,
     ) {
         let Some(lesson) = self.lesson else { return };
         let Some((place, before)) = self.replaceable_script(lesson, old) else { return };
         let values = self.declared.params.resolve(&applied.link.params).0;
-        let Some(mut script) = scripted(lesson, place, &values).into_iter().next() else { return };
+        let Some(mut script) = script_links(lesson, place, &values).into_iter().next() else {
+            return;
+        };
         // An adapted intervention no longer shows whose it was, so adapt the reader's separately.
         let own = Link {
             interventions: without(&old.interventions, &before.interventions),
-            skips: Vec::new(),
+            skipped_script_lines: Vec::new(),
             ..old.clone()
         };
-        let Ok(own) = setting_change::apply(lesson, (&own, &applied.wanted), changes) else {
+        let Ok(own) = setting_change::apply(lesson, (&own, &applied.requested_settings), changes)
+        else {
             return;
         };
         if before.interventions == script.interventions
@@ -51,17 +56,26 @@ impl Session {
             let gained = without(&script.interventions, &before.interventions);
             script.interventions.extend(without(&own.link.interventions, &gained));
         }
-        applied.adapted = own.adapted;
-        applied.removed.retain(|index| !before.interventions.contains(&old.interventions[*index]));
-        (applied.link.interventions, applied.link.skips) = (script.interventions, script.skips);
+        applied.adapted_count = own.adapted_count;
+        applied
+            .removed_indexes
+            .retain(|index| !before.interventions.contains(&old.interventions[*index]));
+        (applied.link.interventions, applied.link.skipped_script_lines) =
+            (script.interventions, script.skipped_script_lines);
     }
 
     /// Returns the chapter whose script `old` has, and that script.
-    fn replaceable_script(&self, lesson: &dyn AnyLesson, old: &Link) -> Option<(Place, Link)> {
+    fn replaceable_script(
+        &self,
+        lesson: &dyn AnyLesson,
+        old: &Link,
+    ) -> Option<(ScriptLocation, Link)> {
         match Origin::of(lesson, old) {
             Some(Origin::Chapter(index, part)) => {
-                let script = script_in(lesson, (index, part), old);
-                if let Some(script) = script.filter(|it| it.skips == old.skips) {
+                let script = longest_matching_script(lesson, (index, part), old);
+                if let Some(script) =
+                    script.filter(|it| it.skipped_script_lines == old.skipped_script_lines)
+                {
                     return Some(((index, part), script));
                 }
             }
@@ -80,7 +94,8 @@ impl Session {
         };
         let own = other_settings(link.clone());
         (0..storyboard.chapters.len()).rfind(|index| {
-            let chapter = as_written(lesson, (*index, None), &values).into_iter().next();
+            let chapter =
+                unfiltered_script_links(lesson, (*index, None), &values).into_iter().next();
             chapter.is_some_and(|chapter| other_settings(chapter).same_run_in_any_order(&own))
         })
     }

@@ -8,28 +8,28 @@ use std::rc::Rc;
 impl Session {
     /// Returns the link to the summary of `pattern`.
     pub fn summary_link(pattern: &str) -> Link {
-        Link { at: Some(END.to_string()), ..Link::of(pattern) }
+        Link { cursor_event: Some(END.to_string()), ..Link::of(pattern) }
     }
 
     /// Returns the link to the part, with its settings, that the reader left for the summary.
     pub fn link_before_summary(&self) -> Option<Link> {
-        let left = self.left.story.as_ref().or(self.left.part.as_ref())?;
+        let left = self.left.changed_story_link.as_ref().or(self.left.last_part_link.as_ref())?;
         Some(Link { run: None, ..Link::clone(left) })
     }
 
     /// Remembers the reader's place in the story, if this session has left it for the summary.
     pub(crate) fn with_way_from_summary(mut self, before: &Session) -> Session {
-        if !self.is_closed() {
+        if !self.shows_closing_page() {
             return self;
         }
-        self.left.part = before.last_part_link();
+        self.left.last_part_link = before.last_part_link();
         // The reader has not put their settings back, although the summary's run lacks them.
-        if self.is_prepared() {
+        if self.is_unchanged_original() {
             self.choices = Choices::default();
         }
-        if !before.is_closed() && before.live.is_none() {
+        if !before.shows_closing_page() && before.live.is_none() {
             let is_own_story = before.exercise.is_none() && before.place.origin().is_none();
-            self.left.story = is_own_story.then(|| Rc::new(before.own_link()));
+            self.left.changed_story_link = is_own_story.then(|| Rc::new(before.own_link()));
         }
         self
     }
@@ -51,7 +51,7 @@ mod tests {
 
     fn summary_after(session: &Session) -> Session {
         let summary = visit(session, Session::summary_link("quorum"));
-        assert!(summary.is_closed() && !summary.is_changed());
+        assert!(summary.shows_closing_page() && !summary.is_changed());
         summary
     }
 
@@ -67,7 +67,11 @@ mod tests {
             let summary = summary_after(&summary_after(&story));
             let back = visit(&summary, summary.link_before_summary().expect(link));
             assert_eq!(back.link, story.link);
-            assert_eq!(back.page().number, story.page().number, "{link}");
+            assert_eq!(
+                back.panel_content().stop_number,
+                story.panel_content().stop_number,
+                "{link}"
+            );
         }
     }
 

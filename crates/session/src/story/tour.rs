@@ -9,16 +9,16 @@
 
 use crate::{Guess, Session};
 use lesson::run::trace::StoryPart;
-use lesson::telling::ELSEWHERE;
+use lesson::telling::OTHER_RUN_EVENT;
 use sim::sorted::sort_by_key;
 
-pub use super::panel::{GradedAnswer, Page};
+pub use super::panel::{GradedAnswer, PanelContent};
 
 /// A stop of the tour: one or more story parts at the same event.
 #[derive(Clone, Debug)]
 pub struct Stop<'s> {
     /// The event.
-    pub at: u32,
+    pub event: u32,
     /// The parts, in declared order.
     pub parts: Vec<&'s StoryPart>,
 }
@@ -26,32 +26,34 @@ pub struct Stop<'s> {
 impl Session {
     /// Whether the reader follows the story. False in free play, in an exercise, in a link that
     /// hides the story, and in an embedded page that has no story panel.
-    pub fn follows(&self) -> bool {
+    pub fn follows_story(&self) -> bool {
         self.is_guided() && !self.hides_story()
     }
 
     /// Whether the reader is led through the run, by the story or by a teacher's notes in the link.
     fn is_guided(&self) -> bool {
-        let is_in_story = self.story.is_none() && self.exercise.is_none() && self.live.is_none();
+        let is_in_story =
+            self.story_return_link.is_none() && self.exercise.is_none() && self.live.is_none();
         is_in_story && self.embed().is_none_or(|part| part == crate::Embed::Story)
     }
 
     /// Whether the user has changed the run since leaving the story.
     pub fn is_own_run(&self) -> bool {
-        let left = self.story.as_ref().filter(|_| self.exercise.is_none());
-        left.is_some_and(|left| !left.same_experiment(&self.link))
+        let left = self.story_return_link.as_ref().filter(|_| self.exercise.is_none());
+        left.is_some_and(|left| !left.same_run(&self.link))
     }
 
     /// Returns the story's stops, in order. In a chapter, every part is a stop of its own.
     pub fn stops(&self) -> Vec<Stop<'_>> {
         let mut parts: Vec<(u32, &StoryPart)> =
             self.trace.parts.iter().filter_map(|part| Some((part.at?, part))).collect();
-        sort_by_key(&mut parts, |(at, part)| (*at, part.place));
+        sort_by_key(&mut parts, |(event, part)| (*event, part.declared_index));
         let mut stops: Vec<Stop<'_>> = Vec::new();
-        for (at, part) in parts {
-            match stops.last_mut().filter(|stop| stop.at == at && !self.place.is_in_chapter()) {
+        for (event, part) in parts {
+            match stops.last_mut().filter(|stop| stop.event == event && !self.place.is_in_chapter())
+            {
                 Some(stop) => stop.parts.push(part),
-                None => stops.push(Stop { at, parts: vec![part] }),
+                None => stops.push(Stop { event, parts: vec![part] }),
             }
         }
         stops
@@ -64,7 +66,7 @@ impl Session {
             return self.stops();
         }
         let at = |part: &StoryPart| part.at.or(self.place.further_run().map(|run| run.event));
-        let stop = |part| Stop { at: at(part).unwrap_or(ELSEWHERE), parts: vec![part] };
+        let stop = |part| Stop { event: at(part).unwrap_or(OTHER_RUN_EVENT), parts: vec![part] };
         self.trace.parts.iter().map(stop).collect()
     }
 
@@ -86,8 +88,8 @@ impl Session {
             let answer = part.question.as_ref().and_then(|question| question.answer);
             [part.at, answer.map(|(_, event)| event)]
         });
-        let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.at));
-        let candidates = candidates.chain(self.guide_reason().map(|reason| reason.event));
+        let candidates = parts.flatten().chain(self.notes.iter().map(|note| note.event));
+        let candidates = candidates.chain(self.guide_reference().map(|reason| reason.event));
         candidates.filter(|at| *at > self.cursor && self.stops_at(*at)).fold(last, u32::min)
     }
 
@@ -97,7 +99,7 @@ impl Session {
     /// The range starts earlier if that is needed to show where its last message was sent.
     pub fn part_range(&self) -> Option<(u32, u32)> {
         let stops = self.trace.parts.iter().filter_map(|part| part.at);
-        stops.clone().next().filter(|_| self.follows())?;
+        stops.clone().next().filter(|_| self.follows_story())?;
         // While a question is open, the range is the part that led up to the question.
         let asked_at = self.question().and_then(|(part, _)| part.at);
         let from = stops.clone().filter(|event| *event < asked_at.unwrap_or(self.cursor)).max();
@@ -113,7 +115,7 @@ impl Session {
     /// Returns the last event that the diagram reveals, or `None` for the whole run. A reader who
     /// follows the story sees only as far as they have been, and never past an open question.
     /// Free play never reveals the future.
-    pub fn until(&self) -> Option<u32> {
+    pub fn last_revealed_event(&self) -> Option<u32> {
         if let Some(clock) = self.live {
             return Some(self.trace.event_at(clock.present));
         }
@@ -145,9 +147,10 @@ mod tests {
             // Each part of a stop is on the page, either by itself or as the explanation of an
             // answer.
             let check_page = |session: &Session| {
-                let page = session.page();
-                let reasons = || page.judged.iter().filter_map(|one| one.reason.as_deref());
-                let here = page.number.checked_sub(1).map(|at| session.stops()[at].parts.clone());
+                let page = session.panel_content();
+                let reasons = || page.recent_answers.iter().filter_map(|one| one.reason.as_deref());
+                let here =
+                    page.stop_number.checked_sub(1).map(|at| session.stops()[at].parts.clone());
                 for part in here.unwrap_or_default() {
                     let is_shown = page.parts.iter().any(|it| it.name == part.name);
                     let both = is_shown && reasons().any(|reason| reason == part.text);
@@ -158,7 +161,7 @@ mod tests {
                         part.name
                     );
                 }
-                page.number
+                page.stop_number
             };
             let mut number = check_page(&session);
             while session.cursor < session.trace.last() {
@@ -181,21 +184,33 @@ mod tests {
     fn the_run_is_hidden_beyond_what_the_reader_has_seen() {
         let catalog = catalog();
         let first = open("quorum");
-        assert_eq!(first.until(), Some(0));
+        assert_eq!(first.last_revealed_event(), Some(0));
         let later = first.update(&catalog, Action::Go(9));
         let back = later.update(&catalog, Action::Go(3));
-        assert_eq!(back.until(), Some(9), "what was seen is known");
-        assert_eq!(back.update(&catalog, Action::Explore).until(), None, "free play");
+        assert_eq!(back.last_revealed_event(), Some(9), "what was seen is known");
+        assert_eq!(
+            back.update(&catalog, Action::LeaveStory).last_revealed_event(),
+            None,
+            "free play"
+        );
         let adaptive = open("quorum?seed=1&at=3");
         let changed = adaptive.update(&catalog, Action::AddIntervention("crash.C".to_string()));
         let (asking, _) = changed.question().expect("the changed run asks a question");
-        assert_eq!(changed.until(), Some(changed.cursor), "nothing ahead of an open question");
+        assert_eq!(
+            changed.last_revealed_event(),
+            Some(changed.cursor),
+            "nothing ahead of an open question"
+        );
         let skipped = changed.update(&catalog, Action::Guess(asking.name, Guess::Skipped));
-        assert_eq!(skipped.until(), None, "the outcome of the reader's own change is shown");
+        assert_eq!(
+            skipped.last_revealed_event(),
+            None,
+            "the outcome of the reader's own change is shown"
+        );
         for link in ["quorum?do=12ms.crash.B", "quorum?embed=1", "quorum?at=26"] {
-            assert_eq!(open(link).until(), None, "{link}");
+            assert_eq!(open(link).last_revealed_event(), None, "{link}");
         }
-        assert_eq!(open("quorum?embed=story&at=2").until(), Some(2));
+        assert_eq!(open("quorum?embed=story&at=2").last_revealed_event(), Some(2));
     }
 
     #[test]
@@ -206,7 +221,11 @@ mod tests {
             for experiment in disturbed.take(3) {
                 let session = open(&format!("{}?{}", lesson.about().name, experiment.query));
                 let is_over = session.cursor == session.trace.last();
-                assert!(is_over || session.until() == Some(session.cursor), "{}", experiment.query);
+                assert!(
+                    is_over || session.last_revealed_event() == Some(session.cursor),
+                    "{}",
+                    experiment.query
+                );
             }
         }
     }

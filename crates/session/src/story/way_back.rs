@@ -18,11 +18,11 @@ impl Session {
     /// Returns the link to the last part of the previous chapter, if the current chapter's first
     /// part is showing. It has the changes with which the reader left that chapter. At the start
     /// of a run that a part has opened, it leads to that part.
-    pub fn before_chapter(&self) -> Option<Link> {
+    pub fn previous_chapter_link(&self) -> Option<Link> {
         if let Some(link) = self.before_detour() {
             return Some(link.clone());
         }
-        let (index, _) = self.chapter().filter(|_| self.follows() && self.is_at_start())?;
+        let (index, _) = self.chapter().filter(|_| self.follows_story() && self.is_at_start())?;
         let previous = index.checked_sub(1)?;
         let link = match self.left.chapters.get(&previous) {
             Some(left) => left.link.clone(),
@@ -39,8 +39,9 @@ impl Session {
 
     /// Whether this run has no earlier part or event for **Back** to go to.
     pub fn is_at_start(&self) -> bool {
-        let opening = if self.hides_story() { 0 } else { self.trace.opening };
-        let is_later_part = self.follows() && self.place.is_in_chapter() && self.parts_shown() > 1;
+        let opening = if self.hides_story() { 0 } else { self.trace.opening_event };
+        let is_later_part =
+            self.follows_story() && self.place.is_in_chapter() && self.parts_shown() > 1;
         self.cursor <= opening && !is_later_part
     }
 
@@ -55,8 +56,9 @@ impl Session {
             return all;
         }
         if self.ends_chapter() {
-            let at = self.link.at.clone().filter(|_| !self.is_closed());
-            let link = Link { at, ..self.link.experiment() }.with_notes_of(&self.link);
+            let cursor_event =
+                self.link.cursor_event.clone().filter(|_| !self.shows_closing_page());
+            let link = Link { cursor_event, ..self.link.run_inputs() }.with_notes_of(&self.link);
             let place = self.place.clone();
             let earlier_what_if = self.left.what_if.clone();
             all.insert(index, Rc::new(LeftChapter { link, place, earlier_what_if }));

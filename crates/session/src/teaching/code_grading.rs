@@ -3,15 +3,15 @@
 use challenges::check::{Cost, Test, Verdict, Version};
 use challenges::texts::task;
 use challenges::{challenge_of, source_of};
-use course::challenge::has_first_test;
+use course::challenge::uses_legacy_test;
 pub use course::challenge::{Tested, hand_in, name as challenge_name, without_test};
 use lesson::link::Link;
 use sim::sorted::SortedSet;
 
 /// Returns the test for a link from the grader. If the code cannot be read, returns the result at
 /// once.
-pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
-    let version = if has_first_test(link) { Version::One } else { Version::Two };
+pub fn test_for_link(link: &Link) -> Result<Test, Box<Tested>> {
+    let version = if uses_legacy_test(link) { Version::One } else { Version::Two };
     match source_of(link).transpose() {
         Ok(source) => {
             Ok(Test::new(challenge_of(link), &source.unwrap_or_default()).with_version(version))
@@ -21,13 +21,13 @@ pub fn test_of(link: &Link) -> Result<Test, Box<Tested>> {
 }
 
 /// Returns `source` as links hold it, or `None` if it is too long.
-pub fn packed(source: &str) -> Option<String> {
+pub fn pack_for_link(source: &str) -> Option<String> {
     (source.len() <= script::limits::SOURCE_BYTES).then(|| script::pack(source))
 }
 
 /// Returns the result for the code in `link`.
-pub fn tested(link: &Link, verdict: &Verdict) -> Tested {
-    let result = Tested { verdict: sentences(verdict), ..Tested::default() };
+pub fn graded_result(link: &Link, verdict: &Verdict) -> Tested {
+    let result = Tested { verdict: verdict_line(verdict), ..Tested::default() };
     match verdict {
         Verdict::Passed { costs, .. } => {
             let costs: Vec<String> = costs.iter().map(cost_sentence).collect();
@@ -45,22 +45,22 @@ pub fn fingerprint(link: &Link) -> Vec<u64> {
         return Vec::new();
     };
     let mut vocabulary = script::Vocabulary::default();
-    vocabulary.strings.extend(challenge.nodes().map(|node| challenge.code(node)));
+    vocabulary.strings.extend(challenge.nodes().map(|node| challenge.node_code(node)));
     for (request, answer) in task.requests {
         vocabulary.strings.extend(request.split(' ').next());
         let lists = [request, answer].map(|it| it.split(['{', '}']).nth(1).unwrap_or_default());
         vocabulary.fields.extend(lists.iter().flat_map(|list| list.split(", ")).chain(["id"]));
     }
     let quoted = task.text.split('`').skip(1).step_by(2);
-    vocabulary.watched.extend(quoted.filter_map(|path| path.split_once('.')));
-    let [own, starter]: [SortedSet<u64>; 2] = [&source, task.starter]
+    vocabulary.watched_state.extend(quoted.filter_map(|path| path.split_once('.')));
+    let [own, starter]: [SortedSet<u64>; 2] = [&source, task.starter_code]
         .map(|it| script::fingerprint(it, &vocabulary).into_iter().collect());
     own.iter().filter(|hash| !starter.contains(hash)).copied().collect()
 }
 
 /// Returns the verdict as one line. It may quote the program's data, which must not be able to
 /// control a terminal.
-pub fn sentences(verdict: &Verdict) -> String {
+pub fn verdict_line(verdict: &Verdict) -> String {
     let text = verdict.to_string().replace(char::is_control, " ");
     if matches!(verdict, Verdict::Passed { .. }) { text + "." } else { text }
 }

@@ -9,7 +9,7 @@
 //! the notes are the only narration. `opening/reason.rs` and `measure/found_run.rs` read the
 //! other reserved values, and `Link::origin` holds the one that names a chapter or an experiment.
 
-use crate::{Reason, Session};
+use crate::{GuideReference, Session};
 use lesson::link::Complaint;
 
 /// Maximum number of notes in a link.
@@ -23,36 +23,36 @@ pub(crate) const NO_STORY: &str = "no-story";
 
 /// Whether this value of `note=` is reserved. Each reserved value hides the story.
 pub(crate) fn is_reserved(typed: &str) -> bool {
-    typed == NO_STORY || Reason::parse(typed).is_some()
+    typed == NO_STORY || GuideReference::parse(typed).is_some()
 }
 
 /// An annotation on an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Note {
     /// The event that it is attached to.
-    pub at: u32,
+    pub event: u32,
     /// Its text.
     pub text: String,
     /// Whether playback stops at its event.
-    pub stops: bool,
+    pub stops_playback: bool,
 }
 
 impl Note {
     /// Parses a note from a link. Returns `None` if the event or the text is missing.
     pub(crate) fn parse(typed: &str) -> Option<Note> {
         let (event, text) = typed.split_once('.')?;
-        let (event, stops) = match event.strip_suffix('-') {
+        let (event, stops_playback) = match event.strip_suffix('-') {
             Some(event) => (event, false),
             None => (event, true),
         };
         let (at, text) = (event.trim().parse().ok()?, text.trim());
-        (!text.is_empty()).then(|| Note { at, text: text.to_string(), stops })
+        (!text.is_empty()).then(|| Note { event: at, text: text.to_string(), stops_playback })
     }
 
     /// Formats the note for a link, truncating a text that is too long.
-    pub fn typed(&self) -> String {
+    pub fn to_link_text(&self) -> String {
         let text: String = self.text.chars().take(CHARS_MAX).collect();
-        format!("{}{}.{}", self.at, if self.stops { "" } else { "-" }, text.trim())
+        format!("{}{}.{}", self.event, if self.stops_playback { "" } else { "-" }, text.trim())
     }
 }
 
@@ -60,11 +60,12 @@ impl Note {
 /// notes in event order, and complaints about those that were dropped or truncated.
 pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) {
     let (mut notes, mut complaints) = (Vec::new(), Vec::new());
-    let is_note = |text: &&String| !is_reserved(text) && !text.starts_with(fault_search::FOUND);
+    let is_note =
+        |text: &&String| !is_reserved(text) && !text.starts_with(fault_search::FINDING_NOTE_PREFIX);
     for (index, text) in typed.iter().filter(is_note).enumerate() {
         let why = match Note::parse(text) {
             None => "a note needs an event number and a text, as in note=17.Why?".to_string(),
-            Some(note) if note.at > last => format!("the last event is {last}"),
+            Some(note) if note.event > last => format!("the last event is {last}"),
             Some(_) if index >= NOTES_MAX => format!("a link can have at most {NOTES_MAX} notes"),
             Some(note) if note.text.chars().count() > CHARS_MAX => {
                 notes.push(Note { text: note.text.chars().take(CHARS_MAX).collect(), ..note });
@@ -77,7 +78,7 @@ pub(crate) fn parse(typed: &[String], last: u32) -> (Vec<Note>, Vec<Complaint>) 
         };
         complaints.push(Complaint::new(&format!("note={text}"), &why));
     }
-    lesson::sort_by_key(&mut notes, |note| note.at);
+    lesson::sort_by_key(&mut notes, |note| note.event);
     (notes, complaints)
 }
 
@@ -94,25 +95,25 @@ impl Session {
 
     /// Returns the first note after the current event.
     pub fn next_note(&self) -> Option<&Note> {
-        self.notes.iter().find(|note| note.at > self.cursor)
+        self.notes.iter().find(|note| note.event > self.cursor)
     }
 
     /// Whether a note or the reason stops playback at this event.
     pub(crate) fn has_stopping_note(&self, at: u32) -> bool {
-        self.notes.iter().any(|note| note.at == at && note.stops)
-            || self.guide_reason().is_some_and(|reason| reason.event == at)
+        self.notes.iter().any(|note| note.event == at && note.stops_playback)
+            || self.guide_reference().is_some_and(|reason| reason.event == at)
     }
 
     /// Returns the notes to show now: those of the latest annotated event up to the cursor. Returns
     /// none if the story has since moved on to a new part.
     pub fn notes_now(&self) -> &[Note] {
-        let reached = self.notes.partition_point(|note| note.at <= self.cursor);
+        let reached = self.notes.partition_point(|note| note.event <= self.cursor);
         let Some(last) = self.notes[..reached].last() else { return &[] };
-        let part_event = self.part_now().and_then(|part| part.at).filter(|_| self.follows());
-        if part_event.is_some_and(|at| at > last.at) {
+        let part_event = self.part_now().and_then(|part| part.at).filter(|_| self.follows_story());
+        if part_event.is_some_and(|at| at > last.event) {
             return &[];
         }
-        let first = self.notes.partition_point(|note| note.at < last.at);
+        let first = self.notes.partition_point(|note| note.event < last.event);
         &self.notes[first..reached]
     }
 
@@ -121,11 +122,11 @@ impl Session {
         let origin = self.link.origin().map(String::from);
         let is_found = self.tells_finding();
         self.link.notes.retain(|text| {
-            let names_finding = is_found && text.starts_with(fault_search::FOUND);
+            let names_finding = is_found && text.starts_with(fault_search::FINDING_NOTE_PREFIX);
             text == NO_STORY || names_finding
         });
         self.link = self.link.with_origin(origin);
-        self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::typed));
+        self.link.notes.extend(notes.iter().take(NOTES_MAX).map(Note::to_link_text));
         self.notes = parse(&self.link.notes, self.trace.last()).0;
         self
     }

@@ -36,14 +36,14 @@ impl Session {
 
     fn matches_item(&self, item: &Item, student: &str) -> bool {
         if let Kind::Exercise(_) = item.kind {
-            return item.is_attempted_by(&self.hand_in(), student);
+            return item.is_attempted_by(&self.hand_in_link(), student);
         }
         let Some(link) = self.comparable_link(item) else { return false };
         // If the item's link has notes, they identify its run even after the student has changed
         // the settings or interventions.
         let has_notes = !link.notes.is_empty();
         let is_chapter = matches!(item.kind, Kind::Chapter(_)) && self.is_in_chapter_of(&link);
-        has_notes || is_chapter || link.same_experiment(&self.link)
+        has_notes || is_chapter || link.same_run(&self.link)
     }
 
     /// Whether this run is in the same chapter as that of `item`, or both are free play.
@@ -89,20 +89,20 @@ impl Session {
     ) -> Option<Answer> {
         if let Kind::Exercise(_) = item.kind {
             let is_solved = self.solves(catalog, &item.link_for(student)?);
-            return is_solved.then(|| Answer::Solution(Box::new(self.hand_in())));
+            return is_solved.then(|| Answer::Solution(Box::new(self.hand_in_link())));
         }
         self.has_seen(item).then_some(Answer::Seen)
     }
 
     fn has_seen(&self, item: &Item) -> bool {
         if let Some(note) = self.notes().last() {
-            return self.cursor >= note.at;
+            return self.cursor >= note.event;
         }
         let is_at_end = self.cursor == self.trace.last();
         match &item.kind {
             // The closing page has the default chapter's run, whichever chapter led there.
-            Kind::Chapter(_) if self.place.is_in_chapter() && self.follows() => {
-                self.ends_chapter() && !self.is_closed()
+            Kind::Chapter(_) if self.place.is_in_chapter() && self.follows_story() => {
+                self.ends_chapter() && !self.shows_closing_page()
             }
             Kind::Run(link) if self.live.is_some() => {
                 is_at_end
@@ -112,7 +112,7 @@ impl Session {
                         .iter()
                         .any(|intervention| !link.interventions.contains(intervention))
             }
-            _ => self.has_told_run() || self.ends_chapter(),
+            _ => self.is_at_story_end() || self.ends_chapter(),
         }
     }
 
@@ -122,8 +122,8 @@ impl Session {
         if let Some(code) = course::challenge::hand_in(&self.link) {
             return Some(Answer::attempt(code));
         }
-        let has_work = self.attempt()?.spent.count > 0 || !self.link.interventions.is_empty();
-        has_work.then(|| Answer::attempt(self.hand_in()))
+        let has_work = self.attempt()?.budget_used.count > 0 || !self.link.interventions.is_empty();
+        has_work.then(|| Answer::attempt(self.hand_in_link()))
     }
 
     /// Whether this run solves the exercise as the worksheet defines it in `task`. The session's

@@ -2,11 +2,11 @@
 
 use super::*;
 use crate::patterns::trade_offs;
-use crate::trade_offs::{Measurements, Sheet};
+use crate::trade_offs::{Measurements, SettingChart};
 
-fn sheet(session: &Session, name: &str, assumed: &[(&str, &str)]) -> Sheet {
+fn sheet(session: &Session, name: &str, assumed: &[(&str, &str)]) -> SettingChart {
     let assumed = assumed.iter().map(|it| (it.0.to_string(), it.1.to_string())).collect();
-    session.sheet(trade_offs(&session.link.pattern), name, &assumed).expect("a picture")
+    session.setting_chart(trade_offs(&session.link.pattern), name, &assumed).expect("a picture")
 }
 
 #[test]
@@ -18,14 +18,20 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
         let first = sheet(&session, name, &[]);
         for cell in [0, first.cells.len() - 1] {
             let texts = first.cells[cell].settings.iter().map(|(_, text)| text.clone());
-            let settings = first.names.iter().copied().zip(texts).collect();
+            let settings = first.setting_names.iter().copied().zip(texts).collect();
             session = session.update(&catalog, Action::SetParams(settings));
             let next = sheet(&session, name, &[]);
-            assert_eq!((next.now, next.before), (Some(cell), first.now), "{link}");
+            assert_eq!(
+                (next.current_cell, next.previous_cell),
+                (Some(cell), first.current_cell),
+                "{link}"
+            );
             assert!(next.probes() == first.probes(), "{link}");
             let declared = trade_offs(&session.link.pattern);
-            let faster = session.sheet_after(Some(&first), declared, name, &Vec::new());
-            assert!(faster.is_some_and(|it| it.now == next.now && it.probes() == next.probes()));
+            let faster = session.setting_chart_reusing(Some(&first), declared, name, &Vec::new());
+            assert!(faster.is_some_and(
+                |it| it.current_cell == next.current_cell && it.probes() == next.probes()
+            ));
         }
     }
 }
@@ -33,7 +39,7 @@ fn choosing_a_value_keeps_the_runs_of_its_picture() {
 #[test]
 fn the_present_value_is_measured_with_the_settings_that_depend_on_it() {
     let sheet = sheet(&open("quorum?n=7&r=6"), "n", &[]);
-    let reads: Vec<_> = sheet.cells.iter().filter_map(|cell| cell.amount("r")).collect();
+    let reads: Vec<_> = sheet.cells.iter().filter_map(|cell| cell.numeric_value("r")).collect();
     assert_eq!(reads, [1, 2, 3, 4, 5, 6, 6, 6, 6]);
 }
 
@@ -42,14 +48,17 @@ fn an_assumption_keeps_offering_the_value_at_the_start() {
     let sheet = sheet(&open("quorum?delay=7ms"), "w", &[("delay", "20ms"), ("n", "3")]);
     let delay = sheet.controls.iter().find(|it| it.name == "delay").expect("a control");
     assert!(delay.options.iter().any(|(value, _)| value == "7ms"));
-    assert_eq!((delay.chosen.as_str(), sheet.assumed.len(), sheet.cells.len()), ("20ms", 1, 25));
+    assert_eq!(
+        (delay.chosen.as_str(), sheet.changed_assumptions.len(), sheet.cells.len()),
+        ("20ms", 1, 25)
+    );
 }
 
 #[test]
 fn the_rounds_run_each_seed_once() {
     let (probe, mut all) = (&sheet(&open("quorum"), "w", &[]).probes()[0], Measurements::default());
     all.measure(catalog().get("quorum").expect("a pattern"), probe, 3);
-    let batches = (0..Measurements::ROUNDS).filter_map(|round| all.batch(probe, round));
+    let batches = (0..Measurements::ROUNDS).filter_map(|round| all.seeds_for_round(probe, round));
     assert!(batches.flat_map(|(first, last)| first..=last).eq(4..=probe.runs));
 }
 
@@ -58,5 +67,5 @@ fn opening_the_picture_does_not_pause_free_play() {
     let catalog = catalog();
     let playing = Session { playing: true, ..open("quorum?live=on&skip=all") };
     let next = playing.update(&catalog, Action::ShowValues(Some("w")));
-    assert!(next.playing && next.shown_values == Some("w"));
+    assert!(next.playing && next.all_values_setting == Some("w"));
 }

@@ -9,7 +9,7 @@ use sim::{NodeId, Time};
 use view::Target;
 
 fn branched(story: &Session, intervention: &str) -> Session {
-    let link = story.branch(story.intervention_time(), intervention);
+    let link = story.branch_link(story.intervention_time(), intervention);
     story.update(&catalog(), Action::Open(Box::new(link)))
 }
 
@@ -20,11 +20,12 @@ fn a_branch_at_any_part_has_the_past_of_the_story_and_none_of_its_future() {
         let pattern = lesson.about().name;
         for chapter in lesson.storyboard().iter().flat_map(|storyboard| storyboard.chapters) {
             let story = Session::open(&catalog, chapter.link(pattern)).expect("a session");
-            for part in chapter.parts.iter().filter(|part| part.has_place()) {
-                let link = story.live_until(part.event);
+            for part in chapter.parts.iter().filter(|part| part.is_in_chapter_run()) {
+                let link = story.live_link_until(part.event);
                 let (trace, now) = (lesson.run(&link), story.trace.record(part.event).time);
                 assert_eq!(trace.complaints, [], "{link}");
-                let [own, told] = [&trace, &story.trace].map(|it| it.record(part.event).chain);
+                let [own, told] =
+                    [&trace, &story.trace].map(|it| it.record(part.event).running_digest);
                 assert_eq!(own, told, "{link}");
                 assert!(
                     trace.interventions.iter().all(|it| it.skipped || it.time <= Some(now)),
@@ -43,8 +44,8 @@ fn each_side_of_a_branch_remembers_the_other() {
     assert_eq!(branch.intervention_time(), story.intervention_time());
     assert_eq!(branch.start_over(), catalog.get("quorum").expect("a pattern").free_play());
     let back = branch.update(&catalog, Action::BackToStory);
-    assert_eq!((&back.link, back.follows()), (&story.link, true));
-    assert_eq!(back.left_play(), Some(&branch.link));
+    assert_eq!((&back.link, back.follows_story()), (&story.link, true));
+    assert_eq!(back.last_free_play_link(), Some(&branch.link));
 }
 
 #[test]
@@ -62,7 +63,8 @@ fn the_feed_lists_each_line_of_the_script_that_a_live_run_plays() {
     let (catalog, mut listed) = (catalog(), 0);
     for lesson in catalog.iter() {
         let story = open(lesson.about().name);
-        let live = Session::open(&catalog, story.live_until(story.trace.last())).expect("a run");
+        let live =
+            Session::open(&catalog, story.live_link_until(story.trace.last())).expect("a run");
         let feed = live.feed(usize::MAX);
         let told = feed.iter().filter(|item| item.title.starts_with("The story "));
         let played = live.trace.interventions.iter().filter_map(|intervention| intervention.event);
@@ -78,7 +80,7 @@ fn the_feed_lists_each_line_of_the_script_that_a_live_run_plays() {
 fn a_line_of_the_script_has_its_outcome_in_the_feed() {
     let feed = open("quorum?live=on&at=2s").feed(usize::MAX);
     let write = feed.iter().rfind(|item| item.title.starts_with("The story recorded an allergy"));
-    assert!(write.is_some_and(|item| !item.outcomes.is_empty()), "{feed:#?}");
+    assert!(write.is_some_and(|item| !item.lines.is_empty()), "{feed:#?}");
 }
 
 #[test]
@@ -86,8 +88,8 @@ fn repairing_everything_resets_clocks_and_disks() {
     let link = "two-phase-commit?live=on&skip=all&at=3ms&do=1ms.clock.N1.5ms,120%~2ms.disk.N2.1s";
     let is_changed = |Session { trace, cursor, .. }: &Session| {
         let has_button = trace.live_buttons(*cursor).last().is_some_and(|it| it.action.is_some());
-        let has_offset = trace.clocks.after(NodeId(1), *cursor).offset_us() != 0;
-        [has_button, has_offset, trace.stage().disks(*cursor)[2].is_some()]
+        let has_offset = trace.clocks.clock_after(NodeId(1), *cursor).offset_us() != 0;
+        [has_button, has_offset, trace.state_queries().fsync_latencies(*cursor)[2].is_some()]
     };
     assert_eq!(is_changed(&open(link)), [true; 3]);
     let pressed = after(link, &[Action::AddIntervention("repair".to_string())]);

@@ -6,7 +6,7 @@ use crate::teaching::notes::{NOTES_MAX, Note};
 use lesson::link::intervention::AnyIntervention;
 
 fn refused(session: &Session) -> Option<&str> {
-    session.refused.as_deref()
+    session.refusal_reason.as_deref()
 }
 
 #[test]
@@ -14,12 +14,14 @@ fn an_exercise_allows_only_its_declared_interventions() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
     assert_eq!(start.address().to_string(), "/quorum?exercise=stale-read");
-    assert!(!start.attempt().expect("an exercise").is_solved() && start.until().is_none());
+    assert!(
+        !start.attempt().expect("an exercise").is_solved() && start.last_revealed_event().is_none()
+    );
     for action in [
         Action::SetParam("r", Some("2".to_string())),
         Action::AddIntervention("crash.B".to_string()),
         Action::Insert("2ms.heal".to_string()),
-        Action::Switch("read-repair", false),
+        Action::SwitchLine("read-repair", false),
     ] {
         let after = start.update(&catalog, action.clone());
         assert!(refused(&after).is_some(), "{action:?}");
@@ -28,7 +30,7 @@ fn an_exercise_allows_only_its_declared_interventions() {
     }
     let solved = start.update(&catalog, Action::Insert("40ms.read.B".to_string()));
     assert!(solved.attempt().expect("an exercise").is_solved());
-    assert_eq!(solved.hand_in().to_string(), "/quorum?exercise=stale-read&do=40ms.read.B");
+    assert_eq!(solved.hand_in_link().to_string(), "/quorum?exercise=stale-read&do=40ms.read.B");
     let twice = solved.update(&catalog, Action::Insert("50ms.read.C".to_string()));
     assert_eq!(refused(&twice), Some("this run has 2 × Read, but the task allows 1 × Read"));
     let again = solved.update(&catalog, Action::Reset);
@@ -44,7 +46,7 @@ fn an_intervention_is_accepted_only_on_an_allowed_target_and_within_the_budget()
         };
         "crash.A crash.B restart.B dup.A-B.1 drop.A-B.1 clock.A.0,90% clock.B.0,90%"
             .split(' ')
-            .filter(|text| session.accepts(&parse(text)))
+            .filter(|text| session.budget_allows(&parse(text)))
             .collect::<Vec<_>>()
     };
     assert_eq!(accepted(&start), ["crash.B", "dup.A-B.1", "clock.A.0,90%", "clock.B.0,90%"]);
@@ -80,7 +82,7 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
             assert_eq!(session.link.param(name), Some("3"), "{text}");
         }
         assert!(session.attempt().expect("an exercise").is_solved(), "{text}");
-        let reopened = open(&session.hand_in().to_string());
+        let reopened = open(&session.hand_in_link().to_string());
         assert!(reopened.attempt().expect("an exercise").is_solved(), "{text}");
     }
 }
@@ -91,8 +93,8 @@ fn the_default_of_a_setting_can_solve_an_exercise() {
 fn free_play_returns_to_the_exercise() {
     let catalog = catalog();
     let start = open("quorum?exercise=stale-read");
-    let free = start.update(&catalog, Action::Explore);
-    assert!(free.exercise.is_none() && free.story.is_some());
+    let free = start.update(&catalog, Action::LeaveStory);
+    assert!(free.exercise.is_none() && free.story_return_link.is_some());
     assert_eq!(free.trace.digest(), start.trace.digest(), "the same run");
     let broken = free.update(&catalog, Action::AddIntervention("crash.B".to_string()));
     assert_eq!(refused(&broken), None);
@@ -120,12 +122,12 @@ fn notes_appear_at_their_events() {
     let at = |event| session.update(&catalog, Action::Go(event)).notes_now().to_vec();
     assert_eq!((at(3).len(), at(9)[0].text.as_str()), (0, "Why? +1"));
     // Playback stops at event 9, but not at the non-stopping note at event 4.
-    let playing = send(&send(&session, Action::Explore), Action::TogglePlay);
+    let playing = send(&send(&session, Action::LeaveStory), Action::TogglePlay);
     assert_eq!(play_out(playing).cursor, 9);
-    let many = vec![Note { at: 1, text: "x".repeat(999), stops: true }; 99];
+    let many = vec![Note { event: 1, text: "x".repeat(999), stops_playback: true }; 99];
     let written = session.update(&catalog, Action::Notes(many));
     assert_eq!(written.notes().len(), NOTES_MAX);
-    assert!(written.link.address().len() < 7_000);
+    assert!(written.link.to_url_safe().len() < 7_000);
 }
 
 #[test]
@@ -134,7 +136,7 @@ fn an_exercise_opens_after_its_setup() {
         &given=1ms.split.A.B,C~5ms.write.A.penicillin&goal=break.fresh&may=read.1";
     for text in ["quorum?exercise=stale-read", "quorum?exercise=stale-read.1", own] {
         let start = open(text);
-        assert!(start.cursor > 0 && start.link.at.is_none(), "{text}");
+        assert!(start.cursor > 0 && start.link.cursor_event.is_none(), "{text}");
         let read = start.update(&catalog(), Action::AddIntervention("read.C".to_string()));
         assert!(read.attempt().expect("an exercise").is_solved(), "{text}");
     }
@@ -182,7 +184,7 @@ fn the_address_of_an_exercise_keeps_every_moment() {
             for link in [session.address(), session.share()] {
                 assert_eq!(open(&link.to_string()).cursor, event, "{link}");
             }
-            assert_eq!(session.update(&catalog, Action::Explore).cursor, event, "{text}");
+            assert_eq!(session.update(&catalog, Action::LeaveStory).cursor, event, "{text}");
         }
     }
 }

@@ -53,7 +53,7 @@ fn a_continued_run_equals_the_run_of_its_link() {
     let opened = Session::open(&catalog(), Link::parse(&played.share().to_string())).unwrap();
     assert_eq!(opened.complaints().count(), 0);
     assert_eq!((opened.live, opened.cursor), (played.live, played.cursor));
-    let chain = |session: &Session| session.trace.record(session.cursor).chain;
+    let chain = |session: &Session| session.trace.record(session.cursor).running_digest;
     assert_eq!(chain(&opened), chain(&played));
 }
 
@@ -108,7 +108,7 @@ fn a_reopened_link_goes_on_as_it_was_typed() {
 fn the_clock_stops_at_the_event_limit() {
     let link = Link::parse("raft?workload=idle&heartbeat=10ms&live=on&at=3600s");
     let session = apply(&Session::open(&catalog(), link).unwrap(), [Action::TogglePlay]);
-    assert!(session.is_full() && !session.playing && now_ms(&session) < 3_600_000);
+    assert!(session.has_reached_limit() && !session.playing && now_ms(&session) < 3_600_000);
 }
 
 #[test]

@@ -30,15 +30,15 @@ fn dragging_an_arrow_again_replaces_its_delay() {
         let Some(Target::Message(message)) = target_text::read(&session.trace, "A-B.1") else {
             panic!("the message is there");
         };
-        let time = session.trace.end_time(&session.trace.messages[message as usize]);
+        let time = session.trace.message_end_time(&session.trace.messages[message as usize]);
         (message, time.expect("it arrives"))
     };
-    let sent = session.trace.messages[arrival(&session).0 as usize].sent;
+    let sent = session.trace.messages[arrival(&session).0 as usize].sent_at;
     for (requested, got) in
         [(Time(50_000), Time(50_000)), (Time(7_500), Time(7_500)), (Time(0), sent.after(Span(1)))]
     {
         let (message, _) = arrival(&session);
-        session = session.update(&catalog, Action::Arrive(message, requested));
+        session = session.update(&catalog, Action::DeliverAt(message, requested));
         assert_eq!(arrival(&session).1, got);
         assert_eq!(session.link.interventions.len(), 2, "one order, replaced: {}", session.link);
     }
@@ -60,7 +60,7 @@ fn setting_a_clock_again_at_one_moment_replaces_the_setting() {
             [format!("{}.clock.B.{intervention}", time.exact())]
         );
         assert_eq!(session.complaints().count(), 0, "{}", session.link);
-        let clock = session.trace.clocks.after(node, session.cursor);
+        let clock = session.trace.clocks.clock_after(node, session.cursor);
         assert_eq!((clock.offset_us(), clock.rate_ppm()), (offset_us, rate_ppm));
         assert_eq!(session.trace.record(session.cursor).time, time);
     }
@@ -117,13 +117,13 @@ fn comparing_two_events_reports_their_relation() {
     let mut seen = Vec::new();
     for (a, b) in (0..=last).flat_map(|a| (0..=last).map(move |b| (a, b))) {
         let session = session.update(&catalog, Action::Select(Some(Target::Event(a))));
-        let session = session.update(&catalog, Action::Compare(Some(b)));
-        let related = session.related().expect("two events");
+        let session = session.update(&catalog, Action::CompareEvents(Some(b)));
+        let related = session.event_relation().expect("two events");
         assert_eq!(related.relation, session.trace.relation(a, b));
         let ordered = matches!(related.relation, Relation::Before | Relation::After);
         assert_eq!(related.chain.len() > 1, ordered);
         let reopened = Session::open(&catalog, session.link.clone()).expect("the same page");
-        assert_eq!((reopened.selected, reopened.compared), (session.selected, Some(b)));
+        assert_eq!((reopened.selected, reopened.compared_event), (session.selected, Some(b)));
         seen.push((related.relation, related.words.replace(char::is_numeric, "")));
     }
     for relation in [Relation::Same, Relation::Before, Relation::After, Relation::Concurrent] {
@@ -134,8 +134,8 @@ fn comparing_two_events_reports_their_relation() {
     for (relation, wording) in &seen {
         assert_eq!(wording == concurrent, *relation == Relation::Concurrent, "{wording}");
     }
-    let none = session.update(&catalog, Action::Compare(Some(3)));
-    assert_eq!((none.selected, none.compared), (Some(Target::Event(0)), Some(3)));
+    let none = session.update(&catalog, Action::CompareEvents(Some(3)));
+    assert_eq!((none.selected, none.compared_event), (Some(Target::Event(0)), Some(3)));
 }
 
 #[test]
@@ -156,7 +156,7 @@ fn a_cut_is_stored_in_the_link() {
 #[test]
 fn the_order_of_the_story_gives_nothing_away() {
     let titles = |text: &str| -> Vec<&'static str> {
-        open(text).parts_now().iter().map(|part| part.title).collect()
+        open(text).spoiler_free_parts().iter().map(|part| part.title).collect()
     };
     // In the second run, the write is refused for lack of acknowledgments. At the start of the run,
     // the order of the story's parts must not reveal that.
@@ -185,20 +185,20 @@ fn free_play_asks_nothing_and_leads_back() {
     let catalog = catalog();
     let tour = after("quorum", &[Action::Part(1)]);
     let crash = Action::AddIntervention("crash.B".to_string());
-    let mut free = [Action::Explore, crash, Action::TogglePlay]
+    let mut free = [Action::LeaveStory, crash, Action::TogglePlay]
         .into_iter()
         .fold(tour.clone(), |session, action| session.update(&catalog, action));
-    while free.is_running() {
+    while free.can_pause() {
         assert!(free.question().is_none());
         free = send(&free, Action::Tick);
     }
     assert_eq!(free.cursor, free.trace.last(), "nothing stopped it");
     let back = free.update(&catalog, Action::BackToStory);
     assert_eq!(back.link, tour.link);
-    assert_eq!((back.cursor, back.story), (tour.cursor, None));
-    let narrated = free.update(&catalog, Action::Tell);
-    assert!(narrated.link.same_experiment(&free.link) && narrated.story.is_none());
-    assert!(narrated.page().number > 0, "it has a story, too");
+    assert_eq!((back.cursor, back.story_return_link), (tour.cursor, None));
+    let narrated = free.update(&catalog, Action::NarrateRun);
+    assert!(narrated.link.same_run(&free.link) && narrated.story_return_link.is_none());
+    assert!(narrated.panel_content().stop_number > 0, "it has a story, too");
 }
 
 #[test]
@@ -207,14 +207,14 @@ fn keys_go_through_nodes_and_messages() {
     let nodes = session.trace.cast.len();
     let mut now = session.clone();
     for turn in 0..2 * nodes {
-        now = now.update(&catalog(), Action::Next(Kind::Node));
+        now = now.update(&catalog(), Action::SelectNext(SelectionKind::Node));
         let expected = NodeId((turn % nodes) as u16);
         assert_eq!(now.selected, Some(Target::Node(expected)));
     }
     let flying: Vec<u32> = session.trace.in_flight(1).map(|(id, _)| id).collect();
     assert!(flying.len() > 1);
     for message in flying.iter().chain(&flying) {
-        now = now.update(&catalog(), Action::Next(Kind::Message));
+        now = now.update(&catalog(), Action::SelectNext(SelectionKind::Message));
         assert_eq!(now.selected, Some(Target::Message(*message)));
     }
 }
@@ -227,7 +227,7 @@ fn a_steps_changes_are_described_in_a_sentence() {
         let here = session.update(&catalog(), Action::Go(at));
         let Some(node) = here.trace.record(at).node else { continue };
         let sentence = here.describe_changes(node);
-        let changes = here.changes(node);
+        let changes = here.card_changes(node);
         if changes.is_empty() {
             assert!(sentence.contains(here.trace.name(node)), "{sentence}");
             quiet += 1;
@@ -255,15 +255,16 @@ fn a_part_that_was_passed_over_is_no_longer_announced() {
     for at in 0..=trace.last() {
         let session = open(&format!("{link}&at={at}"));
         for part in &absent {
-            let later = trace
-                .parts
-                .iter()
-                .any(|other| other.place > part.place && other.at.is_some_and(|there| there <= at));
+            let later = trace.parts.iter().any(|other| {
+                other.declared_index > part.declared_index
+                    && other.at.is_some_and(|there| there <= at)
+            });
             let known = at == trace.last() || later && !session.has_open_question();
-            assert_eq!(session.missed(part), known, "event {at}: {}", part.title);
+            assert_eq!(session.may_reveal_as_missed(part), known, "event {at}: {}", part.title);
         }
-        let order = session.parts_now();
-        let first = order.iter().position(|part| session.missed(part)).unwrap_or(order.len());
-        assert!(order[first..].iter().all(|part| session.missed(part)), "event {at}");
+        let order = session.spoiler_free_parts();
+        let first =
+            order.iter().position(|part| session.may_reveal_as_missed(part)).unwrap_or(order.len());
+        assert!(order[first..].iter().all(|part| session.may_reveal_as_missed(part)), "event {at}");
     }
 }

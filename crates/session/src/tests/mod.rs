@@ -32,13 +32,13 @@ fn after(text: &str, actions: &[Action]) -> Session {
 
 /// Applies `action` as the page does. The crate `testing` has another build of `Session`.
 pub(crate) fn send(session: &Session, action: Action) -> Session {
-    let viewing = Viewing { room: Some(lesson::draw::Room::Wide), ..Viewing::default() };
+    let viewing = ViewOptions { room: Some(lesson::draw::Room::Wide), ..ViewOptions::default() };
     session.update_paced(&catalog(), action, viewing, Session::update_keeping_chapter)
 }
 
 /// Lets the playback of `session` run until it comes to rest.
 fn play_out(mut session: Session) -> Session {
-    while session.is_running() {
+    while session.can_pause() {
         session = send(&session, session.action_after_clip());
     }
     session
@@ -151,7 +151,7 @@ fn an_intervention_is_made_now_and_changes_nothing_before() {
         assert!(diverges > at, "at event {at} the past changed from {diverges} on");
         assert_eq!(after.link.interventions.len(), 2);
         let record = after.trace.record(after.cursor);
-        assert_eq!(record.node, after.trace.node("C"), "the crash itself is shown");
+        assert_eq!(record.node, after.trace.node_by_code("C"), "the crash itself is shown");
         let back = after.update(&catalog, Action::RemoveIntervention(1));
         assert_eq!(first_difference(&before.trace, &back.trace), None);
     }
@@ -171,16 +171,16 @@ fn an_intervention_at_a_script_line_comes_after_it() {
 
 #[test]
 fn script_lines_are_left_out_and_put_back() {
-    let session = after("quorum", &[Action::Skip(2), Action::Skip(1)]);
+    let session = after("quorum", &[Action::SkipScriptLine(2), Action::SkipScriptLine(1)]);
     assert_eq!(session.link.to_string(), "/quorum?skip=2~1&note=chapter.2");
-    let session = session.update(&catalog(), Action::Unskip(2));
+    let session = session.update(&catalog(), Action::UnskipScriptLine(2));
     assert_eq!(session.link.to_string(), "/quorum?skip=1&note=chapter.2");
     let none = open("quorum?skip=all");
     assert_eq!(
         none.trace.interventions.iter().filter(|intervention| intervention.skipped).count(),
         5
     );
-    let one = none.update(&catalog(), Action::Unskip(3));
+    let one = none.update(&catalog(), Action::UnskipScriptLine(3));
     assert_eq!(one.link.to_string(), "/quorum?skip=1~2~4~5");
     assert_eq!(session.update(&catalog(), Action::Reset).link, Link::of("quorum"));
 }
@@ -190,7 +190,7 @@ fn the_player_stops_at_story_parts_and_at_the_end() {
     let catalog = catalog();
     let mut session = after("quorum?seed=1", &[Action::TogglePlay]);
     let last = session.trace.last();
-    let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.at)).count();
+    let expected = session.stops().iter().filter(|stop| (1..last).contains(&stop.event)).count();
     let mut stops = 0;
     for _ in 0..2 * session.trace.last() {
         session = play_out(session);
@@ -211,11 +211,11 @@ fn a_shared_link_reports_whether_its_run_is_reproduced() {
     let session = after("quorum?seed=7", &[Action::Go(5)]);
     let shared = session.share();
     let opened = open(&shared.to_string());
-    assert_eq!(opened.shared, Some(DigestMatch::Yes));
+    assert_eq!(opened.digest_match, Some(DigestMatch::Same));
     assert_eq!(opened.cursor, 5);
     let other = shared.with_param("seed", Some("8"));
-    assert!(matches!(open(&other.to_string()).shared, Some(DigestMatch::Differs(..))));
-    assert_eq!(open("quorum?run=x").shared, Some(DigestMatch::Unreadable));
+    assert!(matches!(open(&other.to_string()).digest_match, Some(DigestMatch::Differs(..))));
+    assert_eq!(open("quorum?run=x").digest_match, Some(DigestMatch::Unreadable));
 }
 
 #[test]
@@ -232,7 +232,7 @@ fn back_and_forward_change_only_what_they_must() {
 
 #[test]
 fn a_guarantee_does_not_reveal_its_final_verdict_early() {
-    use crate::inspection::verdict::Sign;
+    use crate::inspection::verdict::StatusIcon;
     let catalog = catalog();
     let session = after(
         "quorum?n=3&r=1&w=1&workload=probe&latency=exponential\
@@ -241,8 +241,9 @@ fn a_guarantee_does_not_reveal_its_final_verdict_early() {
     );
     let end = session.update(&catalog, Action::End);
     for verdict in &session.trace.verdicts {
-        assert_ne!(session.guarantee_status(verdict).sign, Sign::Broken, "{}", verdict.name);
+        assert_ne!(session.guarantee_status(verdict).icon, StatusIcon::Broken, "{}", verdict.name);
     }
-    let broken = end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).sign == Sign::Broken);
+    let broken =
+        end.trace.verdicts.iter().filter(|v| end.guarantee_status(v).icon == StatusIcon::Broken);
     assert!(broken.count() > 0, "a stale read breaks something");
 }

@@ -11,7 +11,7 @@ const LIVE: &str = "quorum?live=on&skip=all&do=1s.crash.E~20s.write.A.latex&at=2
 fn playback(session: &Session) -> Playback {
     let declared = crate::patterns::trade_offs(&session.link.pattern);
     let staging = Staging { rooms: vec![Room::Narrow], ..Staging::default() };
-    Playback::new(session.demonstration(declared).expect("a demonstration")).staged(&staging)
+    Playback::new(session.demonstration(declared).expect("a demonstration")).with_staging(&staging)
 }
 
 fn set_w(text: &str) -> Action {
@@ -19,19 +19,21 @@ fn set_w(text: &str) -> Action {
 }
 
 fn shown(session: &Session, subject: Subject) -> Session {
-    session.update(&catalog(), Action::Show(session.showing_of(subject)))
+    session.update(&catalog(), Action::ShowDemonstration(session.demonstration_spec_for(subject)))
 }
 
 #[test]
 fn closing_restores_the_moment_and_undo_does_not_reopen() {
-    let (catalog, mut undo) = (catalog(), Undo::default());
+    let (catalog, mut undo) = (catalog(), UndoHistory::default());
     let run = after("quorum?at=13&select=B", &[set_w("5")]);
     let showing = shown(&run, Subject::Price);
-    assert!(showing.showing().is_some() && showing.update(&catalog, Action::Escape) == run);
-    undo.visit(None, &showing, None);
+    assert!(
+        showing.demonstration_spec().is_some() && showing.update(&catalog, Action::Escape) == run
+    );
+    undo.record_visit(None, &showing, None);
     let changed = showing.update(&catalog, set_w("4"));
-    undo.follow((&showing, &changed), &set_w("4"), 0.0);
-    assert_eq!(changed.showing(), showing.showing());
+    undo.record_action((&showing, &changed), &set_w("4"), 0.0);
+    assert_eq!(changed.demonstration_spec(), showing.demonstration_spec());
     assert_eq!(undo.undo(&changed).expect("a step").with, None);
     assert_eq!(undo.redo(&run).expect("a step").with, None);
 }
@@ -41,8 +43,8 @@ fn a_link_that_shows_nothing_gets_one_complaint_and_keeps_the_run() {
     for with in ["price", "price~w", "price~x:3", "price~w:99", "price~w:5", "best~w:3", "one.x"] {
         let session = open(&format!("quorum?w=5&at=13&with={with}"));
         assert_eq!((session.complaints().count(), session.cursor), (1, 13), "{with}");
-        assert!(session.showing().is_none() && !session.has_changed_setting(), "{with}");
-        assert!(session.update(&catalog(), set_w("4")).showing().is_none(), "{with}");
+        assert!(session.demonstration_spec().is_none() && !session.has_changed_setting(), "{with}");
+        assert!(session.update(&catalog(), set_w("4")).demonstration_spec().is_none(), "{with}");
     }
 }
 
@@ -52,9 +54,9 @@ fn free_play_waits_and_its_link_shows_the_same_difference() {
     let run = after(LIVE, &[set_w("5"), Action::TogglePlay, later]);
     let showing = shown(&run, Subject::OwnRun);
     assert!(!showing.playing && showing.update(&catalog(), Action::Escape).playing);
-    let [own, shared] = [&showing, &open(&showing.share().address())].map(playback);
-    assert_eq!(own.shown.stop, shared.shown.stop);
-    assert!(own.time(own.next(0.0)) > Time(19_000_000), "it starts near the difference");
+    let [own, shared] = [&showing, &open(&showing.share().to_url_safe())].map(playback);
+    assert_eq!(own.demonstration.stop_time, shared.demonstration.stop_time);
+    assert!(own.time(own.next_step_end(0.0)) > Time(19_000_000), "it starts near the difference");
 }
 
 #[test]
@@ -65,15 +67,27 @@ fn a_demonstration_takes_less_than_a_minute_and_ends_at_its_outcomes() {
     ];
     for link in [PRICE, "quorum?w=5&at=13&with=own~w:3"].into_iter().chain(long) {
         let playback = playback(&open(link));
-        assert!((3_900.0..60_000.0).contains(&playback.stop), "{link}: {}", playback.stop);
-        let moves = |side: &usize| playback.is_moving(*side, playback.opening() + 1.0);
         assert!(
-            [0, 1].iter().any(moves) || playback.subtitle(playback.next(0.0)).is_some(),
+            (3_900.0..60_000.0).contains(&playback.stop_position),
+            "{link}: {}",
+            playback.stop_position
+        );
+        let moves = |side: &usize| playback.is_moving(*side, playback.motion_start() + 1.0);
+        assert!(
+            [0, 1].iter().any(moves) || playback.subtitle(playback.next_step_end(0.0)).is_some(),
             "{link}"
         );
-        assert_eq!(playback.time(playback.stop), playback.shown.stop, "{link}");
-        for (index, side) in playback.shown.sides.iter().enumerate() {
-            assert_eq!(playback.moment(index, playback.end).0, side.outcome.event, "{link}");
+        assert_eq!(
+            playback.time(playback.stop_position),
+            playback.demonstration.stop_time,
+            "{link}"
+        );
+        for (index, side) in playback.demonstration.sides.iter().enumerate() {
+            assert_eq!(
+                playback.event_and_time(index, playback.end_position).0,
+                side.outcome.event,
+                "{link}"
+            );
         }
     }
 }

@@ -3,13 +3,16 @@
 use crate::patterns::quorum::Quorum;
 use crate::{Action, Session};
 use course::catalog::{Catalog, CatalogEntry};
-use lesson::check::{Check, Checking};
+use lesson::check::{AnyRunningCheck, Check};
 use lesson::link::Link;
 use lesson::run::trace::Verdict;
 use lesson::run::{IncrementalRun, Trace};
 use lesson::storyboard::Storyboard;
 use lesson::telling::AnyStory;
-use lesson::{About, AnyLesson, CommandSpec, Experiment, Params, Study, Sweep, Theory, Values};
+use lesson::{
+    About, AnyLesson, CommandSpec, Experiment, Params, StudyDefaults, Sweep, TheoreticalMean,
+    Values,
+};
 use std::cell::Cell;
 
 thread_local! {
@@ -37,13 +40,13 @@ impl AnyLesson for Counting {
         experiments() -> &'static [Experiment];
         storyboard() -> Option<&'static Storyboard>;
         story() -> Option<&'static dyn AnyStory>;
-        study() -> Study;
+        study() -> StudyDefaults;
         commands(values: &Values) -> Vec<CommandSpec>;
-        theory(values: &Values) -> Vec<Theory>;
+        theory(values: &Values) -> Vec<TheoreticalMean>;
         sweeps() -> &'static [Sweep];
         checks() -> &'static [Check];
         asked(check: &Check) -> Vec<String>;
-        check(check: &Check) -> Box<dyn Checking>;
+        check(check: &Check) -> Box<dyn AnyRunningCheck>;
         derive(link: &Link) -> IncrementalRun;
         run_within(link: &Link, events: u32) -> Trace;
         guarantees(values: &Values) -> Vec<Verdict>;
@@ -66,7 +69,7 @@ fn the_first_fault_simulates_the_baseline_once_and_later_edits_reuse_it() {
         assert_eq!(BASELINES.take(), expected, "{fault}");
     }
     let card = session.what_if().unwrap();
-    let repair = Action::Open(card.repaired(&catalog, &session).unwrap().into());
+    let repair = Action::Open(card.link_with_repairs(&catalog, &session).unwrap().into());
     for action in [repair, card.undo(&session).unwrap()] {
         assert!(session.update_keeping_chapter(&catalog, action).what_if().is_some());
     }

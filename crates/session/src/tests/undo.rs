@@ -2,26 +2,26 @@
 
 use super::open;
 use crate::patterns::catalog;
-use crate::{Action, Credit, Session, Undo};
+use crate::{Action, AuthorshipTracker, Session, UndoHistory};
 use lesson::link::Link;
 use sim::Span;
 
 /// A session with its steps, driven as the page does it.
 struct Tab {
     session: Session,
-    undo: Undo,
-    credit: Credit,
+    undo: UndoHistory,
+    credit: AuthorshipTracker,
     now_ms: f64,
 }
 
 impl Tab {
     fn open(link: &str) -> Tab {
-        Tab::reopen(open(link), Undo::default(), Credit::default())
+        Tab::reopen(open(link), UndoHistory::default(), AuthorshipTracker::default())
     }
 
-    fn reopen(session: Session, mut undo: Undo, mut credit: Credit) -> Tab {
-        undo.visit(None, &session, None);
-        credit.follow(None, &session, None);
+    fn reopen(session: Session, mut undo: UndoHistory, mut credit: AuthorshipTracker) -> Tab {
+        undo.record_visit(None, &session, None);
+        credit.record_run_change(None, &session, None);
         Tab { session, undo, credit, now_ms: 0.0 }
     }
 
@@ -30,16 +30,17 @@ impl Tab {
     }
 
     fn reloaded(&self) -> Tab {
-        let (undo, credit) = (Undo::read(&self.undo.text()), Credit::read(&self.credit.text()));
+        let (undo, credit) =
+            (UndoHistory::read(&self.undo.text()), AuthorshipTracker::read(&self.credit.text()));
         Tab::reopen(open(&self.session.address().to_string()), undo, credit)
     }
 
     fn apply(&mut self, action: Action) {
         let next = self.session.update(&catalog(), action.clone());
         self.now_ms += 100.0;
-        self.undo.follow((&self.session, &next), &action, self.now_ms);
-        if !next.link.same_experiment(&self.session.link) {
-            self.credit.follow(Some(&self.session), &next, Some(&action));
+        self.undo.record_action((&self.session, &next), &action, self.now_ms);
+        if !next.link.same_run(&self.session.link) {
+            self.credit.record_run_change(Some(&self.session), &next, Some(&action));
         }
         self.session = next;
     }
@@ -79,7 +80,7 @@ impl Tab {
     fn tasks(&self) -> (usize, usize) {
         let authors = self.credit.authors(&self.session);
         let count = |first| self.session.tasks_completed_from(first).len();
-        (count(authors.person), authors.learner.map_or(0, count))
+        (count(authors.first_human_action), authors.first_learner_action.map_or(0, count))
     }
 }
 
@@ -104,12 +105,12 @@ fn undo_returns_to_the_moment_of_an_action_and_redo_to_the_present() {
 #[test]
 fn a_drag_is_one_step_however_slow_it_is() {
     let mut tab = Tab::open("quorum");
-    tab.undo.press(0.0);
+    tab.undo.record_pointer_down(0.0);
     for value in ["4", "3", "2", "1"] {
         tab.now_ms += 5_000.0;
         tab.set("w", value);
     }
-    tab.undo.release();
+    tab.undo.record_pointer_up();
     tab.now_ms += 5_000.0;
     tab.set("w", "5");
     tab.undo();
@@ -139,15 +140,15 @@ fn each_mode_keeps_its_steps_across_switches_and_reloads() {
 #[test]
 fn a_reset_stays_in_its_experiment_or_exercise_and_can_be_undone() {
     let experiments = open("quorum").declared.experiments;
-    let mut links = experiments.iter().map(|it| it.opening("quorum").to_string());
+    let mut links = experiments.iter().map(|it| it.opening_link("quorum").to_string());
     let experiment = links.find(|link| open(link).experiment().is_some()).expect("an experiment");
     for link in [experiment.as_str(), "quorum?exercise=stale-read&do=40ms.read.B"] {
         let mut tab = Tab::open(link);
-        let (mode, start) = (tab.undo.mode().clone(), tab.session.link.experiment());
+        let (mode, start) = (tab.undo.mode().clone(), tab.session.link.run_inputs());
         assert_ne!(mode, *Tab::open("quorum").undo.mode());
         tab.apply(Action::Reset);
         tab.undo();
-        assert_eq!(tab.session.link.experiment(), start);
+        assert_eq!(tab.session.link.run_inputs(), start);
         tab.redo();
         assert_eq!(*tab.undo.mode(), mode);
     }
@@ -158,7 +159,7 @@ fn without_steps_undo_takes_back_the_last_action_of_a_live_link() {
     let mut tab = Tab::open("quorum?workload=empty&live=on&do=5ms.crash.B~9ms.crash.C&at=1s");
     tab.undo();
     assert_eq!(
-        (tab.session.link.interventions.len(), tab.session.link.at.as_deref()),
+        (tab.session.link.interventions.len(), tab.session.link.cursor_event.as_deref()),
         (1, Some("9ms"))
     );
     tab.undo();
@@ -166,7 +167,7 @@ fn without_steps_undo_takes_back_the_last_action_of_a_live_link() {
     tab.redo();
     tab.redo();
     assert_eq!(
-        (tab.session.link.interventions.len(), tab.session.link.at.as_deref()),
+        (tab.session.link.interventions.len(), tab.session.link.cursor_event.as_deref()),
         (2, Some("1s"))
     );
 }
@@ -174,8 +175,8 @@ fn without_steps_undo_takes_back_the_last_action_of_a_live_link() {
 #[test]
 fn the_action_that_branched_off_is_undone_within_free_play() {
     let mut tab = Tab::open("quorum?at=12");
-    let stem = tab.session.live_until(12);
-    tab.go(Some(tab.session.branch(tab.session.intervention_time(), "crash.B")));
+    let stem = tab.session.live_link_until(12);
+    tab.go(Some(tab.session.branch_link(tab.session.intervention_time(), "crash.B")));
     tab.undo();
     assert_eq!(tab.session.link, stem);
 }
@@ -183,7 +184,7 @@ fn the_action_that_branched_off_is_undone_within_free_play() {
 #[test]
 fn only_a_link_to_another_run_of_the_same_mode_is_a_change() {
     let Tab { session, undo, .. } = Tab::open("quorum?at=12");
-    let is_change = |link: &str| session.is_changed_by(&Link::parse(link), undo.mode());
+    let is_change = |link: &str| session.is_undoable_change(&Link::parse(link), undo.mode());
     assert!(is_change("quorum?seed=77"));
     for link in ["quorum?at=3", "lease", "quorum?live=on", "quorum?exercise=stale-read", ""] {
         assert!(!is_change(link), "{link}");
@@ -209,7 +210,7 @@ fn what_a_story_did_before_a_branch_completes_no_task() {
     for chapter in story.storyboard().expect("a storyboard").chapters {
         let mut tab = Tab::open(&chapter.link(&story.link.pattern).to_string());
         tab.apply(Action::End);
-        tab.go(Some(tab.session.branch(tab.session.intervention_time(), "traffic.off")));
+        tab.go(Some(tab.session.branch_link(tab.session.intervention_time(), "traffic.off")));
         assert_eq!(tab.tasks(), (0, 0), "{}", tab.session.link);
     }
 }

@@ -2,7 +2,7 @@
 //! list of guarantees, exercises, comparisons and surveys.
 
 use super::*;
-use crate::inspection::blame::Blame;
+use crate::inspection::blame::BlameTrials;
 use crate::inspection::verdict::Violation;
 use ::measure::survey::Survey;
 use ::measure::variants::{Outcome, Variants};
@@ -17,7 +17,7 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
     let session = after(text, &[Action::End]);
     let lesson = catalog().get(session.trace.pattern).expect("a known pattern");
     let off: Vec<_> = off.iter().map(|id| session.trace.algorithm.line(id).expect(id)).collect();
-    let mut blame = Blame::new(lesson, &session, &off);
+    let mut blame = BlameTrials::new(lesson, &session, &off);
     assert_eq!(session.violation(&blame).and_then(|it| it.culprit), None, "no run is made yet");
     for (at, link) in blame.pending_runs() {
         blame.set_outcome(at, Outcome::of(&link, &lesson.run(&link)));
@@ -29,14 +29,17 @@ fn banner(text: &str, off: &[&str]) -> Option<Violation> {
 fn a_violation_is_reported_from_its_event_on() {
     let violation = banner(STALE, &[]).expect("a stale read");
     let statements = catalog().get("quorum").expect("a pattern").statements();
-    assert_eq!(violation.headline, capitalize(statements.happened("fresh").expect("a statement")));
-    assert!(violation.unpromised.is_some() && violation.culprit.is_none());
+    assert_eq!(
+        violation.headline,
+        capitalize(statements.happened_text("fresh").expect("a statement"))
+    );
+    assert!(violation.why_not_promised.is_some() && violation.culprit.is_none());
     let at = |event| after(STALE, &[Action::Go(event)]);
-    assert_eq!(at(violation.event).violation(&Blame::default()).as_ref(), Some(&violation));
+    assert_eq!(at(violation.event).violation(&BlameTrials::default()).as_ref(), Some(&violation));
     let before = at(violation.event - 1);
-    assert_eq!(before.violation(&Blame::default()), None);
+    assert_eq!(before.violation(&BlameTrials::default()), None);
     let fresh = &before.trace.verdicts[0];
-    let absent = capitalize(statements.absent("fresh").expect("a statement"));
+    let absent = capitalize(statements.absent_text("fresh").expect("a statement"));
     assert_eq!(before.guarantee_status(fresh).words, format!("{absent} yet"));
 }
 
@@ -48,7 +51,7 @@ fn exercises_and_chapters_have_no_banner() {
         for chapter in lesson.storyboard().iter().flat_map(|it| it.chapters) {
             let session = Session::open(&catalog, chapter.link(lesson.about().name));
             let end = session.expect("a known pattern").update(&catalog, Action::End);
-            assert_eq!(end.violation(&Blame::default()), None, "{}", end.link);
+            assert_eq!(end.violation(&BlameTrials::default()), None, "{}", end.link);
         }
     }
 }
@@ -58,8 +61,8 @@ fn the_banner_offers_only_a_rule_that_cures_the_run() {
     let text = "2pc?amount=3000&off=check-money~only-once";
     let culprit = banner(text, &["check-money", "only-once"]).and_then(|it| it.culprit);
     assert_eq!(culprit, Some("check-money"));
-    let cured = after(text, &[Action::End, Action::Switch("check-money", true), Action::End]);
-    assert_eq!(cured.violation(&Blame::default()), None);
+    let cured = after(text, &[Action::End, Action::SwitchLine("check-money", true), Action::End]);
+    assert_eq!(cured.violation(&BlameTrials::default()), None);
     let innocent = banner(&format!("{STALE}&off=count-once"), &["count-once"]);
     assert_eq!(innocent.map(|it| it.culprit), Some(None));
 }
@@ -89,7 +92,7 @@ fn an_unmet_goal_is_a_plain_statement() {
         ),
     ] {
         let attempt = open(text).attempt().expect("an exercise");
-        assert_eq!(attempt.missing.as_deref(), Some(missing), "{text}");
+        assert_eq!(attempt.unsolved_reason.as_deref(), Some(missing), "{text}");
     }
 }
 
@@ -100,7 +103,7 @@ fn findings_name_the_violation() {
     assert!(variants.findings(lesson).is_empty());
     while variants.advance(lesson) {}
     let first = &variants.findings(lesson)[0];
-    let outdated = lesson.statements().happened("fresh").expect("a statement");
+    let outdated = lesson.statements().happened_text("fresh").expect("a statement");
     assert!(first.ends_with(&format!(" 1, {outdated}.")), "{first}");
 
     let mut survey = Survey::new(lesson, &link, None, 3);

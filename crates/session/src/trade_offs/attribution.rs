@@ -9,10 +9,10 @@ use lesson::Tone;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::{PlannedIntervention, RecordKind, Source, StateInterval};
+use lesson::run::trace::{InterventionSource, PlannedIntervention, RecordKind, StateInterval};
 use sim::{NodeId, Time};
-use what_if::Addition;
-use what_if::scripts::script_in;
+use what_if::AddedIntervention;
+use what_if::scripts::longest_matching_script;
 
 impl Session {
     /// Whether the settings alone explain how this run differs from `compared`, which stands for
@@ -35,7 +35,9 @@ impl Session {
     /// Returns the interventions that the link has from its chapter or experiment.
     fn scripted_interventions(&self) -> Option<Vec<String>> {
         let script = match self.place.origin()? {
-            Origin::Chapter(index, part) => script_in(self.lesson?, (index, part), &self.link),
+            Origin::Chapter(index, part) => {
+                longest_matching_script(self.lesson?, (index, part), &self.link)
+            }
             experiment => experiment.link(self.lesson?),
         };
         Some(script?.interventions)
@@ -49,14 +51,14 @@ impl Session {
         script: &[String],
         compared: &Trace,
     ) -> Option<bool> {
-        let Source::Link(index) = planned.source else { return None };
+        let InterventionSource::Link(index) = planned.source else { return None };
         let index = index as usize;
         let text = self.link.interventions.get(index).filter(|text| !script.contains(text))?;
         let (_, intervention) =
             AnyIntervention::parse(&self.declared.commands, &self.trace.cast, text).ok()?;
         let counterpart =
             compared.interventions.iter().find(|other| other.source == planned.source)?;
-        let fault = Addition::new(&self.trace, index, intervention, planned);
+        let fault = AddedIntervention::new(&self.trace, index, intervention, planned);
         match fault.intervention {
             AnyIntervention::Command(..) => None,
             _ if planned.no_effect.is_some() != counterpart.no_effect.is_some() => Some(false),
@@ -64,10 +66,10 @@ impl Session {
                 Some(label_of(&fault, &self.trace) == label_of(&fault, compared))
             }
             _ => {
-                let node = self.trace.record(fault.injected).node;
+                let node = self.trace.record(fault.injection_event).node;
                 let nodes = fault.smaller_side(&self.trace).or(node.map(|node| vec![node]))?;
                 let earlier = has_active_role(compared, &nodes, counterpart.event?)?;
-                Some(earlier == has_active_role(&self.trace, &nodes, fault.injected)?)
+                Some(earlier == has_active_role(&self.trace, &nodes, fault.injection_event)?)
             }
         }
     }
@@ -77,7 +79,7 @@ fn is_due(intervention: &PlannedIntervention, until: Time) -> bool {
     !intervention.skipped && intervention.time.is_some_and(|time| time <= until)
 }
 
-fn label_of<'t>(fault: &Addition, trace: &'t Trace) -> Option<&'t str> {
+fn label_of<'t>(fault: &AddedIntervention, trace: &'t Trace) -> Option<&'t str> {
     Some(&fault.message(trace)?.label)
 }
 
@@ -85,7 +87,9 @@ fn label_of<'t>(fault: &Addition, trace: &'t Trace) -> Option<&'t str> {
 /// Returns `None` if no node has one.
 fn has_active_role(trace: &Trace, nodes: &[NodeId], event: u32) -> Option<bool> {
     let is_active = |bar: &&StateInterval| {
-        bar.what.tone == Tone::Active && bar.from < event && bar.to.is_none_or(|to| to >= event)
+        bar.state.tone == Tone::Active
+            && bar.start_event < event
+            && bar.end_event.is_none_or(|to| to >= event)
     };
     trace.state_intervals.iter().filter(is_active).map(|bar| nodes.contains(&bar.node)).max()
 }

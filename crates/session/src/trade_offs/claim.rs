@@ -1,7 +1,9 @@
 //! Finds the gain and the price of a change. An effect is claimed only if its run, with the
 //! learner's other settings, differs as its sentence says.
 
-use super::{Change, Effect, Effects, Figure, Pair, Screen, Source, is_valid, with_query};
+use super::{
+    Change, Effect, Effects, Figure, SceneAfterChange, SettingsChange, Source, is_valid, with_query,
+};
 use crate::Session;
 use crate::settings::change::{setting_label, value_name};
 use lesson::Param;
@@ -15,13 +17,13 @@ const SUSPECTS_MAX: usize = 5;
 pub enum Role {
     Gain,
     Price,
-    /// The effect of an [input](super::Setting::is_input).
+    /// The effect of an [input](super::Setting::is_condition).
     Effect,
 }
 
 /// The origin of a row's sentence.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Basis {
+pub enum ClaimBasis {
     /// Two runs demonstrate it.
     Runs,
     /// The pattern declares it without runs.
@@ -38,35 +40,35 @@ pub struct Claim {
     pub role: Role,
     /// The sentence. `**` encloses the words that matter most.
     pub text: String,
-    pub basis: Basis,
+    pub basis: ClaimBasis,
     /// The changed setting and its effect, if two runs demonstrate the sentence.
-    pub shown: Option<(&'static str, Effect)>,
+    pub demonstrated_effect: Option<(&'static str, Effect)>,
 }
 
 impl Claim {
-    fn without_runs(role: Role, text: impl Into<String>, basis: Basis) -> Claim {
-        Claim { role, text: text.into(), basis, shown: None }
+    fn without_runs(role: Role, text: impl Into<String>, basis: ClaimBasis) -> Claim {
+        Claim { role, text: text.into(), basis, demonstrated_effect: None }
     }
 
     /// Whether the sentence could answer the question that `session` shows. A sentence without runs
     /// declares no questions, so it waits for any, unless it is declared spoiler-free.
     pub fn answers_question_of(&self, session: &Session) -> bool {
-        let answers = |name: &str| match &self.shown {
-            Some((_, effect)) => effect.answers.contains(&name),
-            None => self.basis != Basis::Declared { is_spoiler_free: true },
+        let answers = |name: &str| match &self.demonstrated_effect {
+            Some((_, effect)) => effect.spoiled_parts.contains(&name),
+            None => self.basis != ClaimBasis::Declared { is_spoiler_free: true },
         };
         session.withholds_outcome()
-            && session.page().question.is_some_and(|it| answers(it.told.name))
+            && session.panel_content().question.is_some_and(|it| answers(it.part.name))
     }
 }
 
-impl Pair {
+impl SettingsChange {
     /// Returns the gain and the price, or the effect of an input. Empty if the pattern declares
     /// nothing about the changed settings.
     pub fn claims(&self) -> Vec<Claim> {
         let mut settings = self.names.iter().filter_map(|name| self.declared.setting(name));
         let Some(first) = settings.next() else { return Vec::new() };
-        let roles: &[Role] = if first.is_input && settings.all(|it| it.is_input) {
+        let roles: &[Role] = if first.is_condition && settings.all(|it| it.is_condition) {
             &[Role::Effect]
         } else {
             &[Role::Gain, Role::Price]
@@ -97,8 +99,10 @@ impl Pair {
                 let is_open = roles.contains(&role) && found.iter().all(|it| it.role != role);
                 text.clone().filter(|_| is_open).map(|text| (role, text))
             };
-            let (better, worse) =
-                (wanted(Role::Gain, &effect.better), wanted(Role::Price, &effect.worse));
+            let (better, worse) = (
+                wanted(Role::Gain, &effect.text_if_better),
+                wanted(Role::Price, &effect.text_if_worse),
+            );
             let figures = (better.is_some() || worse.is_some()).then(|| self.figures(&effect));
             let Some(figures) = figures.flatten() else { continue };
             let sentence = match judge(&effect.figure, figures) {
@@ -109,7 +113,12 @@ impl Pair {
             let sentence = sentence.filter(|(_, text)| can_fill(text, figures));
             found.extend(sentence.map(|(role, text)| {
                 let text = filled(&text, figures.map(|it| effect.figure.unit.text(it)));
-                Claim { role, text, basis: Basis::Runs, shown: Some((name, effect)) }
+                Claim {
+                    role,
+                    text,
+                    basis: ClaimBasis::Runs,
+                    demonstrated_effect: Some((name, effect)),
+                }
             }));
         }
         found
@@ -136,15 +145,18 @@ impl Pair {
 
     /// Returns the row for a role that no run demonstrates.
     fn remark(&self, role: Role) -> Option<Claim> {
-        let declared = |(_, Effects { gain, price, is_spoiler_free, .. }): (_, Effects)| {
+        let declared = |(
+            _,
+            Effects { fallback_gain: gain, fallback_price: price, is_spoiler_free, .. },
+        ): (_, Effects)| {
             let text = if role == Role::Price { price } else { gain };
-            Some(Claim::without_runs(role, text?, Basis::Declared { is_spoiler_free }))
+            Some(Claim::without_runs(role, text?, ClaimBasis::Declared { is_spoiler_free }))
         };
         if let Some(claim) = self.effects().find_map(declared) {
             return Some(claim);
         }
         let [before, now] = &self.links;
-        let mut others: Vec<&Param> = self.params.applying(&self.values[1]).collect();
+        let mut others: Vec<&Param> = self.params.applicable(&self.values[1]).collect();
         others.retain(|it| {
             now.param(it.name).is_some_and(|text| before.param(it.name) == Some(text))
         });
@@ -158,11 +170,17 @@ impl Pair {
                 reset.iter().fold(link.clone(), |link, param| link.with_param(param.name, None))
             };
             let links = self.links.each_ref().map(without);
-            let plain = Pair::new(self.lesson, self.declared, self.names.clone(), links.each_ref());
+            let plain = SettingsChange::new(
+                self.lesson,
+                self.declared,
+                self.names.clone(),
+                links.each_ref(),
+            );
             !plain.demonstrated(&[role]).is_empty()
         };
         if others.is_empty() || !returns_without(&others) {
-            let missing = Claim::without_runs(role, "Nothing that a run shows.", Basis::Missing);
+            let missing =
+                Claim::without_runs(role, "Nothing that a run shows.", ClaimBasis::Missing);
             return (role != Role::Effect).then_some(missing);
         }
         let cause = others.iter().take(SUSPECTS_MAX).find(|it| returns_without(&[it]));
@@ -175,18 +193,23 @@ impl Pair {
             }
             format!("Nothing while **{}** is set to {value}.", setting_label(board, param))
         });
-        Some(Claim::without_runs(role, text, Basis::Canceled))
+        Some(Claim::without_runs(role, text, ClaimBasis::Canceled))
     }
 
     /// Returns the sentence of `claim`, with the figures of the scene that `session` shows if the
     /// pattern can quote them.
     pub fn sentence(&self, claim: &Claim, session: &Session) -> String {
-        let quoted = claim.shown.as_ref().and_then(|(_, effect)| {
+        let quoted = claim.demonstrated_effect.as_ref().and_then(|(_, effect)| {
             let quote = effect.on_screen?;
             let mut direction = session.direction();
             direction.cues.extend(session.cue);
             let (trace, event) = (&*session.trace, session.cursor);
-            quote(&Screen { change: self.change(), trace, event, direction: &direction })
+            quote(&SceneAfterChange {
+                change: self.change(),
+                trace,
+                event,
+                scene_options: &direction,
+            })
         });
         quoted.unwrap_or_else(|| claim.text.clone())
     }

@@ -1,11 +1,13 @@
 //! The runs that **Show me** and **Show one** play, with their outcomes.
 
 use super::claim::judge;
-use super::{Assumed, Claim, Outcome, Pair, Played, Role, TradeOffs, named_value};
+use super::{
+    ChangedAssumptions, Claim, Outcome, Played, Role, SettingsChange, TradeOffs, named_value,
+};
 use crate::Session;
-use crate::settings::showing::{Showing, Subject};
+use crate::settings::showing::{DemonstrationSpec, Subject};
 use lesson::AnyLesson;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::run::Trace;
 use sim::time::Time;
@@ -16,18 +18,18 @@ use std::rc::Rc;
 pub struct Demonstration {
     /// The sentence above the scenes.
     pub title: String,
-    pub sides: Vec<Side>,
+    pub sides: Vec<DemonstrationRun>,
     /// The time at which the difference shows.
-    pub stop: Time,
+    pub stop_time: Time,
     /// Whether both sides get the same requests and faults at the same times.
     pub is_same_script: bool,
     /// Whether the card quotes the figures of the learner's run, and not those of these two.
-    pub is_example: bool,
+    pub card_quotes_own_run: bool,
 }
 
 /// One run of a demonstration.
 #[derive(Clone)]
-pub struct Side {
+pub struct DemonstrationRun {
     /// Its settings: "W = 3".
     pub label: String,
     pub lesson: &'static dyn AnyLesson,
@@ -40,17 +42,17 @@ pub struct Side {
     pub is_worse: bool,
 }
 
-impl Side {
+impl DemonstrationRun {
     /// Returns the time of the outcome.
     pub fn time(&self) -> Time {
         self.trace.record(self.outcome.event).time
     }
 }
 
-impl Pair {
+impl SettingsChange {
     /// Records the two runs of `claim`, if it has any.
     pub fn demonstration(&self, claim: &Claim) -> Option<Demonstration> {
-        let effect = &claim.shown.as_ref()?.1;
+        let effect = &claim.demonstrated_effect.as_ref()?.1;
         let links = self.links_of(effect);
         let traces = links.each_ref().map(|link| Rc::new(self.lesson.run(link)));
         let role = judge(&effect.figure, traces.each_ref().map(|it| effect.figure.read(it)))?;
@@ -59,7 +61,7 @@ impl Pair {
             let values = &self.params.resolve(&link.params).0;
             let outcome = (effect.tell)(&Played { trace: &trace, values, figure: &effect.figure });
             let is_worse = (side == 1) == (role == Role::Price);
-            Side {
+            DemonstrationRun {
                 label: self.label(side),
                 lesson: self.lesson,
                 link,
@@ -69,12 +71,12 @@ impl Pair {
                 is_worse,
             }
         });
-        let [before, now] = sides.each_ref().map(Side::time);
+        let [before, now] = sides.each_ref().map(DemonstrationRun::time);
         Some(Demonstration {
             title: effect.title.clone(),
-            stop: if effect.stops_early { before.min(now) } else { before.max(now) },
+            stop_time: if effect.stops_early { before.min(now) } else { before.max(now) },
             is_same_script: has_same_script(&traces),
-            is_example: effect.on_screen.is_some(),
+            card_quotes_own_run: effect.on_screen.is_some(),
             sides: sides.into(),
         })
     }
@@ -95,46 +97,60 @@ impl Session {
     /// Records what the link [shows](Self::showing). Returns `None` if there is nothing to show
     /// with the present settings.
     pub fn demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
-        let showing = self.showing()?;
+        let showing = self.demonstration_spec()?;
         let role = match &showing.subject {
             Subject::Gain => Role::Gain,
             Subject::Price => Role::Price,
             Subject::Effect => Role::Effect,
             Subject::OwnRun => return self.own_demonstration(declared),
-            Subject::One(column, seed) => {
+            Subject::CountedRun(column, seed) => {
                 return self.counted_run(declared, &showing, column, *seed);
             }
         };
-        let pair = self.changed_pair(declared)?;
+        let pair = self.latest_settings_change(declared)?;
         pair.demonstration(pair.claims().iter().find(|claim| claim.role == role)?)
     }
 
     fn counted_run(
         &self,
         declared: TradeOffs,
-        showing: &Showing,
+        showing: &DemonstrationSpec,
         column: &str,
         seed: u32,
     ) -> Option<Demonstration> {
         let (lesson, params) = (self.lesson?, &self.declared.params);
-        let assumed: &Assumed = &showing.further;
-        let sheet = self.sheet(declared, &showing.settings.first()?.0, assumed)?;
+        let assumed: &ChangedAssumptions = &showing.further;
+        let sheet = self.setting_chart(declared, &showing.settings.first()?.0, assumed)?;
         let cell = sheet.cells.iter().position(|cell| cell.settings == showing.settings)?;
         let column = sheet.column(cell, column)?;
-        let (failure, figure) = (column.failure.as_ref()?, &column.figure);
+        let (failure, figure) = (column.failure_demo.as_ref()?, &column.figure);
         let failing = |link: Link| {
             let link = link.with_param("seed", Some(&seed.to_string()));
             let trace = Rc::new(lesson.run(&link));
-            figure.read(&trace).is_some_and(failure.is_one).then_some((link, trace))
+            figure.read(&trace).is_some_and(failure.is_failure).then_some((link, trace))
         };
         let (link, trace) = sheet.cells[cell].links(column).into_iter().find_map(failing)?;
         let values = &params.resolve(&link.params).0;
-        let outcome = (failure.tell)(&Played { trace: &trace, values, figure });
+        let outcome = (failure.outcome_fn)(&Played { trace: &trace, values, figure });
         let label = |(name, _): &(String, String)| named_value(lesson, params, name, values);
-        let label = listed(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
-        let side = Side { label, lesson, link, trace, start: Time(0), outcome, is_worse: true };
+        let label = english_list(&showing.settings.iter().filter_map(label).collect::<Vec<_>>());
+        let side = DemonstrationRun {
+            label,
+            lesson,
+            link,
+            trace,
+            start: Time(0),
+            outcome,
+            is_worse: true,
+        };
         let title = failure.title.clone();
-        let (stop, sides) = (side.time(), vec![side]);
-        Some(Demonstration { title, sides, stop, is_same_script: false, is_example: false })
+        let (stop_time, sides) = (side.time(), vec![side]);
+        Some(Demonstration {
+            title,
+            sides,
+            stop_time,
+            is_same_script: false,
+            card_quotes_own_run: false,
+        })
     }
 }

@@ -1,7 +1,7 @@
 //! Plays the runs of ordinary links, each up to its own `at`.
 
 use super::playback::PlaybackKind;
-use super::{Demonstration, Outcome, Playback, Side, Staging, Unit};
+use super::{Demonstration, DemonstrationRun, Outcome, Playback, Staging, Unit};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -29,23 +29,24 @@ pub struct Excerpt {
     pub label: &'static str,
     /// The line that appears at the stop. It can quote a metric of the run, as in
     /// `{save_latency_ms}`, and `{wait_ms}`, the time from the latest request to the stop.
-    pub outcome: &'static str,
+    pub outcome_text: &'static str,
     /// Whether that line is bad news.
     pub is_bad: bool,
 }
 
 impl Excerpt {
     /// Returns the side that plays `trace`, which is the run of the link in `lesson`.
-    pub fn side(&self, lesson: &'static dyn AnyLesson, trace: Trace) -> Side {
-        let at = self.link.at.as_deref().and_then(|at| at.split('.').next()?.parse().ok());
+    pub fn side(&self, lesson: &'static dyn AnyLesson, trace: Trace) -> DemonstrationRun {
+        let at =
+            self.link.cursor_event.as_deref().and_then(|at| at.split('.').next()?.parse().ok());
         let event = at.unwrap_or(u32::MAX).min(trace.last());
         let metrics = trace.metrics.iter().map(|metric| (metric.name, metric.value));
-        let mut text = self.outcome.to_string();
+        let mut text = self.outcome_text.to_string();
         for (name, value) in metrics.chain([("wait_ms", wait_ms(&trace, event))]) {
             let unit = if name.ends_with("_ms") { Unit::Millis } else { Unit::Number };
             text = text.replace(&format!("{{{name}}}"), &unit.text(value));
         }
-        Side {
+        DemonstrationRun {
             label: self.label.to_string(),
             lesson,
             link: self.link.clone(),
@@ -64,10 +65,16 @@ fn wait_ms(trace: &Trace, event: u32) -> Option<f64> {
 
 impl Playback {
     /// Lays out the sides of excerpts. It stops when the last of them has reached its event.
-    pub fn of_excerpts(sides: Vec<Side>) -> Playback {
-        let stop = sides.iter().map(Side::time).max().unwrap_or_default();
+    pub fn of_excerpts(sides: Vec<DemonstrationRun>) -> Playback {
+        let stop_time = sides.iter().map(DemonstrationRun::time).max().unwrap_or_default();
         let title = String::new();
-        let shown = Demonstration { title, sides, stop, is_same_script: false, is_example: false };
+        let shown = Demonstration {
+            title,
+            sides,
+            stop_time,
+            is_same_script: false,
+            card_quotes_own_run: false,
+        };
         Playback::of(Rc::new(shown), PlaybackKind::Excerpts, &Staging::default())
     }
 }

@@ -15,32 +15,36 @@ const ROUND_PERCENTS: [u32; 4] = [2, 15, 55, 100];
 
 /// The runs of one link, with seeds from 1, and the figures to read from them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Probe {
+pub struct MeasurementPlan {
     pub runs: u32,
     pub link: Link,
     sources: Vec<Source>,
 }
 
-impl Probe {
-    pub(super) fn new<'s>(link: Link, all: impl Iterator<Item = &'s Source>, runs: u32) -> Probe {
+impl MeasurementPlan {
+    pub(super) fn new<'s>(
+        link: Link,
+        all: impl Iterator<Item = &'s Source>,
+        runs: u32,
+    ) -> MeasurementPlan {
         let mut sources = Vec::new();
         for source in all {
             if !sources.contains(source) {
                 sources.push(source.clone());
             }
         }
-        Probe { runs, link, sources }
+        MeasurementPlan { runs, link, sources }
     }
 
     /// Returns the job that runs an inclusive range of seeds.
-    pub fn request(&self, seeds: (u32, u32)) -> Request {
+    pub fn survey_request(&self, seeds: (u32, u32)) -> Request {
         Request::Figures(self.link.clone(), self.sources.clone(), seeds)
     }
 }
 
 /// One figure of the picture.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Reading {
+pub struct MeasuredFigure {
     /// `None` if no run had the figure.
     pub value: Option<f64>,
     /// The value with its unit.
@@ -49,23 +53,23 @@ pub struct Reading {
     /// Whether all its runs are done.
     pub is_final: bool,
     /// The lowest seed of a run that **Show one** can play.
-    pub failure: Option<u32>,
+    pub failing_seed: Option<u32>,
 }
 
 /// The results so far.
 #[derive(Default)]
-pub struct Measurements(Vec<(Probe, SurveyRow)>);
+pub struct Measurements(Vec<(MeasurementPlan, SurveyRow)>);
 
 impl Measurements {
     /// Number of rounds in which a probe is measured. The first is short, for a first figure.
     pub const ROUNDS: usize = ROUND_PERCENTS.len();
 
-    fn row(&self, probe: &Probe) -> Option<&SurveyRow> {
+    fn row(&self, probe: &MeasurementPlan) -> Option<&SurveyRow> {
         self.0.iter().find(|(known, _)| known == probe).map(|(_, row)| row)
     }
 
     /// Returns the inclusive ranges of seeds, up to `runs`, that `probe` still needs.
-    pub fn pending(&self, probe: &Probe, runs: u32) -> Vec<(u32, u32)> {
+    pub fn pending_seeds(&self, probe: &MeasurementPlan, runs: u32) -> Vec<(u32, u32)> {
         let runs = runs.min(probe.runs);
         let Some(row) = self.row(probe) else { return vec![(1, runs)] };
         let ranges = row.pending_seeds(probe.runs).filter(|(first, _)| *first <= runs);
@@ -73,28 +77,28 @@ impl Measurements {
     }
 
     /// Returns the inclusive range of seeds that `probe` still needs in this round.
-    pub fn batch(&self, probe: &Probe, round: usize) -> Option<(u32, u32)> {
+    pub fn seeds_for_round(&self, probe: &MeasurementPlan, round: usize) -> Option<(u32, u32)> {
         let end = |round: usize| (probe.runs * ROUND_PERCENTS[round]).div_ceil(100);
         let start = round.checked_sub(1).map_or(0, end) + 1;
-        let (first, last) = self.pending(probe, end(round)).pop()?;
+        let (first, last) = self.pending_seeds(probe, end(round)).pop()?;
         (start <= last).then_some((first.max(start), last))
     }
 
     /// Returns the share of the runs of `probes` that is done.
-    pub fn progress(&self, probes: &[Probe]) -> f64 {
-        let done: u32 = probes.iter().filter_map(|it| Some(self.row(it)?.done)).sum();
+    pub fn progress(&self, probes: &[MeasurementPlan]) -> f64 {
+        let done: u32 = probes.iter().filter_map(|it| Some(self.row(it)?.completed_runs)).sum();
         f64::from(done) / f64::from(probes.iter().map(|it| it.runs).sum::<u32>().max(1))
     }
 
     /// Keeps only the wanted results, if there are too many.
-    pub fn make_room(&mut self, is_wanted: impl Fn(&Probe) -> bool) {
+    pub fn evict_if_full(&mut self, is_wanted: impl Fn(&MeasurementPlan) -> bool) {
         if self.0.len() > LINKS_MAX {
             self.0.retain(|(probe, _)| is_wanted(probe));
         }
     }
 
-    /// Adds the results of a [request](Probe::request).
-    pub fn merge(&mut self, probe: &Probe, tally: Tally) {
+    /// Adds the results of a [request](MeasurementPlan::request).
+    pub fn merge(&mut self, probe: &MeasurementPlan, tally: Tally) {
         let index = self.0.iter().position(|(known, _)| known == probe).unwrap_or_else(|| {
             self.0.push((probe.clone(), SurveyRow::of(probe.link.clone())));
             self.0.len() - 1
@@ -103,8 +107,8 @@ impl Measurements {
     }
 
     /// Runs what `probe` still needs up to `runs`, on this thread.
-    pub fn measure(&mut self, lesson: &dyn AnyLesson, probe: &Probe, runs: u32) {
-        for seeds in self.pending(probe, runs) {
+    pub fn measure(&mut self, lesson: &dyn AnyLesson, probe: &MeasurementPlan, runs: u32) {
+        for seeds in self.pending_seeds(probe, runs) {
             self.merge(
                 probe,
                 Tally::of_figures(lesson, &probe.link, &probe.sources, seeds, || true),
@@ -113,7 +117,11 @@ impl Measurements {
     }
 
     /// Returns the figure of `column`, which has one of `probes` for each query.
-    pub(super) fn reading(&self, column: &Column, probes: &[Probe]) -> Option<Reading> {
+    pub(super) fn reading(
+        &self,
+        column: &Column,
+        probes: &[MeasurementPlan],
+    ) -> Option<MeasuredFigure> {
         let rows: Vec<&SurveyRow> = probes.iter().map(|it| self.row(it)).collect::<Option<_>>()?;
         let (key, factor) = (Tally::key(&column.figure.source), column.figure.factor);
         let runs = |row: &SurveyRow| -> Vec<(u32, f64)> {
@@ -121,7 +129,8 @@ impl Measurements {
             let all = sample.into_iter().flat_map(|(_, it)| it.seeds.iter().zip(&it.figures));
             all.map(|(seed, value)| (*seed, value * factor)).collect()
         };
-        let (first, done) = rows.first().map_or((Vec::new(), 0), |row| (runs(row), row.done));
+        let (first, done) =
+            rows.first().map_or((Vec::new(), 0), |row| (runs(row), row.completed_runs));
         let mut values: Vec<f64> = first.iter().map(|(_, value)| *value).collect();
         let (count, mut unit) = (values.len(), column.figure.unit);
         let value = match column.statistic {
@@ -136,16 +145,17 @@ impl Measurements {
                     values.iter().filter(|it| is_met(**it)).count() as f64 / f64::from(done.max(1)),
                 )
             }
-            Statistic::Passes(is_met) => {
+            Statistic::LeadingPasses(is_met) => {
                 let met = |row: &SurveyRow| runs(row).iter().filter(|it| is_met(it.1)).count();
-                Some(rows.iter().take_while(|row| met(row) == row.done as usize).count() as f64)
+                Some(rows.iter().take_while(|row| met(row) == row.completed_runs as usize).count()
+                    as f64)
             }
         };
-        let failure = column.failure.as_ref().and_then(|failure| {
+        let failing_seed = column.failure_demo.as_ref().and_then(|failing_seed| {
             let mut all = rows.iter().flat_map(|row| runs(row));
-            all.find(|(_, value)| (failure.is_one)(*value)).map(|(seed, _)| seed)
+            all.find(|(_, value)| (failing_seed.is_failure)(*value)).map(|(seed, _)| seed)
         });
-        let is_final = rows.iter().zip(probes).all(|(row, probe)| row.done >= probe.runs);
-        Some(Reading { value, text: unit.text(value), unit, is_final, failure })
+        let is_final = rows.iter().zip(probes).all(|(row, probe)| row.completed_runs >= probe.runs);
+        Some(MeasuredFigure { value, text: unit.text(value), unit, is_final, failing_seed })
     }
 }

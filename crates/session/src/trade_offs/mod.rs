@@ -19,20 +19,20 @@ mod sheet;
 mod staging;
 mod timeline;
 
-pub use claim::{Basis, Claim, Role};
-pub use demonstration::{Demonstration, Side};
+pub use claim::{Claim, ClaimBasis, Role};
+pub use demonstration::{Demonstration, DemonstrationRun};
 pub use excerpt::{Excerpt, Phase};
 pub use lesson::kit::trade_offs::*;
-pub use measurements::{Measurements, Probe, Reading};
-pub use own_run::OwnRun;
+pub use measurements::{MeasuredFigure, MeasurementPlan, Measurements};
+pub use own_run::OwnRunComparison;
 pub use playback::{Playback, PlaybackKind};
-pub use sheet::{Assumed, Cell, Control, Offer, Sheet};
-pub use staging::{OwnPicture, Staging};
-pub use timeline::{Mark, MarkKind, SIDES};
+pub use sheet::{AssumptionControl, Cell, ChangedAssumptions, NeedOption, SettingChart};
+pub use staging::{CustomPicture, Staging};
+pub use timeline::{Mark, MarkKind, SIDE_LABELS};
 
 use crate::Session;
 use crate::settings::change::{setting_label, value_name};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::{AnyLesson, Params, Values};
 
@@ -41,7 +41,7 @@ const CIRCUMSTANCES: [&str; 4] = ["seed", "loss", "dup", "workload"];
 
 /// The settings before and after a change. Pairs are in that order.
 #[derive(Clone)]
-pub struct Pair {
+pub struct SettingsChange {
     lesson: &'static dyn AnyLesson,
     declared: TradeOffs,
     params: Params,
@@ -51,61 +51,69 @@ pub struct Pair {
     values: [Values; 2],
 }
 
-impl Pair {
+impl SettingsChange {
     /// Compares the settings of `links`, in which the learner changed `names`.
     pub fn new(
         lesson: &'static dyn AnyLesson,
         declared: TradeOffs,
         names: Vec<&'static str>,
         links: [&Link; 2],
-    ) -> Pair {
+    ) -> SettingsChange {
         let params = lesson.params();
         let links = links.map(|link| design(&params, link));
         let values = links.each_ref().map(|link| params.resolve(&link.params).0);
-        Pair { lesson, declared, params, names, links, values }
+        SettingsChange { lesson, declared, params, names, links, values }
     }
 
     /// Names the changed settings on one side: "W = 3", or "Saga" for an option.
     fn label(&self, side: usize) -> String {
         let label = |name: &&str| named_value(self.lesson, &self.params, name, &self.values[side]);
-        listed(&self.names.iter().filter_map(label).collect::<Vec<_>>())
+        english_list(&self.names.iter().filter_map(label).collect::<Vec<_>>())
     }
 }
 
 impl Session {
     /// Returns the settings before and after the latest change.
-    pub fn changed_pair(&self, declared: TradeOffs) -> Option<Pair> {
+    pub fn latest_settings_change(&self, declared: TradeOffs) -> Option<SettingsChange> {
         let (before, lesson) = (self.before()?, self.lesson?);
         let names = self.changed_settings(before).0.iter().map(|param| param.name).collect();
-        let state = self.starting_state(declared).unwrap_or_default();
+        let state = self.free_play_state(declared).unwrap_or_default();
         let links = [&before.link, &self.link].map(|link| with_query(link, &state));
-        Some(Pair::new(lesson, declared, names, links.each_ref()))
+        Some(SettingsChange::new(lesson, declared, names, links.each_ref()))
     }
 
-    /// Returns the [state](Setting::state) of free play from which the effects of the latest change
-    /// start. The card is computed again when it changes.
-    pub fn starting_state(&self, declared: TradeOffs) -> Option<String> {
+    /// Returns the [state](Setting::start_query) of free play from which the effects of the latest
+    /// change start. The card is computed again when it changes.
+    pub fn free_play_state(&self, declared: TradeOffs) -> Option<String> {
         let before = self.before().filter(|_| self.live.is_some())?;
         let changed = self.changed_settings(before).0;
-        changed.iter().find_map(|it| declared.setting(it.name)?.state?(&self.trace, self.cursor))
+        changed
+            .iter()
+            .find_map(|it| declared.setting(it.name)?.start_query?(&self.trace, self.cursor))
     }
 
     /// Returns the picture of the setting `name` around the learner's other settings.
-    pub fn sheet(&self, declared: TradeOffs, name: &str, assumed: &Assumed) -> Option<Sheet> {
-        self.sheet_after(None, declared, name, assumed)
-    }
-
-    /// Like [`sheet`](Self::sheet), but faster if it shares cells with an `earlier` one.
-    pub fn sheet_after(
+    pub fn setting_chart(
         &self,
-        earlier: Option<&Sheet>,
         declared: TradeOffs,
         name: &str,
-        assumed: &Assumed,
-    ) -> Option<Sheet> {
+        assumed: &ChangedAssumptions,
+    ) -> Option<SettingChart> {
+        self.setting_chart_reusing(None, declared, name, assumed)
+    }
+
+    /// Like [`setting_chart`](Self::setting_chart), but faster if it shares cells with an `earlier`
+    /// one.
+    pub fn setting_chart_reusing(
+        &self,
+        earlier: Option<&SettingChart>,
+        declared: TradeOffs,
+        name: &str,
+        assumed: &ChangedAssumptions,
+    ) -> Option<SettingChart> {
         let before = self.before().map(|before| &before.link);
         let links = (self.wanted_link(), [before, Some(&self.link)]);
-        Sheet::of(earlier, self.lesson?, declared.setting(name)?, links, assumed)
+        SettingChart::of(earlier, self.lesson?, declared.setting(name)?, links, assumed)
     }
 }
 
@@ -129,7 +137,7 @@ fn named_value(
 
 /// Returns the settings of `link` that describe a design.
 fn design(params: &Params, link: &Link) -> Link {
-    let mut all = params.differing(&params.resolve(&link.params).0);
+    let mut all = params.non_default_pairs(&params.resolve(&link.params).0);
     all.retain(|(name, _)| !CIRCUMSTANCES.contains(&name.as_str()));
     Link { params: all, ..Link::of(&link.pattern) }
 }
@@ -140,7 +148,7 @@ fn with_query(link: &Link, query: &str) -> Link {
     let set = |link: Link, (name, value): &(String, String)| link.with_param(name, Some(value));
     let mut link = more.params.iter().fold(link.clone(), set);
     link.interventions.extend(more.interventions);
-    link.skips.extend(more.skips);
+    link.skipped_script_lines.extend(more.skipped_script_lines);
     link
 }
 

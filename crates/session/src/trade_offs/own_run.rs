@@ -2,12 +2,12 @@
 
 use super::demonstration::has_same_script;
 use super::same_results::have_same_results;
-use super::{Demonstration, Outcome, Side, TradeOffs};
+use super::{Demonstration, DemonstrationRun, Outcome, TradeOffs};
 use crate::Session;
 use crate::settings::change::REACH_MS;
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, Source, VerdictStatus};
+use lesson::run::trace::{InterventionSource, RecordKind, VerdictStatus};
 use lesson::text::capitalize;
 use sim::NodeId;
 use sim::time::Time;
@@ -26,7 +26,7 @@ struct Finding {
 }
 
 /// The learner's run before a change and now.
-pub struct OwnRun {
+pub struct OwnRunComparison {
     traces: [Rc<Trace>; 2],
     /// The most important first.
     findings: Vec<Finding>,
@@ -36,8 +36,8 @@ pub struct OwnRun {
     is_attributable: bool,
 }
 
-impl OwnRun {
-    fn new(declared: TradeOffs, traces: [Rc<Trace>; 2], until: Option<Time>) -> OwnRun {
+impl OwnRunComparison {
+    fn new(declared: TradeOffs, traces: [Rc<Trace>; 2], until: Option<Time>) -> OwnRunComparison {
         let statements = traces[1].statements();
         let broken = |trace: &Trace, name: &str| {
             let verdict = trace.verdicts.iter().find(|verdict| verdict.name == name);
@@ -51,28 +51,29 @@ impl OwnRun {
         verdicts.retain(|verdict| is_judged(&traces[1], verdict.name));
         sim::sorted::sort_by_key(&mut verdicts, |it| statements.rank(it.name));
         let guarantees = verdicts.iter().map(|verdict| Finding {
-            happens: statements.violation(verdict.name, verdict.title),
-            absent: (statements.absent(verdict.name))
+            happens: statements.violation_text(verdict.name, verdict.title),
+            absent: (statements.absent_text(verdict.name))
                 .map_or_else(|| format!("“{}” holds", verdict.title), String::from),
             lead: "this time",
             events: traces.each_ref().map(|trace| broken(trace, verdict.name)),
         });
         let happenings = declared.happenings.iter().map(|it| Finding {
-            happens: it.happens.to_string(),
-            absent: it.absent.to_string(),
+            happens: it.occurred_text.to_string(),
+            absent: it.absent_text.to_string(),
             lead: "now",
             events: (traces.each_ref())
-                .map(|trace| (0..=trace.last()).filter(|at| (it.is_at)(trace, *at)).collect()),
+                .map(|trace| (0..=trace.last()).filter(|at| (it.occurs_at)(trace, *at)).collect()),
         });
         let findings = happenings.chain(guarantees).collect();
-        OwnRun { traces, findings, until, is_attributable: true }
+        OwnRunComparison { traces, findings, until, is_attributable: true }
     }
 
     /// Keeps the findings that are as frequent in `seen`, the run that the learner had before, as
     /// in the run that stands for it. They differ if the change has adapted the script.
-    fn agreeing_with(mut self, declared: TradeOffs, seen: &Rc<Trace>) -> OwnRun {
+    fn agreeing_with(mut self, declared: TradeOffs, seen: &Rc<Trace>) -> OwnRunComparison {
         if !Rc::ptr_eq(seen, &self.traces[0]) {
-            let scripts = OwnRun::new(declared, [seen.clone(), self.traces[0].clone()], None);
+            let scripts =
+                OwnRunComparison::new(declared, [seen.clone(), self.traces[0].clone()], None);
             for (differing, _) in scripts.differences(END) {
                 self.findings.retain(|finding| finding.happens != differing.happens);
             }
@@ -90,8 +91,9 @@ impl OwnRun {
     fn differences(&self, time: Time) -> impl Iterator<Item = (&Finding, [usize; 2])> {
         let time = self.until.map_or(time, |until| until.min(time));
         // Free play has no end, so there a number is final once it lasts for a moment.
-        let end =
-            self.traces[1].live().map_or(END, |run| time.after(run.setup.screen_ms(REACH_MS)));
+        let end = self.traces[1]
+            .live()
+            .map_or(END, |run| time.after(run.setup.span_of_screen_ms(REACH_MS)));
         self.findings.iter().filter_map(move |finding| {
             let counts = [0, 1].map(|side| self.count(finding, side, time));
             let better = usize::from(counts[1] < counts[0]);
@@ -160,19 +162,20 @@ fn times(count: usize) -> String {
 impl Session {
     /// Compares this run with the one before the latest change. Returns `None` if that change has
     /// removed some of the learner's actions.
-    pub fn own_run(&self, declared: TradeOffs) -> Option<OwnRun> {
+    pub fn compare_own_run(&self, declared: TradeOffs) -> Option<OwnRunComparison> {
         let before = self.before().filter(|before| before.removed.is_empty())?;
         let until = self.live.map(|_| before.changed_at);
         let traces = [self.comparable_run(before), self.trace.clone()];
         let is_attributable = self.is_attributable(before, &traces[0]);
-        let run = OwnRun::new(declared, traces, until).agreeing_with(declared, &before.trace);
-        Some(OwnRun { is_attributable, ..run })
+        let run =
+            OwnRunComparison::new(declared, traces, until).agreeing_with(declared, &before.trace);
+        Some(OwnRunComparison { is_attributable, ..run })
     }
 
     /// Says that the latest change has replayed free play, unless there was nothing to replay.
     pub fn replay_notice(&self, declared: TradeOffs) -> Option<String> {
         let before = self.before().filter(|_| self.live.is_some())?;
-        let settings = self.changed_pair(declared)?.label(1);
+        let settings = self.latest_settings_change(declared)?.label(1);
         let (subject, results) =
             match self.link.interventions.len().saturating_sub(self.inherited.unwrap_or(0)) {
                 0 if before.changed_at <= self.live_start() => return None,
@@ -196,25 +199,27 @@ impl Session {
 
     pub(super) fn own_demonstration(&self, declared: TradeOffs) -> Option<Demonstration> {
         let (before, pair, time) =
-            (self.before()?, self.changed_pair(declared)?, self.compared_time());
-        let (interventions, skips) = (self.link.interventions.clone(), self.link.skips.clone());
-        let mut link = Link { interventions, skips, ..before.link.experiment() };
-        let mut run = self.own_run(declared)?;
+            (self.before()?, self.latest_settings_change(declared)?, self.compared_time());
+        let (interventions, skipped_script_lines) =
+            (self.link.interventions.clone(), self.link.skipped_script_lines.clone());
+        let mut link = Link { interventions, skipped_script_lines, ..before.link.run_inputs() };
+        let mut run = self.compare_own_run(declared)?;
         if self.live.is_none() && !has_same_script(&run.traces) {
             let mut timed = link.clone();
-            timed.skips.extend(script_times(&run.traces[0], &self.trace));
+            timed.skipped_script_lines.extend(script_times(&run.traces[0], &self.trace));
             let traces = [Rc::new(self.lesson?.run(&timed)), self.trace.clone()];
-            let other = OwnRun::new(declared, traces, None);
-            let subject = |run: &OwnRun| run.difference(time).map(|(it, _)| it.happens.clone());
+            let other = OwnRunComparison::new(declared, traces, None);
+            let subject =
+                |run: &OwnRunComparison| run.difference(time).map(|(it, _)| it.happens.clone());
             if other.traces[0].complaints.is_empty() && subject(&other) == subject(&run) {
                 (link, run) = (timed, other);
             }
         }
-        let (outcomes, worse, stop) = run.outcomes(time)?;
-        let sides = [link, self.link.experiment()].into_iter().zip(outcomes).enumerate();
+        let (outcomes, worse, stop_time) = run.outcomes(time)?;
+        let sides = [link, self.link.run_inputs()].into_iter().zip(outcomes).enumerate();
         let sides = sides.map(|(side, (link, outcome))| {
             let (label, trace) = (pair.label(side), run.traces[side].clone());
-            Side {
+            DemonstrationRun {
                 label,
                 lesson: pair.lesson,
                 link,
@@ -225,16 +230,16 @@ impl Session {
             }
         });
         let is_same_script = match self.live {
-            Some(_) => given(&run.traces[0], stop).eq(given(&run.traces[1], stop)),
+            Some(_) => given(&run.traces[0], stop_time).eq(given(&run.traces[1], stop_time)),
             None => has_same_script(&run.traces),
         };
         let title = "Your run, before and after the change.".to_string();
         Some(Demonstration {
             title,
             sides: sides.collect(),
-            stop,
+            stop_time,
             is_same_script,
-            is_example: false,
+            card_quotes_own_run: false,
         })
     }
 }
@@ -257,11 +262,14 @@ fn given(trace: &Trace, stop: Time) -> impl Iterator<Item = (Time, Option<NodeId
 /// Returns the skips that give the script lines of `before` the times that they have in `now`. A
 /// line that never happens there is left out.
 fn script_times(before: &Trace, now: &Trace) -> Vec<String> {
-    let mut theirs: Vec<_> =
-        now.interventions.iter().filter(|it| matches!(it.source, Source::Script(_))).collect();
+    let mut theirs: Vec<_> = now
+        .interventions
+        .iter()
+        .filter(|it| matches!(it.source, InterventionSource::Script(_)))
+        .collect();
     let mut skips = Vec::new();
     for intervention in before.interventions.iter().filter(|intervention| !intervention.skipped) {
-        if let Source::Script(line) = intervention.source
+        if let InterventionSource::Script(line) = intervention.source
             && let Some(index) = theirs.iter().position(|other| other.text == intervention.text)
         {
             skips.push(match theirs.remove(index).time {

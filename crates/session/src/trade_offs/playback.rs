@@ -36,7 +36,7 @@ pub enum PlaybackKind {
 /// A demonstration, laid out in time on the screen.
 #[derive(Clone)]
 pub struct Playback {
-    pub shown: Rc<Demonstration>,
+    pub demonstration: Rc<Demonstration>,
     pub kind: PlaybackKind,
     staging: Staging,
     /// The scene cache of each side.
@@ -45,9 +45,9 @@ pub struct Playback {
     /// The step that takes the schedule's place between two positions.
     step: Option<Rc<Step>>,
     /// The position at which it stops by itself, and the outcomes appear.
-    pub stop: f64,
+    pub stop_position: f64,
     /// The position of the later outcome.
-    pub end: f64,
+    pub end_position: f64,
 }
 
 struct Step {
@@ -57,49 +57,68 @@ struct Step {
 }
 
 impl Playback {
-    /// Lays out `shown` without pictures. It gets them by being [staged](Self::staged).
+    /// Lays out `demonstration` without pictures. It gets them by being
+    /// [staged](Self::with_staging).
     pub fn new(shown: Demonstration) -> Playback {
         Playback::of(Rc::new(shown), PlaybackKind::Change, &Staging::default())
     }
 
     /// Lays out the same demonstration for other pictures.
-    pub fn staged(&self, staging: &Staging) -> Playback {
-        Playback::of(self.shown.clone(), self.kind, staging)
+    pub fn with_staging(&self, staging: &Staging) -> Playback {
+        Playback::of(self.demonstration.clone(), self.kind, staging)
     }
 
-    pub(super) fn of(shown: Rc<Demonstration>, kind: PlaybackKind, staging: &Staging) -> Playback {
-        let caches: Rc<[_]> = shown.sides.iter().map(|_| RefCell::default()).collect();
+    pub(super) fn of(
+        demonstration: Rc<Demonstration>,
+        kind: PlaybackKind,
+        staging: &Staging,
+    ) -> Playback {
+        let caches: Rc<[_]> = demonstration.sides.iter().map(|_| RefCell::default()).collect();
         let (pair_aim_ms, total_ms) = match kind {
             PlaybackKind::Change => (CHANGE_AIM_MS, CHANGE_MAX_MS),
             PlaybackKind::Excerpts => (EXCERPTS_AIM_MS, EXCERPTS_MAX_MS),
         };
         let budget = Budget {
-            lead_ms: if shown.title.is_empty() { LEAD_MS } else { reading_ms(&shown.title) },
-            range_aim_ms: if shown.sides.len() > 1 { pair_aim_ms } else { SINGLE_AIM_MS },
+            lead_ms: if demonstration.title.is_empty() {
+                LEAD_MS
+            } else {
+                reading_ms(&demonstration.title)
+            },
+            range_aim_ms: if demonstration.sides.len() > 1 { pair_aim_ms } else { SINGLE_AIM_MS },
             total_ms,
         };
-        let schedule = Rc::new(Schedule::new(&staging.played_runs(&shown, &caches), budget));
-        let (stop, end) = (schedule.stop, schedule.end());
-        Playback { shown, kind, staging: staging.clone(), caches, schedule, step: None, stop, end }
+        let schedule =
+            Rc::new(Schedule::new(&staging.played_runs(&demonstration, &caches), budget));
+        let (stop_position, end_position) = (schedule.stop_ms, schedule.end_ms());
+        Playback {
+            demonstration,
+            kind,
+            staging: staging.clone(),
+            caches,
+            schedule,
+            step: None,
+            stop_position,
+            end_position,
+        }
     }
 
     fn runs(&self) -> Vec<PlayedRun<'_>> {
-        self.staging.played_runs(&self.shown, &self.caches)
+        self.staging.played_runs(&self.demonstration, &self.caches)
     }
 
     /// Returns the position at which the scenes begin to move, after the time for the title.
-    pub fn opening(&self) -> f64 {
+    pub fn motion_start(&self) -> f64 {
         self.schedule.slots[0].0
     }
 
     /// Returns the position that stands for `position` of `other`, which has the same runs.
-    pub fn position_like(&self, other: &Playback, position: f64) -> f64 {
-        if position >= other.end {
-            self.end
-        } else if position >= other.stop {
-            self.stop
+    pub fn equivalent_position(&self, other: &Playback, position: f64) -> f64 {
+        if position >= other.end_position {
+            self.end_position
+        } else if position >= other.stop_position {
+            self.stop_position
         } else {
-            position * self.stop / other.stop
+            position * self.stop_position / other.stop_position
         }
     }
 
@@ -115,14 +134,14 @@ impl Playback {
     }
 
     /// Returns the side that the subtitle is about, unless it is about all.
-    pub fn actor(&self, position: f64) -> Option<usize> {
-        self.slot(position).0.actor
+    pub fn subtitled_side(&self, position: f64) -> Option<usize> {
+        self.slot(position).0.focused_run
     }
 
     /// Whether a side waits while the other plays.
     pub fn is_idle(&self, side: usize, position: f64) -> bool {
-        let is_over = position == self.stop || position >= self.end;
-        !is_over && self.actor(position).is_some_and(|actor| actor != side)
+        let is_over = position == self.stop_position || position >= self.end_position;
+        !is_over && self.subtitled_side(position).is_some_and(|actor| actor != side)
     }
 
     /// Whether the scene of a side is in the middle of a clip.
@@ -132,10 +151,10 @@ impl Playback {
     }
 
     /// Returns the words about the move at `position`, with the names of the side's picture. Those
-    /// of a [step](Self::with_step) are its full sentence.
+    /// of a [step](Self::single_step) are its full sentence.
     pub fn subtitle(&self, position: f64) -> Option<String> {
         let (slot, _) = self.slot(position);
-        let (side, words) = (slot.actor.unwrap_or(0), slot.subtitle.as_deref()?);
+        let (side, words) = (slot.focused_run.unwrap_or(0), slot.subtitle.as_deref()?);
         let clip = slot.actions[side].clip.as_ref();
         // A wait keeps the subtitle of the move before it.
         let event = clip.map_or(slot.actions[side].event, Clip::cursor);
@@ -149,7 +168,7 @@ impl Playback {
     pub fn picture(&self, side: usize, position: f64) -> Option<Rc<Scene>> {
         let (slot, share) = self.slot(position);
         let (SideAction { picture, clip, .. }, trace) =
-            (&slot.actions[side], &self.shown.sides[side].trace);
+            (&slot.actions[side], &self.demonstration.sides[side].trace);
         let Some(clip) = clip else {
             let mut scene = picture.clone()?;
             if self.is_idle(side, position) {
@@ -157,15 +176,16 @@ impl Playback {
             }
             return Some(scene);
         };
-        let draw = if self.staging.reduces_motion { Clip::still_frame } else { Clip::frame };
-        draw(clip, trace, &*clip.start(trace)?, share).map(Rc::new)
+        let draw =
+            if self.staging.reduces_motion { Clip::reduced_motion_frame } else { Clip::frame };
+        draw(clip, trace, &*clip.start_scene(trace)?, share).map(Rc::new)
     }
 
     /// Returns the latest event that a side has shown at `position`, and its time.
-    pub fn moment(&self, side: usize, position: f64) -> (u32, Time) {
+    pub fn event_and_time(&self, side: usize, position: f64) -> (u32, Time) {
         let (slot, share) = self.slot(position);
         let (SideAction { event, clip, .. }, trace) =
-            (&slot.actions[side], &self.shown.sides[side].trace);
+            (&slot.actions[side], &self.demonstration.sides[side].trace);
         match clip {
             Some(clip) if share < LANDED && !self.staging.reduces_motion => {
                 (clip.from, clip.time(trace, share))
@@ -177,16 +197,16 @@ impl Playback {
 
     /// Returns the simulated time at `position`. It is that of the side that acts.
     pub fn time(&self, position: f64) -> Time {
-        if position == self.stop {
-            return self.shown.stop;
+        if position == self.stop_position {
+            return self.demonstration.stop_time;
         }
-        self.moment(self.actor(position).unwrap_or(0), position).1
+        self.event_and_time(self.subtitled_side(position).unwrap_or(0), position).1
     }
 
     /// Formats a time of this playback. A short part of a long run needs its milliseconds.
     pub fn text(&self, time: Time) -> String {
         let whole = Playback { step: None, ..self.clone() };
-        let (start, end) = (whole.time(0.0), whole.time(self.end));
+        let (start, end) = (whole.time(0.0), whole.time(self.end_position));
         if end.0 >= 1_000_000 && end.since(start).0 < 1_000_000 {
             return format!("{}.{:03}\u{a0}s", time.0 / 1_000_000, time.0 / 1_000 % 1_000);
         }
@@ -194,11 +214,11 @@ impl Playback {
     }
 
     /// Returns the time of a side that rests at another time than the clock's.
-    pub fn own_time(&self, side: usize, position: f64) -> Option<Time> {
-        let (event, time) = self.moment(side, position);
-        let outcome = &self.shown.sides[side].outcome;
+    pub fn resting_time(&self, side: usize, position: f64) -> Option<Time> {
+        let (event, time) = self.event_and_time(side, position);
+        let outcome = &self.demonstration.sides[side].outcome;
         // An outcome without a mark is no event of its own, but the state at the stop.
-        let is_state = outcome.mark.is_empty() && self.kind == PlaybackKind::Change;
+        let is_state = outcome.timeline_label.is_empty() && self.kind == PlaybackKind::Change;
         let has_ended = event >= outcome.event && !is_state;
         (has_ended && time != self.time(position)).then_some(time)
     }
@@ -210,13 +230,14 @@ impl Playback {
             let clip = slot.actions[side].clip.as_ref().filter(|clip| clip.kind != Kind::Wait);
             clip.is_some_and(|clip| clip.from < event && event <= clip.to)
         };
-        self.schedule.slots.iter().find(shows).map(|(end, slot)| (*end, slot.actor.is_some()))
+        self.schedule.slots.iter().find(shows).map(|(end, slot)| (*end, slot.focused_run.is_some()))
     }
 
     /// Whether the outcome of a side may be told at `position`.
     pub fn has_outcome(&self, side: usize, position: f64) -> bool {
         let arrival = self.position(side, self.schedule.last().actions[side].event);
-        position >= arrival.map_or(self.stop, |(arrival, _)| arrival.min(self.stop))
+        position
+            >= arrival.map_or(self.stop_position, |(arrival, _)| arrival.min(self.stop_position))
     }
 
     /// Returns the positions at which a slider may rest: the start, and the end of each move.
@@ -225,33 +246,33 @@ impl Playback {
         let moves = self.schedule.slots.iter().filter(|(_, slot)| is_move(slot));
         let mut all: Vec<f64> = [0.0].into_iter().chain(moves.map(|(end, _)| *end)).collect();
         if all.len() == 1 {
-            all.push(self.end);
+            all.push(self.end_position);
         }
         all
     }
 
     /// Returns the position at which the next step ends.
-    pub fn next(&self, position: f64) -> f64 {
+    pub fn next_step_end(&self, position: f64) -> f64 {
         self.schedule.next_step(&self.runs(), position)
     }
 
     /// Returns the last position before `position` at which a step ends.
-    pub fn previous(&self, position: f64) -> f64 {
+    pub fn previous_step_end(&self, position: f64) -> f64 {
         self.schedule.previous_step(&self.runs(), position)
     }
 
     /// Returns a playback that shows nothing but the step from the position `from` to the
-    /// [next](Self::next) one. Without such a step, it shows the schedule.
-    pub fn with_step(&self, from: f64) -> Playback {
+    /// [next](Self::next_step_end) one. Without such a step, it shows the schedule.
+    pub fn single_step(&self, from: f64) -> Playback {
         let (showing, share) = self.slot(from);
         let showing = (share == 1.0 || showing.clip().is_none()).then_some(showing);
         let slot = self.schedule.step_slot(&self.runs(), from, showing);
-        let step = slot.map(|slot| Rc::new(Step { from, to: self.next(from), slot }));
+        let step = slot.map(|slot| Rc::new(Step { from, to: self.next_step_end(from), slot }));
         Playback { step, ..self.clone() }
     }
 
     /// Returns the distance between two positions that 1 ms at normal speed covers.
-    pub fn rate(&self) -> f64 {
+    pub fn distance_per_ms(&self) -> f64 {
         self.step.as_ref().map_or(1.0, |step| (step.to - step.from) / step.slot.ms)
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! The feed alone cannot tell: it omits Traffic, and sums up a batch of requests only at its end.
 
-use lesson::live::{FeedItem, Outcome, Score, Style};
+use lesson::live::{ActionStyle, FeedItem, Outcome, Score};
 use lesson::run::Trace;
 use sim::time::{NodeId, Time};
 
@@ -37,10 +37,10 @@ fn results(trace: &Trace, time: Time) -> Option<Results<'_>> {
 }
 
 fn is_open(item: &FeedItem) -> bool {
-    let is_request = matches!(item.style, Style::Request | Style::Read);
-    match item.outcomes.last() {
+    let is_request = matches!(item.style, ActionStyle::Request | ActionStyle::Read);
+    match item.lines.last() {
         Some(Outcome::Pending(..)) => true,
-        Some(Outcome::Told(_)) => false,
+        Some(Outcome::Sentence(_)) => false,
         None => is_request,
     }
 }

@@ -1,11 +1,11 @@
 //! The values that **All values** shows for a setting, and the runs behind each of their figures.
 
 use super::{
-    CIRCUMSTANCES, Column, Measurements, Need, Picture, Probe, Reading, Setting, design, is_valid,
-    named_value, with_query,
+    CIRCUMSTANCES, Column, MeasuredFigure, MeasurementPlan, Measurements, Picture, Setting,
+    UseCase, design, is_valid, named_value, with_query,
 };
 use crate::settings::change::value_name;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::{AnyLesson, Kind, Param, Params, Value, Values, setting_change};
 use measure::survey::values_to_try;
@@ -13,7 +13,7 @@ use sim::sorted::sort_by_key;
 use std::rc::Rc;
 
 /// The [assumptions](super::Assumption) that the learner has changed, as (name, value) pairs.
-pub type Assumed = Vec<(String, String)>;
+pub type ChangedAssumptions = Vec<(String, String)>;
 
 /// One value of a setting, or one square of a grid.
 #[derive(Clone, Debug)]
@@ -27,7 +27,7 @@ pub struct Cell {
     /// The columns whose runs are valid with these settings.
     pub columns: Vec<Column>,
     /// The probes of each column.
-    probes: Rc<Vec<Vec<Probe>>>,
+    probes: Rc<Vec<Vec<MeasurementPlan>>>,
     link: Link,
 }
 
@@ -37,15 +37,15 @@ impl Cell {
     }
 
     /// Returns the value of the setting `name` as a number. `None` for `off` and for an option.
-    pub fn amount(&self, name: &str) -> Option<i64> {
+    pub fn numeric_value(&self, name: &str) -> Option<i64> {
         amount(self.values.get(name))
     }
 }
 
-/// A [need](Need) as the picture offers it.
+/// A [need](UseCase) as the picture offers it.
 #[derive(Clone, Debug)]
-pub struct Offer {
-    pub need: Need,
+pub struct NeedOption {
+    pub need: UseCase,
     /// The settings that meet it, starting with those of the picture.
     pub settings: Vec<(&'static str, String)>,
     /// Their names and values: "R = 2 and W = 4".
@@ -58,7 +58,7 @@ pub struct Offer {
 
 /// The control of an [assumption](super::Assumption).
 #[derive(Clone, Debug)]
-pub struct Control {
+pub struct AssumptionControl {
     pub name: &'static str,
     pub label: &'static str,
     /// (value in a link, display name) pairs. The value at the start is always among them.
@@ -68,70 +68,71 @@ pub struct Control {
 
 /// A picture with its values.
 #[derive(Clone, Debug)]
-pub struct Sheet {
+pub struct SettingChart {
     pub picture: Picture,
     /// The setting, or the two of a grid.
-    pub names: Vec<&'static str>,
+    pub setting_names: Vec<&'static str>,
     /// The columns for the learner's settings.
     pub columns: Vec<Column>,
     /// The values in ascending order. A grid has them row by row.
     pub cells: Vec<Cell>,
     /// The index of the cell with the value before the latest change, if that is another one.
-    pub before: Option<usize>,
+    pub previous_cell: Option<usize>,
     /// The index of the cell with the learner's value.
-    pub now: Option<usize>,
-    pub offers: Vec<Offer>,
-    pub controls: Vec<Control>,
+    pub current_cell: Option<usize>,
+    pub need_options: Vec<NeedOption>,
+    pub controls: Vec<AssumptionControl>,
     /// The changed assumptions that this picture uses.
-    pub assumed: Assumed,
+    pub changed_assumptions: ChangedAssumptions,
 }
 
-impl Sheet {
+impl SettingChart {
     /// Lists the values of `setting` around the other settings of `wanted`. `marked` has the links
     /// before the latest change and now. Returns `None` if the setting does not apply.
     pub fn new(
         lesson: &dyn AnyLesson,
         setting: &Setting,
         links: (&Link, [Option<&Link>; 2]),
-        assumed: &Assumed,
-    ) -> Option<Sheet> {
-        Sheet::of(None, lesson, setting, links, assumed)
+        assumed: &ChangedAssumptions,
+    ) -> Option<SettingChart> {
+        SettingChart::of(None, lesson, setting, links, assumed)
     }
 
     /// Like [`new`](Self::new), but takes unchanged cells from an `earlier` sheet. Listing and
     /// checking the runs of all of them takes longer than a frame.
     pub(super) fn of(
-        earlier: Option<&Sheet>,
+        earlier: Option<&SettingChart>,
         lesson: &dyn AnyLesson,
         setting: &Setting,
         (wanted, marked): (&Link, [Option<&Link>; 2]),
-        assumed: &Assumed,
-    ) -> Option<Sheet> {
+        changed_assumptions: &ChangedAssumptions,
+    ) -> Option<SettingChart> {
         let (params, link) = (lesson.params(), marked[1]?);
         let marked = marked.map(|link| link.map(|link| params.resolve(&link.params).0));
         let own = marked[1].as_ref()?;
         let first = params.get(setting.name).filter(|param| param.applies(own))?;
         let picture = (setting.picture)(own);
-        let names = picture.grid.map_or(vec![setting.name], Vec::from);
-        let first = params.get(names[0]).unwrap_or(first);
-        let start = designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base));
-        let mut assumed = assumed.clone();
-        assumed.retain(|(name, value)| {
+        let setting_names = picture.grid.map_or(vec![setting.name], Vec::from);
+        let first = params.get(setting_names[0]).unwrap_or(first);
+        let start =
+            designs(&params, own, link, wanted).map(|it| with_query(&it, &picture.base_query));
+        let mut changed_assumptions = changed_assumptions.clone();
+        changed_assumptions.retain(|(name, value)| {
             let mut all = picture.assumptions.iter().filter(|it| it.name == name);
             all.any(|it| it.options.iter().any(|(option, _)| option == value))
         });
         // Each value is set as the learner would set it, so that dependent settings move.
         let changed = |settings: &[(String, String)]| {
-            let all = assumed.iter().chain(settings);
+            let all = changed_assumptions.iter().chain(settings);
             let changes: Vec<_> = all.map(|(name, text)| (&**name, Some(&**text))).collect();
             let link = setting_change::apply(lesson, (&start[0], &start[1]), &changes).ok()?.link;
             let values = params.resolve(&link.params).0;
             // One spelling, so that the results are found again after a change.
-            Some((Link { params: params.differing(&values), ..link }, values))
+            Some((Link { params: params.non_default_pairs(&values), ..link }, values))
         };
         let around = changed(&[])?.1;
         let mut all: Vec<Vec<(String, String)>> = vec![Vec::new()];
-        for name in &names {
+        for name in &setting_names {
             let param = params.get(name)?;
             let mut texts = listed_values(&params, param, &picture, &around, &marked);
             texts.dedup();
@@ -152,50 +153,51 @@ impl Sheet {
             }
             let is_diagonal = settings.iter().all(|it| it.1 == settings[0].1);
             let mut all = (picture.columns)(&values);
-            all.retain(|column| column.along.is_none() || is_diagonal);
+            all.retain(|column| column.sole_setting.is_none() || is_diagonal);
             let measured = all.iter().map(|column| (column.clone(), probes(&link, &all, column)));
-            let fits = |probe: &Probe| is_valid(lesson, &params, &probe.link);
+            let fits = |probe: &MeasurementPlan| is_valid(lesson, &params, &probe.link);
             let (columns, probes) = measured.filter(|(_, probes)| probes.iter().all(fits)).unzip();
             Some(Cell { settings, label, values, columns, probes: Rc::new(probes), link })
         };
         let cells: Vec<Cell> = all.into_iter().filter_map(cell).collect();
         let find = |values: &Values| {
             let is_same = |it: &Cell, name: &str| it.values.get(name) == values.get(name);
-            cells.iter().position(|it| names.iter().all(|name| is_same(it, name)))
+            cells.iter().position(|it| setting_names.iter().all(|name| is_same(it, name)))
         };
-        let [before, now] = marked.each_ref().map(|values| find(values.as_ref()?));
-        let offer = |need: &Need| {
-            let asked = Link::parse(&format!("{}?{}", link.pattern, need.settings)).params;
+        let [before, current_cell] = marked.each_ref().map(|values| find(values.as_ref()?));
+        let offer = |need: &UseCase| {
+            let asked = Link::parse(&format!("{}?{}", link.pattern, need.settings_query)).params;
             let settings = asked.into_iter().filter_map(|it| Some((params.get(&it.0)?.name, it.1)));
             let mut settings: Vec<_> = settings.collect();
-            sort_by_key(&mut settings, |(name, _)| i64::from(!names.contains(name)));
-            let values = params.resolve(&with_query(link, &need.settings).params).0;
+            sort_by_key(&mut settings, |(name, _)| i64::from(!setting_names.contains(name)));
+            let values = params.resolve(&with_query(link, &need.settings_query).params).0;
             let label = |(name, _): &(&str, _)| named_value(lesson, &params, name, &values);
-            let label = listed(&settings.iter().filter_map(label).collect::<Vec<_>>());
-            let is_shown = settings.first().is_some_and(|(name, _)| names.contains(name));
+            let label = english_list(&settings.iter().filter_map(label).collect::<Vec<_>>());
+            let is_shown = settings.first().is_some_and(|(name, _)| setting_names.contains(name));
             let is_met = settings.iter().all(|(name, _)| own.get(name) == values.get(name));
             let cell = find(&values).filter(|_| is_shown);
-            Offer { need: need.clone(), settings, label, cell, is_met }
+            NeedOption { need: need.clone(), settings, label, cell, is_met }
         };
-        Some(Sheet {
-            offers: picture.needs.iter().map(offer).collect(),
+        Some(SettingChart {
+            need_options: picture.use_cases.iter().map(offer).collect(),
             controls: controls(lesson, &picture, [&params.resolve(&start[0].params).0, &around]),
             columns: (picture.columns)(&around),
-            before: before.filter(|_| before != now),
+            previous_cell: before.filter(|_| before != current_cell),
             picture,
-            names,
+            setting_names,
             cells,
-            now,
-            assumed,
+            current_cell,
+            changed_assumptions,
         })
     }
 
     /// Returns the index of the cell that measures the column `id` for `cell`, and that of the
     /// column in it. In a grid, a figure that depends on one setting is measured where both
     /// settings have its value.
-    pub fn owner(&self, cell: usize, id: &str) -> Option<(usize, usize)> {
+    pub fn measuring_cell(&self, cell: usize, id: &str) -> Option<(usize, usize)> {
         let own = self.cells.get(cell)?;
-        let along = self.columns.iter().find(|column| column.id == id).and_then(|it| it.along);
+        let along =
+            self.columns.iter().find(|column| column.id == id).and_then(|it| it.sole_setting);
         let has_column = |at: usize| {
             let is_same = |name| self.cells[at].values.get(name) == own.values.get(name);
             let column = self.cells[at].columns.iter().position(|column| column.id == id)?;
@@ -206,12 +208,12 @@ impl Sheet {
 
     /// Returns the column `id` of the cell with this index.
     pub fn column(&self, cell: usize, id: &str) -> Option<&Column> {
-        self.owner(cell, id).map(|(cell, column)| &self.cells[cell].columns[column])
+        self.measuring_cell(cell, id).map(|(cell, column)| &self.cells[cell].columns[column])
     }
 
     /// Returns the runs of the whole picture.
-    pub fn probes(&self) -> Vec<Probe> {
-        let mut all: Vec<Probe> = Vec::new();
+    pub fn probes(&self) -> Vec<MeasurementPlan> {
+        let mut all: Vec<MeasurementPlan> = Vec::new();
         for probe in self.cells.iter().flat_map(|cell| cell.probes.iter().flatten()) {
             if !all.contains(probe) {
                 all.push(probe.clone());
@@ -221,8 +223,13 @@ impl Sheet {
     }
 
     /// Returns the figure in the column `id` of the cell with this index, once it has a first one.
-    pub fn reading(&self, cell: usize, id: &str, all: &Measurements) -> Option<Reading> {
-        let (cell, column) = self.owner(cell, id)?;
+    pub fn measured_figure(
+        &self,
+        cell: usize,
+        id: &str,
+        all: &Measurements,
+    ) -> Option<MeasuredFigure> {
+        let (cell, column) = self.measuring_cell(cell, id)?;
         all.reading(&self.cells[cell].columns[column], &self.cells[cell].probes[column])
     }
 }
@@ -242,18 +249,22 @@ fn designs(params: &Params, own: &Values, link: &Link, wanted: &Link) -> [Link; 
 }
 
 /// Returns a probe for each query of `column`, with the figures of all `columns` that share it.
-fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<Probe> {
+fn probes(link: &Link, columns: &[Column], column: &Column) -> Vec<MeasurementPlan> {
     let probe = |query: &String| {
         let sharing = columns.iter().filter(|it| it.queries.contains(query));
         let runs = sharing.clone().map(|it| it.runs).max().unwrap_or(1);
-        Probe::new(with_query(link, query), sharing.map(|it| &it.figure.source), runs)
+        MeasurementPlan::new(with_query(link, query), sharing.map(|it| &it.figure.source), runs)
     };
     column.queries.iter().map(probe).collect()
 }
 
 /// Returns the controls of the assumptions that apply, given the settings without and with the
 /// learner's changes to them.
-fn controls(lesson: &dyn AnyLesson, picture: &Picture, [start, now]: [&Values; 2]) -> Vec<Control> {
+fn controls(
+    lesson: &dyn AnyLesson,
+    picture: &Picture,
+    [start, now]: [&Values; 2],
+) -> Vec<AssumptionControl> {
     let params = lesson.params();
     let control = |&super::Assumption { name, label, options }| {
         let param = params.get(name).filter(|param| param.applies(now))?;
@@ -270,7 +281,7 @@ fn controls(lesson: &dyn AnyLesson, picture: &Picture, [start, now]: [&Values; 2
         }
         let chosen = all.iter().find(|(value, ..)| *value == now.get(name))?.1.clone();
         let options = all.into_iter().map(|(_, text, shown)| (text, shown)).collect();
-        Some(Control { name, label, options, chosen })
+        Some(AssumptionControl { name, label, options, chosen })
     };
     picture.assumptions.iter().filter_map(control).collect()
 }
@@ -291,14 +302,14 @@ fn listed_values(
     values: &Values,
     marked: &[Option<Values>; 2],
 ) -> Vec<String> {
-    let mut texts = picture.values.clone();
+    let mut texts = picture.setting_values.clone();
     if texts.is_empty() {
         // Around the default, so that the values stay the same when the learner picks one.
-        let mut others = params.differing(values);
+        let mut others = params.non_default_pairs(values);
         others.retain(|(name, _)| name != param.name);
         texts = values_to_try(params, &params.resolve(&others).0, param.name).unwrap_or_default();
     }
-    let needed = picture.needs.iter().flat_map(|need| need.settings.split('&'));
+    let needed = picture.use_cases.iter().flat_map(|need| need.settings_query.split('&'));
     let needed = needed.filter_map(|it| it.strip_prefix(param.name)?.strip_prefix('='));
     texts.extend(needed.map(String::from));
     texts.extend(marked.iter().flatten().map(|it| param.text(it.get(param.name))));

@@ -1,13 +1,13 @@
 //! Prepares the sides of a demonstration for the plan in `playback/side_by_side`: the scenes in
 //! which each is drawn, and the events that it plays.
 
-use super::{Demonstration, Side};
-use crate::playback::displayed_run::{Cache, DisplayedRun, Viewing};
+use super::{Demonstration, DemonstrationRun};
+use crate::playback::displayed_run::{Cache, DisplayedRun, ViewOptions};
 use crate::playback::side_by_side::PlayedRun;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Room, Scene};
 use lesson::run::Trace;
-use lesson::run::trace::{RecordKind, Source};
+use lesson::run::trace::{InterventionSource, RecordKind};
 use sim::time::Time;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -21,7 +21,7 @@ pub type Rewording = Rc<dyn Fn(u32, &str) -> String>;
 
 /// A picture that takes the place of the pattern's scene.
 #[derive(Clone)]
-pub struct OwnPicture {
+pub struct CustomPicture {
     pub painter: Painter,
     /// Puts the picture's names into a subtitle, if they are not the pattern's.
     pub rewording: Option<Rewording>,
@@ -33,12 +33,12 @@ pub struct Staging {
     /// The rooms to try, best first. A side with a scene in none of them has no picture.
     pub rooms: Vec<Room>,
     /// The picture of each side that has one of its own.
-    pub pictures: Vec<Option<OwnPicture>>,
+    pub custom_pictures: Vec<Option<CustomPicture>>,
     /// Whether the reader prefers reduced motion.
     pub reduces_motion: bool,
 }
 
-impl Side {
+impl DemonstrationRun {
     /// Returns the pattern's scene after `event`.
     pub fn scene(&self, event: u32, room: Room) -> Option<Scene> {
         stage::scene(&self.trace, event, room, &self.direction())
@@ -49,15 +49,15 @@ impl Side {
         self.scene(self.outcome.event, room).is_some()
     }
 
-    fn direction(&self) -> Direction {
+    fn direction(&self) -> SceneOptions {
         let cues = Vec::from_iter(self.trace.live().map(|_| lesson::live::CUE));
-        Direction { cues, ..Direction::default() }
+        SceneOptions { cues, ..SceneOptions::default() }
     }
 }
 
 impl Staging {
-    pub(super) fn picture(&self, side: usize) -> Option<&OwnPicture> {
-        self.pictures.get(side)?.as_ref()
+    pub(super) fn picture(&self, side: usize) -> Option<&CustomPicture> {
+        self.custom_pictures.get(side)?.as_ref()
     }
 
     /// Returns the events that each side plays. `caches` has one entry for each side.
@@ -82,14 +82,24 @@ impl Staging {
             Some(_) => Some(Room::Narrow),
             None => self.rooms.iter().copied().find(|room| side.fits(*room)),
         };
-        let viewing = Viewing { room, shows_events: false, reduces_motion: self.reduces_motion };
+        let view_options =
+            ViewOptions { room, shows_events: false, reduces_motion: self.reduces_motion };
         let lesson = Some(side.lesson);
-        let run =
-            DisplayedRun { trace, lesson, viewing, direction: side.direction(), painter, cache };
-        let first =
-            shown.sides.iter().map(Side::time).fold(opening(shown).max(side.start), Time::min);
+        let run = DisplayedRun {
+            trace,
+            lesson,
+            view_options,
+            direction: side.direction(),
+            painter,
+            cache,
+        };
+        let first = shown
+            .sides
+            .iter()
+            .map(DemonstrationRun::time)
+            .fold(opening(shown).max(side.start), Time::min);
         let earlier = trace.records.partition_point(|record| record.time < first);
-        let at_stop = trace.event_at(shown.stop);
+        let at_stop = trace.event_at(shown.stop_time);
         // A fault that follows the outcome's event may be what makes it final.
         let is_fault = |event: &u32| trace.record(*event).kind == RecordKind::Fault;
         let late_fault = (side.outcome.event..=at_stop).rfind(is_fault);
@@ -101,7 +111,7 @@ impl Staging {
             end,
             outcome: &side.outcome.text,
             // The reports quote version vectors, which a picture of event clocks does not show.
-            shows_reports: side.link.clocks.is_none(),
+            shows_reports: side.link.show_clocks.is_none(),
         }
     }
 }
@@ -116,7 +126,7 @@ pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
         match record.kind {
             RecordKind::Fault | RecordKind::MessageFault => true,
             RecordKind::Command => {
-                trace.live().is_none() || matches!(source, Some(Source::Link(_)))
+                trace.live().is_none() || matches!(source, Some(InterventionSource::Link(_)))
             }
             _ => false,
         }
@@ -126,14 +136,14 @@ pub(super) fn interventions(trace: &Trace) -> impl Iterator<Item = u32> {
 /// Returns the time at which the part to play begins.
 fn opening(shown: &Demonstration) -> Time {
     let mut given: Vec<Time> = Vec::new();
-    for Side { trace, .. } in &shown.sides {
+    for DemonstrationRun { trace, .. } in &shown.sides {
         given.extend(interventions(trace).map(|at| trace.record(at).time));
     }
-    let given = given.into_iter().filter(|time| *time < shown.stop);
+    let given = given.into_iter().filter(|time| *time < shown.stop_time);
     let Some(run) = shown.sides.iter().find_map(|side| side.trace.live()) else {
         return given.min().unwrap_or_default();
     };
-    let before = |ms| Time(shown.stop.0.saturating_sub(run.setup.screen_ms(ms).0));
+    let before = |ms| Time(shown.stop_time.0.saturating_sub(run.setup.span_of_screen_ms(ms).0));
     let recent = given.clone().filter(|time| *time >= before(LIVE_MS)).min();
     let earlier = given.filter(|time| *time >= before(3 * LIVE_MS)).max();
     recent.or(earlier).unwrap_or(before(LIVE_MS))

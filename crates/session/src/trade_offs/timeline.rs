@@ -1,16 +1,16 @@
 //! The marks on the timeline of a demonstration, and the places of their labels.
 
 use super::staging::interventions;
-use super::{Playback, Side};
+use super::{DemonstrationRun, Playback};
 use lesson::CommandSpec;
 use lesson::link::intervention::split_time;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use lesson::text::capitalize;
 use sim::sorted::sort_by_key;
 
 /// The names of the two sides.
-pub const SIDES: [&str; 2] = ["Before", "Now"];
+pub const SIDE_LABELS: [&str; 2] = ["Before", "Now"];
 /// Interventions that are closer than this share a mark, in pixels.
 const MARK_PX: f64 = 22.0;
 /// A generous width of a label's character, and the space between labels, in pixels.
@@ -80,15 +80,15 @@ impl Mark {
 impl Playback {
     /// Returns the marks of a timeline that is `width` pixels long, from left to right.
     pub fn marks(&self, commands: &[CommandSpec], width: f64) -> Vec<Mark> {
-        let sides = &self.shown.sides;
-        let place = |position: f64| position / self.end * width;
+        let sides = &self.demonstration.sides;
+        let place = |position: f64| position / self.end_position * width;
         let mut given: Vec<Mark> = Vec::new();
         for (index, side) in sides.iter().enumerate() {
             for event in interventions(&side.trace) {
                 let Some((position, is_own)) = self.position(index, event) else { continue };
                 if is_own || index == 0 {
                     let x = place(position);
-                    given.push(intervention((side, event), commands, &self.shown.title, x));
+                    given.push(intervention((side, event), commands, &self.demonstration.title, x));
                 }
             }
         }
@@ -101,9 +101,11 @@ impl Playback {
             }
         }
         let mut marks: Vec<Mark> = groups.iter().map(|group| merged(group)).collect();
-        let ends = sides.iter().zip(SIDES).zip(0..);
-        for ((side, name), index) in ends.filter(|((side, _), _)| !side.outcome.mark.is_empty()) {
-            let label = match side.outcome.mark.as_str() {
+        let ends = sides.iter().zip(SIDE_LABELS).zip(0..);
+        for ((side, name), index) in
+            ends.filter(|((side, _), _)| !side.outcome.timeline_label.is_empty())
+        {
+            let label = match side.outcome.timeline_label.as_str() {
                 _ if width < SHORT_PX => String::new(),
                 words if sides.len() == 1 => capitalize(words),
                 words => format!("{name}: {words}"),
@@ -124,7 +126,7 @@ impl Playback {
 
 /// Returns the mark of an event. A request is named by its verb if `title` uses that word.
 fn intervention(
-    (side, event): (&Side, u32),
+    (side, event): (&DemonstrationRun, u32),
     commands: &[CommandSpec],
     title: &str,
     x: f64,
@@ -132,7 +134,7 @@ fn intervention(
     let (trace, record) = (&side.trace, side.trace.record(event));
     let (text, lowercase) = (record.text.trim_end_matches('.'), record.text.to_lowercase());
     let fitting = |text: &str| (text.chars().count() <= LABEL_CHARACTERS).then(|| text.to_string());
-    let words = || lowercase.split(' ').chain(record.notes.iter().map(|note| note.fact));
+    let words = || lowercase.split(' ').chain(record.notes.iter().map(|note| note.fact_id));
     let mentions = |stem: &str| words().any(|word| word.starts_with(stem));
     if let Some(injected) = trace.fault_kind(event) {
         let known = FAULTS.iter().find(|fault| fault.0 == injected);
@@ -141,7 +143,7 @@ fn intervention(
     }
     let typed = record.intervention.and_then(|intervention| {
         match trace.interventions[intervention as usize].source {
-            Source::Link(index) => {
+            InterventionSource::Link(index) => {
                 split_time(side.link.interventions.get(index as usize)?)?.1.split('.').next()
             }
             _ => None,

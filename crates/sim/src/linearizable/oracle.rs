@@ -2,7 +2,7 @@
 //! pruning or memoization.
 
 use super::{History, Model, Operation, Verdict, check_linearizable};
-use crate::random::{Random, Tag, below};
+use crate::random::{Random, StreamPurpose, uniform_below};
 use rand_pcg::Pcg32;
 
 /// Whether the operations can be run on `model` one at a time so that each returns its observed
@@ -10,7 +10,7 @@ use rand_pcg::Pcg32;
 /// never returned may be left out.
 pub(crate) fn has_order<M: Model>(model: &M, history: &History<M>) -> bool {
     let all: Vec<&Operation<M::Call, M::Answer>> = history.iter().collect();
-    can_complete(model, &model.start(), &all)
+    can_complete(model, &model.initial_state(), &all)
 }
 
 fn can_complete<M: Model>(
@@ -24,7 +24,7 @@ fn can_complete<M: Model>(
     (0..remaining.len()).any(|at| {
         let op = remaining[at];
         let precedes = |other: &&Operation<M::Call, M::Answer>| {
-            other.returned.as_ref().is_some_and(|(returned, _)| *returned < op.invoked)
+            other.returned.as_ref().is_some_and(|(returned, _)| *returned < op.invocation_index)
         };
         let (after, answer) = model.step(state, &op.call);
         let fits = op.returned.as_ref().is_none_or(|(_, observed)| *observed == answer);
@@ -35,21 +35,25 @@ fn can_complete<M: Model>(
 
 /// Asserts that the checker agrees with brute force on `runs` small random histories. Returns the
 /// numbers of linearizable and non-linearizable histories.
-pub fn compare<M: Model>(model: &M, call: impl Fn(&mut Pcg32) -> M::Call, runs: u64) -> (u32, u32)
+pub fn assert_matches_brute_force<M: Model>(
+    model: &M,
+    call: impl Fn(&mut Pcg32) -> M::Call,
+    runs: u64,
+) -> (u32, u32)
 where
     M::Call: std::fmt::Debug,
     M::Answer: std::fmt::Debug,
 {
     let (mut yes, mut no) = (0, 0);
     for number in 0..runs {
-        let mut rng = Random::stream(0x11ea, Tag::Test, [number, 0, 0]);
+        let mut rng = Random::stream(0x11ea, StreamPurpose::Test, [number, 0, 0]);
         let history = random_history(model, &call, &mut rng);
         let verdict = check_linearizable(model, &history, 1_000_000);
         let expected = has_order(model, &history);
         let context = format!("history {number}: {verdict:?}: {history:?}");
         match &verdict {
             Verdict::Linearizable => assert!(expected, "{context}"),
-            Verdict::Not(set) => {
+            Verdict::NotLinearizable(set) => {
                 assert!(!expected, "{context}");
                 assert!(
                     !has_order(model, &relax_except(&history, set, None)),
@@ -75,7 +79,8 @@ fn relax_except<C: Clone, A: Clone>(
     removed: Option<&usize>,
 ) -> Vec<Operation<C, A>> {
     let keep = |at: &usize| set.contains(at) && removed != Some(at);
-    let relaxed = |op: &Operation<C, A>| Operation { invoked: 0, returned: None, ..op.clone() };
+    let relaxed =
+        |op: &Operation<C, A>| Operation { invocation_index: 0, returned: None, ..op.clone() };
     let all = (0..).zip(history);
     all.map(|(at, op)| if keep(&at) { op.clone() } else { relaxed(op) }).collect()
 }
@@ -88,9 +93,9 @@ fn random_history<M: Model>(
     call: &impl Fn(&mut Pcg32) -> M::Call,
     rng: &mut Pcg32,
 ) -> Vec<Operation<M::Call, M::Answer>> {
-    let count = 2 + below(rng, 5) as u32;
-    let reach = 1 + below(rng, 5);
-    let mut states = vec![model.start()];
+    let count = 2 + uniform_below(rng, 5) as u32;
+    let reach = 1 + uniform_below(rng, 5);
+    let mut states = vec![model.initial_state()];
     let mut history = Vec::new();
     for at in 0..count {
         let call = call(rng);
@@ -98,19 +103,19 @@ fn random_history<M: Model>(
         states.push(after);
         // Invocation times are even and response times are odd, so the two never tie.
         let moment = 20 + 4 * at;
-        let invoked = moment - 2 * below(rng, reach) as u32;
-        let returned = moment + 1 + 2 * below(rng, reach) as u32;
-        history.push(Operation { call, invoked, returned: Some((returned, answer)) });
+        let invocation_index = moment - 2 * uniform_below(rng, reach) as u32;
+        let returned = moment + 1 + 2 * uniform_below(rng, reach) as u32;
+        history.push(Operation { call, invocation_index, returned: Some((returned, answer)) });
     }
-    let mutations = below(rng, 4);
+    let mutations = uniform_below(rng, 4);
     for _ in 0..mutations {
-        let op = &mut history[below(rng, count.into()) as usize];
-        let state = &states[below(rng, states.len() as u64) as usize];
+        let op = &mut history[uniform_below(rng, count.into()) as usize];
+        let state = &states[uniform_below(rng, states.len() as u64) as usize];
         let answer = model.step(state, &op.call).1;
         op.returned = op.returned.take().map(|(position, _)| (position, answer));
     }
     for op in &mut history {
-        if below(rng, 6) == 0 {
+        if uniform_below(rng, 6) == 0 {
             op.returned = None;
         }
     }

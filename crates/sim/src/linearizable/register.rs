@@ -6,7 +6,7 @@ use super::Model;
 #[derive(Copy, Clone, Debug)]
 pub struct Register<V> {
     /// The initial value.
-    pub start: V,
+    pub initial_value: V,
 }
 
 /// An operation on a register.
@@ -24,8 +24,8 @@ impl<V: Clone + Ord> Model for Register<V> {
     /// The value that a read returned; `None` for a write.
     type Answer = Option<V>;
 
-    fn start(&self) -> V {
-        self.start.clone()
+    fn initial_state(&self) -> V {
+        self.initial_value.clone()
     }
 
     fn step(&self, state: &V, call: &RegisterCall<V>) -> (V, Option<V>) {
@@ -35,11 +35,11 @@ impl<V: Clone + Ord> Model for Register<V> {
         }
     }
 
-    fn explains(&self, call: &RegisterCall<V>, answer: &Option<V>) -> bool {
+    fn could_cause(&self, call: &RegisterCall<V>, answer: &Option<V>) -> bool {
         matches!(call, RegisterCall::Write(value) if answer.as_ref() == Some(value))
     }
 
-    fn only_looks(&self, call: &RegisterCall<V>) -> bool {
+    fn is_read_only(&self, call: &RegisterCall<V>) -> bool {
         matches!(call, RegisterCall::Read)
     }
 }

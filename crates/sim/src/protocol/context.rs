@@ -50,11 +50,11 @@ impl<'a, P: Protocol> Context<'a, P> {
     }
 
     /// Returns the requested effects in order, and the random values that were drawn.
-    pub fn finish(self) -> (Vec<Effect<P>>, Vec<u32>) {
+    pub fn into_effects_and_rolls(self) -> (Vec<Effect<P>>, Vec<u32>) {
         (self.effects.into_iter().map(|(_, effect)| effect).collect(), self.rolls)
     }
 
-    /// Like `finish`, but pairs each effect with this node's id.
+    /// Like `into_effects_and_rolls`, but pairs each effect with this node's id.
     pub(crate) fn into_effects(self) -> (Vec<(NodeId, Effect<P>)>, Vec<u32>) {
         (self.effects, self.rolls)
     }
@@ -64,7 +64,7 @@ impl<'a, P: Protocol> Context<'a, P> {
     pub fn line(&mut self, line: impl Into<Lines>) -> bool {
         let line = line.into();
         self.lines = self.lines.with(line);
-        !self.off.meets(line)
+        !self.off.intersects(line)
     }
 
     /// Returns the lines that this step has reached so far, including those that are switched off.
@@ -112,18 +112,18 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     /// Sets `timer` to fire at a random time between `least` and `most` from now.
     pub fn arm_between(&mut self, timer: P::Timer, least: Span, most: Span) {
-        self.push_effect(Effect::Arm { timer, least, most });
+        self.push_effect(Effect::SetTimer { timer, least, most });
     }
 
     /// Cancels `timer`.
     pub fn disarm(&mut self, timer: P::Timer) {
-        self.push_effect(Effect::Disarm(timer));
+        self.push_effect(Effect::CancelTimer(timer));
     }
 
     /// Requests an fsync, identified by `token`. Tokens must be unique among a node's
     /// pending writes.
     pub fn force(&mut self, token: u64) {
-        self.push_effect(Effect::Force(token));
+        self.push_effect(Effect::Fsync(token));
     }
 
     /// Reports something that happened in this step, for the protocol's history and the captions.

@@ -4,7 +4,7 @@
 
 use super::{Move, Violation};
 use crate::fault::Fault;
-use crate::machines::machine_name;
+use crate::machines::fault_subject;
 use crate::protocol::Protocol;
 use crate::time::{NodeId, Percent};
 use crate::world::Event;
@@ -20,7 +20,7 @@ impl<P: Protocol> Move<P> {
     }
 
     /// Returns a short code for the move, such as `deliver.A-B.VOTE`, `drop.A-C.APPEND` or
-    /// `timer.A`. An [opening](crate::Checker::opening) uses these codes to list the moves
+    /// `timer.A`. An [opening](crate::Checker::opening_moves) uses these codes to list the moves
     /// that are played before the search starts.
     pub fn code(&self, protocol: &P) -> String {
         let cast = protocol.cast();
@@ -47,7 +47,7 @@ impl<P: Protocol> Move<P> {
         }
     }
 
-    /// Whether `name`, an entry of an [opening](crate::Checker::opening), selects this move.
+    /// Whether `name`, an entry of an [opening](crate::Checker::opening_moves), selects this move.
     pub(crate) fn is_named(&self, protocol: &P, name: &str) -> bool {
         let code = self.code(protocol);
         let is_timer_id = match self {
@@ -61,7 +61,9 @@ impl<P: Protocol> Move<P> {
     pub fn describe(&self, protocol: &P) -> String {
         let cast = protocol.cast();
         let name = |id: &NodeId| cast[id.index()].name.clone();
-        let machine = |id: &NodeId| machine_name(&name(id), cast[id.index()].kind, P::devices());
+        let machine = |id: &NodeId| {
+            fault_subject(&name(id), cast[id.index()].kind, P::devices_by_node_kind())
+        };
         let between = |predicate: &str, from, to, message: &dyn Display| {
             format!("{} → {}: {message} {predicate}", name(from), name(to))
         };

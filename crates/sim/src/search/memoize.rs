@@ -18,12 +18,12 @@
 //! affects, and the successor's key is assembled from the results.
 
 use super::interning::{Index, PairMap};
-use super::state::Parts;
-use super::{Move, Space, Start, State, Successors, hash};
+use super::state::InternedStateParts;
+use super::{InitialState, Move, Space, State, Successors, hash};
 use crate::protocol::Protocol;
-use crate::random::{Odometer, Random};
+use crate::random::{Random, RollEnumerator};
 use crate::time::Time;
-use crate::world::{Applied, Outcome};
+use crate::world::{AppliedEvent, Outcome};
 use std::cell::RefCell;
 use std::ops::Range;
 
@@ -32,46 +32,50 @@ use std::ops::Range;
 ///
 /// The new `mail` must depend only on the old `mail` and on the move, with its time and outcome.
 /// The same holds for `rest`.
-pub trait Local: Space {
+pub trait MemoizableSpace: Space {
     /// Returns the true time that the protocol sees during this move.
-    fn when(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;
+    fn time_of_move(&self, state: &State<Self>, mv: &Move<Self::Protocol>) -> Time;
     /// Whether the move `mv`, with the result `applied`, may change the `rest` of the state.
-    fn spends(&self, mv: &Move<Self::Protocol>, applied: &Applied<Self::Protocol>) -> bool;
+    fn changes_other_state(
+        &self,
+        mv: &Move<Self::Protocol>,
+        applied: &AppliedEvent<Self::Protocol>,
+    ) -> bool;
     /// Applies a move to the `mail` and `rest` fields of `state`. The move has already been applied
     /// to `state.world`.
-    fn post(
+    fn apply_outside_world(
         &self,
         state: &mut State<Self>,
         mv: &Move<Self::Protocol>,
-        applied: &Applied<Self::Protocol>,
+        applied: &AppliedEvent<Self::Protocol>,
     );
 }
 
 /// Computes every state that the move can lead to, without memoization.
-pub(crate) fn compute_successors<S: Local>(
+pub(crate) fn compute_successors<S: MemoizableSpace>(
     space: &S,
     state: &State<S>,
     mv: &Move<S::Protocol>,
 ) -> Vec<State<S>> {
-    let now = space.when(state, mv);
+    let now = space.time_of_move(state, mv);
     for_all_rolls(|random| {
         let mut next = state.clone();
         let applied = match mv {
             Move::Event(event) => next.world.apply(space.protocol(), event, now, random),
-            _ => Applied::without_effects(Outcome::Done),
+            _ => AppliedEvent::without_effects(Outcome::Done),
         };
         debug_assert!(
             !matches!(applied.outcome, Outcome::NoEffect(_)),
             "only enabled moves are made"
         );
-        space.post(&mut next, mv, &applied);
+        space.apply_outside_world(&mut next, mv, &applied);
         next
     })
 }
 
 /// Calls `run` once for every sequence of random values that it can draw, and collects the results.
 fn for_all_rolls<T>(mut run: impl FnMut(&mut Random) -> T) -> Vec<T> {
-    let mut random = Random::Exhaustive(Odometer::default());
+    let mut random = Random::Exhaustive(RollEnumerator::default());
     let mut all = Vec::new();
     loop {
         all.push(run(&mut random));
@@ -83,7 +87,7 @@ fn for_all_rolls<T>(mut run: impl FnMut(&mut Random) -> T) -> Vec<T> {
 }
 
 /// A wrapper that memoizes the transitions of a space, which makes the search faster.
-pub struct Memoized<S: Local> {
+pub struct Memoized<S: MemoizableSpace> {
     space: S,
     cache: RefCell<Cache<S::Protocol>>,
 }
@@ -108,7 +112,7 @@ struct Cache<P: Protocol> {
 struct CachedOutcome<P: Protocol> {
     /// The id of the node's slot after the move.
     slot: u32,
-    applied: Applied<P>,
+    applied: AppliedEvent<P>,
     affects_history: bool,
     affects_rest: bool,
 }
@@ -116,7 +120,7 @@ struct CachedOutcome<P: Protocol> {
 /// Placeholder slot id for moves that affect no node.
 const NO_SLOT: u32 = u32::MAX;
 
-impl<S: Local> Memoized<S> {
+impl<S: MemoizableSpace> Memoized<S> {
     /// Wraps `space`, with an empty cache.
     pub fn new(space: S) -> Self {
         let cache = Cache {
@@ -135,12 +139,12 @@ impl<S: Local> Memoized<S> {
     /// Computes every outcome of a move in the state `key`.
     fn outcomes(
         &self,
-        parts: &mut Parts<Self>,
+        parts: &mut InternedStateParts<Self>,
         key: &[u32],
         (mv, now): &(Move<S::Protocol>, Time),
     ) -> Vec<CachedOutcome<S::Protocol>> {
         let (Move::Event(event), Some(node)) = (mv, mv.node()) else {
-            let applied = Applied::without_effects(Outcome::Done);
+            let applied = AppliedEvent::without_effects(Outcome::Done);
             return vec![CachedOutcome {
                 slot: NO_SLOT,
                 applied,
@@ -154,7 +158,7 @@ impl<S: Local> Memoized<S> {
             let applied = after.apply_without_history(self.space.protocol(), event, *now, random);
             let slot = parts.slots.intern(&after.slots()[at], Some(key[at]));
             let (affects_history, affects_rest) =
-                (applied.affects_history(event), self.space.spends(mv, &applied));
+                (applied.affects_history(event), self.space.changes_other_state(mv, &applied));
             CachedOutcome { slot, applied, affects_history, affects_rest }
         })
     }
@@ -163,7 +167,7 @@ impl<S: Local> Memoized<S> {
     fn apply_outcome(
         &self,
         cache: &mut Cache<S::Protocol>,
-        parts: &mut Parts<Self>,
+        parts: &mut InternedStateParts<Self>,
         key: &mut [u32],
         (mv, outcome): (u32, u32),
     ) {
@@ -191,9 +195,9 @@ impl<S: Local> Memoized<S> {
             (Some(mail), Some(rest)) => (mail, rest),
             _ => {
                 let mut state = parts.state(key);
-                self.space.post(&mut state, mv, applied);
-                let mail = parts.mails.intern(&state.mail, Some(previous.0));
-                let rest = parts.rests.intern(&state.rest, Some(previous.1));
+                self.space.apply_outside_world(&mut state, mv, applied);
+                let mail = parts.mails.intern(&state.in_flight, Some(previous.0));
+                let rest = parts.rests.intern(&state.other_state, Some(previous.1));
                 cache.mails.insert(previous.0, outcome, mail);
                 if *affects_rest {
                     cache.rests.insert(previous.1, outcome, rest);
@@ -216,7 +220,7 @@ impl<P: Protocol> Cache<P> {
     }
 }
 
-impl<S: Local> Space for Memoized<S> {
+impl<S: MemoizableSpace> Space for Memoized<S> {
     type Protocol = S::Protocol;
     type Mail = S::Mail;
     type Rest = S::Rest;
@@ -225,8 +229,8 @@ impl<S: Local> Space for Memoized<S> {
         self.space.protocol()
     }
 
-    fn starts(&self) -> Vec<Start<Self>> {
-        self.space.starts()
+    fn initial_states(&self) -> Vec<InitialState<Self>> {
+        self.space.initial_states()
     }
 
     fn moves(&self, state: &State<Self>) -> Vec<Move<S::Protocol>> {
@@ -237,14 +241,19 @@ impl<S: Local> Space for Memoized<S> {
         self.space.successors(state, mv)
     }
 
-    fn follow(&self, parts: &mut Parts<Self>, key: &[u32], next: &mut Successors) -> bool {
+    fn add_successors(
+        &self,
+        parts: &mut InternedStateParts<Self>,
+        key: &[u32],
+        next: &mut Successors,
+    ) -> bool {
         let state = parts.state(key);
         let moves = self.space.moves(&state);
         let is_quiescent = moves.iter().all(|mv| self.space.is_idle(mv));
         let cache = &mut *self.cache.borrow_mut();
         for (number, mv) in (0..).zip(moves) {
             let slot = mv.node().map_or(NO_SLOT, |node| key[node.index()]);
-            let now = self.space.when(&state, &mv);
+            let now = self.space.time_of_move(&state, &mv);
             let mv = cache.intern((mv, now));
             let step = cache.steps.get(slot, mv).unwrap_or_else(|| {
                 let first = cache.outcomes.len() as u32;

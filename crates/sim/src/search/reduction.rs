@@ -17,7 +17,7 @@ mod memo;
 
 use super::Space;
 use super::interning::{Index, hash_key, keys_equal};
-use super::state::Parts;
+use super::state::InternedStateParts;
 use crate::protocol::Protocol;
 use crate::symmetry::{Renaming, Symmetry};
 use crate::world::NodeSlot;
@@ -28,9 +28,9 @@ use memo::Memo;
 pub(crate) trait Reduction<S: Space> {
     /// Returns the key of the canonical form of the state `key`. A key lists the ids under which
     /// `parts` stores a state's nodes, history, messages and remaining state.
-    fn canonical(&mut self, parts: &mut Parts<S>, key: &[u32]) -> &[u32];
+    fn canonical(&mut self, parts: &mut InternedStateParts<S>, key: &[u32]) -> &[u32];
     /// Records the canonical form of the state `key`. Returns false if it was recorded before.
-    fn insert(&mut self, parts: &mut Parts<S>, key: &[u32]) -> bool;
+    fn insert(&mut self, parts: &mut InternedStateParts<S>, key: &[u32]) -> bool;
 }
 
 /// A function that renames the nodes in a part of the states of `S`.
@@ -82,7 +82,7 @@ impl<S: Space> SymmetryReduction<S> {
     }
 
     /// Computes the signature of each interchangeable node in the state `key`.
-    fn compute_signatures(&mut self, parts: &Parts<S>, key: &[u32]) {
+    fn compute_signatures(&mut self, parts: &InternedStateParts<S>, key: &[u32]) {
         let (symmetry, signatures) = (&self.symmetry, &mut self.signatures);
         let (slots, &[history, mail, rest]) =
             key.split_last_chunk().expect("a key ends with three shared parts");
@@ -105,7 +105,7 @@ impl<S: Space> SymmetryReduction<S> {
 }
 
 impl<S: Space> Reduction<S> for SymmetryReduction<S> {
-    fn canonical(&mut self, parts: &mut Parts<S>, key: &[u32]) -> &[u32] {
+    fn canonical(&mut self, parts: &mut InternedStateParts<S>, key: &[u32]) -> &[u32] {
         self.compute_signatures(parts, key);
         // An insertion sort, which is stable and needs no allocation.
         self.order.clear();
@@ -133,7 +133,7 @@ impl<S: Space> Reduction<S> for SymmetryReduction<S> {
         &self.key
     }
 
-    fn insert(&mut self, parts: &mut Parts<S>, key: &[u32]) -> bool {
+    fn insert(&mut self, parts: &mut InternedStateParts<S>, key: &[u32]) -> bool {
         let hash = hash_key(self.canonical(parts, key));
         let is_match = |id: u32| keys_equal(&self.keys[id as usize * key.len()..], &self.key);
         let is_new = self.index.find(hash, is_match).is_none();

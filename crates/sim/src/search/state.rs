@@ -1,8 +1,8 @@
 //! The states that a model checker searches, in a full and a compact form.
 //!
 //! The full form is `SearchState`. It consists of parts, such as one node's state or the messages
-//! in flight. `Parts` stores each distinct part once and gives it an id. The compact form, called a
-//! key, is the list of the ids of a state's parts.
+//! in flight. `InternedStateParts` stores each distinct part once and gives it an id. The compact
+//! form, called a key, is the list of the ids of a state's parts.
 
 use super::Space;
 use super::interning::Interner;
@@ -16,10 +16,10 @@ pub struct SearchState<P: Protocol, M, R> {
     /// The cluster.
     pub world: World<P>,
     /// The messages in flight.
-    pub mail: Rc<M>,
+    pub in_flight: Rc<M>,
     /// The remaining state: the number of commands and faults used so far, and anything else that
     /// distinguishes two states.
-    pub rest: Rc<R>,
+    pub other_state: Rc<R>,
 }
 
 /// A state of the space `S`.
@@ -27,31 +27,35 @@ pub type State<S> = SearchState<<S as Space>::Protocol, <S as Space>::Mail, <S a
 
 impl<P: Protocol, M, R> Clone for SearchState<P, M, R> {
     fn clone(&self) -> Self {
-        let (mail, rest) = (Rc::clone(&self.mail), Rc::clone(&self.rest));
-        SearchState { world: self.world.clone(), mail, rest }
+        let (in_flight, other_state) = (Rc::clone(&self.in_flight), Rc::clone(&self.other_state));
+        SearchState { world: self.world.clone(), in_flight, other_state }
     }
 }
 
 impl<P: Protocol, M: Clone + Default, R: Clone + Default> SearchState<P, M, R> {
     /// Returns the state before the nodes have booted.
-    pub fn start(protocol: &P) -> Self {
-        SearchState { world: World::new(protocol), mail: Rc::default(), rest: Rc::default() }
+    pub fn before_boot(protocol: &P) -> Self {
+        SearchState {
+            world: World::new(protocol),
+            in_flight: Rc::default(),
+            other_state: Rc::default(),
+        }
     }
 
     /// Returns the messages in flight for modification, and copies them first if they are shared.
-    pub fn mail_mut(&mut self) -> &mut M {
-        Rc::make_mut(&mut self.mail)
+    pub fn in_flight_mut(&mut self) -> &mut M {
+        Rc::make_mut(&mut self.in_flight)
     }
 
     /// Returns the remaining state for modification, and copies it first if it is shared.
-    pub fn rest_mut(&mut self) -> &mut R {
-        Rc::make_mut(&mut self.rest)
+    pub fn other_state_mut(&mut self) -> &mut R {
+        Rc::make_mut(&mut self.other_state)
     }
 }
 
 /// The interned parts of all states. A state's key lists the ids of its parts: each node's slot,
 /// the history, the messages in flight and the remaining state.
-pub struct Parts<S: Space> {
+pub struct InternedStateParts<S: Space> {
     /// The initial world. Keys do not store which network links are cut, because a search never
     /// cuts any. A rebuilt world copies its cuts from here.
     initial_world: World<S::Protocol>,
@@ -61,15 +65,21 @@ pub struct Parts<S: Space> {
     pub(super) rests: Interner<S::Rest>,
 }
 
-impl<S: Space> Parts<S> {
+impl<S: Space> InternedStateParts<S> {
     pub(super) fn new(protocol: &S::Protocol) -> Self {
         let (slots, histories) = (Interner::new(), Interner::new());
         let initial_world = World::new(protocol);
-        Parts { initial_world, slots, histories, mails: Interner::new(), rests: Interner::new() }
+        InternedStateParts {
+            initial_world,
+            slots,
+            histories,
+            mails: Interner::new(),
+            rests: Interner::new(),
+        }
     }
 
     /// Returns the length of a key: one id per node, and one each for the history, the messages in
-    /// flight (`mail`) and the remaining state (`rest`).
+    /// flight (`in_flight`) and the remaining state (`other_state`).
     pub(super) fn width(&self) -> usize {
         self.initial_world.slots().len() + 3
     }
@@ -77,7 +87,10 @@ impl<S: Space> Parts<S> {
     /// Interns `state` and returns its key. `previous` is the key of its predecessor. It speeds up
     /// the lookup of parts that have not changed.
     pub(super) fn intern(&mut self, state: &State<S>, previous: Option<&[u32]>) -> Vec<u32> {
-        debug_assert!(state.world.cuts() == self.initial_world.cuts(), "links are never cut");
+        debug_assert!(
+            state.world.cut_links() == self.initial_world.cut_links(),
+            "links are never cut"
+        );
         let at = |index: usize| previous.map(|previous| previous[index]);
         let (slots, history) = state.world.parts();
         let node_count = slots.len();
@@ -86,8 +99,8 @@ impl<S: Space> Parts<S> {
             key.push(self.slots.intern(slot, at(index)));
         }
         key.push(self.histories.intern(history, at(node_count)));
-        key.push(self.mails.intern(&state.mail, at(node_count + 1)));
-        key.push(self.rests.intern(&state.rest, at(node_count + 2)));
+        key.push(self.mails.intern(&state.in_flight, at(node_count + 1)));
+        key.push(self.rests.intern(&state.other_state, at(node_count + 2)));
         key
     }
 
@@ -96,8 +109,8 @@ impl<S: Space> Parts<S> {
         let [mail, rest] = [key[key.len() - 2], key[key.len() - 1]];
         SearchState {
             world: self.world(key),
-            mail: self.mails.get(mail),
-            rest: self.rests.get(rest),
+            in_flight: self.mails.get(mail),
+            other_state: self.rests.get(rest),
         }
     }
 

@@ -12,7 +12,7 @@ use std::ops::Range;
 
 /// The position of a transition in the order of a sequential search.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Origin {
+pub struct TransitionOrder {
     /// The id of the expanded state.
     pub(super) parent: u32,
     /// The index among that state's successors.
@@ -22,7 +22,7 @@ pub struct Origin {
 /// A successor that was not in the tree when the round began.
 pub(super) struct Candidate {
     pub(super) hash: u128,
-    pub(super) origin: Origin,
+    pub(super) origin: TransitionOrder,
     /// The state's id, assigned by the merge.
     ///
     /// With symmetry reduction, a duplicate gets no id. It may be only a permutation of the visited
@@ -32,7 +32,7 @@ pub(super) struct Candidate {
 
 /// A violation that a worker has found.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Finding {
+pub struct WorkerViolation {
     /// The id of the expanded state.
     pub parent: u32,
     /// The index of the violating successor, or `None` if the expanded state itself violates a
@@ -49,43 +49,43 @@ pub struct Batch {
     /// Each expanded state, with its range of `candidates`.
     pub(super) expanded: Vec<(u32, Range<u32>)>,
     /// The earliest violation.
-    pub finding: Option<Finding>,
+    pub violation: Option<WorkerViolation>,
     /// Whether the search uses symmetry reduction. If so, two states with equal hashes are
     /// symmetric, but not necessarily equal.
     pub(super) is_reduced: bool,
 }
 
 /// The reason that a parallel search has ended.
-pub enum Ending {
+pub enum SearchEndReason {
     /// Every reachable state was visited.
     Complete,
     /// The state limit was reached.
     Limit,
     /// The state with this id violates a guarantee.
-    Violated(u32, Finding),
+    Violated(u32, WorkerViolation),
 }
 
 /// The visited states, without their contents: a hash and an origin for each.
-pub struct Tree {
+pub struct VisitedTree {
     index: Index,
     hashes: Vec<u128>,
     /// Number of initial states. They have the lowest ids, and no origin.
     roots: u32,
-    origins: Vec<Origin>,
+    origins: Vec<TransitionOrder>,
 }
 
-impl Tree {
+impl VisitedTree {
     /// Creates a tree from the hashes of the distinct initial states.
-    pub(super) fn new(hashes: Vec<u128>) -> Tree {
+    pub(super) fn new(hashes: Vec<u128>) -> VisitedTree {
         let mut index = Index::default();
         for hash in &hashes {
             index.add(bucket_hash(*hash));
         }
-        Tree { roots: index.len(), index, hashes, origins: Vec::new() }
+        VisitedTree { roots: index.len(), index, hashes, origins: Vec::new() }
     }
 
     /// Returns the number of states.
-    pub fn states(&self) -> u32 {
+    pub fn state_count(&self) -> u32 {
         self.index.len()
     }
 
@@ -96,7 +96,7 @@ impl Tree {
     }
 
     /// Returns the transition that first led to state `id`, or `None` if it is an initial state.
-    pub(super) fn origin(&self, id: u32) -> Option<Origin> {
+    pub(super) fn origin(&self, id: u32) -> Option<TransitionOrder> {
         self.origins.get(id.checked_sub(self.roots)? as usize).copied()
     }
 
@@ -117,8 +117,8 @@ impl Tree {
         round: Range<u32>,
         batches: &mut [Batch],
         states_max: u32,
-    ) -> Option<Ending> {
-        let finding = batches.iter().filter_map(|batch| batch.finding.as_ref()).min().cloned();
+    ) -> Option<SearchEndReason> {
+        let finding = batches.iter().filter_map(|batch| batch.violation.as_ref()).min().cloned();
         let mut sources = vec![(0, 0..0); round.len()];
         for (worker, batch) in batches.iter().enumerate() {
             for (parent, range) in &batch.expanded {
@@ -126,8 +126,8 @@ impl Tree {
             }
         }
         for (parent, (worker, range)) in round.clone().zip(sources) {
-            if self.states() >= states_max {
-                return Some(Ending::Limit);
+            if self.state_count() >= states_max {
+                return Some(SearchEndReason::Limit);
             }
             let batch = &mut batches[worker];
             for candidate in &mut batch.candidates[range.start as usize..range.end as usize] {
@@ -138,13 +138,13 @@ impl Tree {
             }
             // A worker reports no successors after a violation, so the violating one is the last.
             if let Some(finding) = finding.as_ref().filter(|finding| finding.parent == parent) {
-                let id = finding.successor.map_or(parent, |_| self.states() - 1);
-                return Some(Ending::Violated(id, finding.clone()));
+                let id = finding.successor.map_or(parent, |_| self.state_count() - 1);
+                return Some(SearchEndReason::Violated(id, finding.clone()));
             }
         }
-        match self.states() {
-            states if states == round.end => Some(Ending::Complete),
-            states => (states >= states_max).then_some(Ending::Limit),
+        match self.state_count() {
+            states if states == round.end => Some(SearchEndReason::Complete),
+            states => (states >= states_max).then_some(SearchEndReason::Limit),
         }
     }
 

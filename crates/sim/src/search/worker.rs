@@ -2,7 +2,7 @@
 //!
 //! A protocol's states need not be `Send`, so they never leave their thread. Each thread's `Worker`
 //! stores its own states and caches its own transitions. It reports only hashes to the shared
-//! [`Tree`] of visited states.
+//! [`VisitedTree`] of visited states.
 //!
 //! The search runs in rounds. In a round, each worker expands some states, and collects the
 //! successors that may be new (*candidates*) in a `Batch`. The batches are then *merged* into the
@@ -15,10 +15,12 @@
 //! by replaying the moves from the nearest ancestor that it holds.
 
 use super::interning::{Index, Interner, keys_equal};
-use super::tree::{Batch, Candidate, Ending, Finding, Origin, Tree, bucket_hash};
+use super::tree::{
+    Batch, Candidate, SearchEndReason, TransitionOrder, VisitedTree, WorkerViolation, bucket_hash,
+};
 use super::wide_hash::{append, wide_hash};
-use super::{Explored, Move, Search, Space, Successors, Violation};
-use crate::protocol::{Scope, When};
+use super::{Move, Search, SearchOutcome, Space, Successors, Violation};
+use crate::protocol::{GuaranteeScope, When};
 use std::hash::Hash;
 
 /// The position of a state that a worker does not hold.
@@ -53,16 +55,16 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns a tree of the initial states.
-    pub fn tree(&mut self) -> Tree {
+    pub fn initial_tree(&mut self) -> VisitedTree {
         let roots = 0..self.search.index.len();
         let keys: Vec<Vec<u32>> = roots.map(|id| self.search.key(id).to_vec()).collect();
-        Tree::new(keys.iter().map(|key| self.hash(key)).collect())
+        VisitedTree::new(keys.iter().map(|key| self.hash(key)).collect())
     }
 
     /// Records the ids that the merge has given to the candidates in `batch`, and empties the batch
     /// for the next round.
-    pub fn begin_round(&mut self, tree: &Tree, batch: &mut Batch) {
-        self.positions.resize(tree.states() as usize, ABSENT);
+    pub fn begin_round(&mut self, tree: &VisitedTree, batch: &mut Batch) {
+        self.positions.resize(tree.state_count() as usize, ABSENT);
         for (candidate, position) in batch.candidates.drain(..).zip(self.pending.drain(..)) {
             if let Some(id) = candidate.id {
                 self.positions[id as usize] = position;
@@ -74,28 +76,29 @@ impl<S: Space> Worker<S> {
     }
 
     /// Expands state `id`, and adds its successors and any violation to `batch`.
-    pub fn expand(&mut self, tree: &Tree, id: u32, batch: &mut Batch) {
+    pub fn expand(&mut self, tree: &VisitedTree, id: u32, batch: &mut Batch) {
         let position = self.replay(tree, id);
         let first = batch.candidates.len() as u32;
         let (next, is_quiescent) = self.follow(position);
         let finding =
-            |successor, (guarantee, why)| Finding { parent: id, successor, guarantee, why };
+            |successor, (guarantee, why)| WorkerViolation { parent: id, successor, guarantee, why };
         let finally = is_quiescent
-            .then(|| self.search.violated(When::Finally, Scope::World, position))
+            .then(|| self.search.violated(When::Finally, GuaranteeScope::World, position))
             .flatten();
         let found = finally.map(|violated| finding(None, violated)).or_else(|| {
             (0..).zip(next.keys.chunks(self.search.parts.width())).find_map(|(successor, key)| {
                 if keys_equal(self.search.key(position), key) {
                     return None;
                 }
-                let violated = self.visit(tree, key, Origin { parent: id, successor }, batch)?;
+                let violated =
+                    self.visit(tree, key, TransitionOrder { parent: id, successor }, batch)?;
                 Some(finding(Some(successor), violated))
             })
         });
         self.search.successors = next;
         batch.expanded.push((id, first..batch.candidates.len() as u32));
         if found.is_some() {
-            batch.finding = batch.finding.take().into_iter().chain(found).min();
+            batch.violation = batch.violation.take().into_iter().chain(found).min();
         }
     }
 
@@ -103,9 +106,9 @@ impl<S: Space> Worker<S> {
     /// guarantee, returns the guarantee and a description.
     fn visit(
         &mut self,
-        tree: &Tree,
+        tree: &VisitedTree,
         key: &[u32],
-        origin: Origin,
+        origin: TransitionOrder,
         batch: &mut Batch,
     ) -> Option<(&'static str, String)> {
         let hash = self.hash(key);
@@ -125,7 +128,11 @@ impl<S: Space> Worker<S> {
         self.pending.push(position);
         // This worker normally skips histories that it has already checked. Once it has found a
         // violation, it can no longer skip any, because one of them may be the violating history.
-        let scope = if batch.finding.is_some() { Scope::History } else { self.search.scope(key) };
+        let scope = if batch.violation.is_some() {
+            GuaranteeScope::History
+        } else {
+            self.search.scope(key)
+        };
         self.search.violated(When::Always, scope, position)
     }
 
@@ -136,7 +143,7 @@ impl<S: Space> Worker<S> {
         next.moves.clear();
         next.keys.clear();
         let key = &keys[position as usize * parts.width()..][..parts.width()];
-        let is_quiescent = space.follow(parts, key, &mut next);
+        let is_quiescent = space.add_successors(parts, key, &mut next);
         (next, is_quiescent)
     }
 
@@ -148,7 +155,7 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns the position of the key of state `id`. Generates the state first if necessary.
-    fn replay(&mut self, tree: &Tree, id: u32) -> u32 {
+    fn replay(&mut self, tree: &VisitedTree, id: u32) -> u32 {
         let mut missing = Vec::new();
         let mut at = id;
         while self.positions[at as usize] == ABSENT {
@@ -189,13 +196,17 @@ impl<S: Space> Worker<S> {
     }
 
     /// Returns the result of the search, which has ended with `ending`.
-    pub fn conclude(&mut self, tree: &Tree, ending: Ending) -> Explored<S::Protocol> {
-        self.positions.resize(tree.states() as usize, ABSENT);
+    pub fn conclude(
+        &mut self,
+        tree: &VisitedTree,
+        ending: SearchEndReason,
+    ) -> SearchOutcome<S::Protocol> {
+        self.positions.resize(tree.state_count() as usize, ABSENT);
         let origins = |id| std::iter::successors(tree.origin(id), |it| tree.origin(it.parent));
-        let complete = !matches!(ending, Ending::Limit);
+        let complete = !matches!(ending, SearchEndReason::Limit);
         let violation = match ending {
-            Ending::Complete | Ending::Limit => None,
-            Ending::Violated(id, Finding { guarantee, why, .. }) => {
+            SearchEndReason::Complete | SearchEndReason::Limit => None,
+            SearchEndReason::Violated(id, WorkerViolation { guarantee, why, .. }) => {
                 let root = origins(id).last().map_or(id, |origin| origin.parent);
                 let mut path: Vec<_> = origins(id).map(|it| self.move_of(tree, it)).collect();
                 path.extend(self.search.starts.get(&root).into_iter().flatten().rev().cloned());
@@ -203,13 +214,13 @@ impl<S: Space> Worker<S> {
                 Some(Violation { guarantee, why, path })
             }
         };
-        let (states, depth) = (tree.states(), origins(tree.states() - 1).count() as u32);
+        let (states, depth) = (tree.state_count(), origins(tree.state_count() - 1).count() as u32);
         // `reached` stays empty: no worker sees all states, and checks do not report `Sometimes`
         // guarantees anyway.
-        Explored { states, depth, complete, violation, reached: Vec::new() }
+        SearchOutcome { states, depth, complete, violation, reached_guarantees: Vec::new() }
     }
 
-    fn move_of(&mut self, tree: &Tree, origin: Origin) -> Move<S::Protocol> {
+    fn move_of(&mut self, tree: &VisitedTree, origin: TransitionOrder) -> Move<S::Protocol> {
         let position = self.replay(tree, origin.parent);
         let number = self.follow(position).0.moves[origin.successor as usize];
         self.search.nth_move(position, number)

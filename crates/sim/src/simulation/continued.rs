@@ -1,13 +1,13 @@
 //! Runs whose end follows a clock. The caller advances such a run up to a time of its choice, and
 //! can copy it to look ahead. It goes on even if nothing happens.
 
-use super::{End, Simulation, Step};
+use super::{RunEndReason, Simulation, Step};
 use crate::protocol::Protocol;
 use crate::time::Time;
 
 impl<P: Protocol> Simulation<'_, P> {
     /// Executes the next step if it is due by `until`. Fails only if a limit is reached.
-    pub fn step_until(&mut self, until: Time) -> Result<Option<Step<P>>, End> {
+    pub fn step_until(&mut self, until: Time) -> Result<Option<Step<P>>, RunEndReason> {
         if self.steps == 0 {
             return self.step().map(Some);
         }

@@ -3,17 +3,17 @@
 //! duplicate any message.
 
 use super::{Item, Key, Priority, Simulation, Step};
-use crate::fault::{Disturbance, MessageFault, MessageName};
+use crate::fault::{AppliedMessageFault, MessageFault, MessageName};
 use crate::protocol::Protocol;
-use crate::random::{Random, Tag, below};
+use crate::random::{Random, StreamPurpose, uniform_below};
 use crate::time::{NodeId, Span, Time};
-use crate::world::{Applied, Event, Outcome};
+use crate::world::{AppliedEvent, Event, Outcome};
 
 /// The reason why a message was lost.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Loss {
+pub enum LossReason {
     /// Random network loss.
-    Weather,
+    Random,
     /// Its link was cut when it was sent or when it would have arrived.
     Cut,
     /// Its receiver was down.
@@ -30,11 +30,11 @@ pub enum DeliveryStatus {
     /// Held by a user.
     Held,
     /// Queued at a paused node.
-    Waiting,
+    QueuedAtPausedNode,
     /// Delivered in the step with this index.
     Arrived(u32),
     /// Lost in the step with this index, for this reason.
-    Lost(u32, Loss),
+    Lost(u32, LossReason),
 }
 
 impl DeliveryStatus {
@@ -52,17 +52,17 @@ pub struct Envelope<P: Protocol> {
     /// The payload.
     pub message: P::Message,
     /// The step that sent it.
-    pub sent_by: u32,
+    pub sent_in_step: u32,
     /// The time at which it was sent.
     pub sent: Time,
     /// The time at which a user first held it.
-    pub held: Option<Time>,
+    pub first_held_at: Option<Time>,
     /// For a duplicate, the index of the original.
     pub copy_of: Option<u32>,
     /// The delivery status.
-    pub journey: DeliveryStatus,
+    pub status: DeliveryStatus,
     /// Set if the message is already bound to be lost. The loss happens when the message is due.
-    pub(super) pending_loss: Option<Loss>,
+    pub(super) pending_loss: Option<LossReason>,
     /// The key of the message's delivery in the event queue, while one is scheduled.
     pub(super) key: Option<Key>,
 }
@@ -79,23 +79,25 @@ impl<P: Protocol> Simulation<'_, P> {
         *ordinal += 1;
         let name = MessageName { from, to, ordinal: *ordinal };
         let key = [u64::from(from.0), u64::from(to.0), u64::from(name.ordinal)];
-        let mut rng = Random::stream(self.seed, Tag::Message, key);
-        let is_lost = below(&mut rng, 1_000_000) < u64::from(self.network.loss_ppm);
-        let is_duplicated = below(&mut rng, 1_000_000) < u64::from(self.network.duplication_ppm);
-        let delay = self.network.leg(self.protocol.leg(message));
+        let mut rng = Random::stream(self.seed, StreamPurpose::Message, key);
+        let is_lost = uniform_below(&mut rng, 1_000_000) < u64::from(self.network.loss_ppm);
+        let is_duplicated =
+            uniform_below(&mut rng, 1_000_000) < u64::from(self.network.duplication_ppm);
+        let delay = self.network.delay_for_class(self.protocol.delay_class(message));
         let latency = delay.draw(&mut rng);
         let duplicate_latency = is_duplicated.then(|| delay.draw(&mut rng));
-        let cut = !self.world.reaches(from, to);
-        let pending_loss = if cut { Some(Loss::Cut) } else { is_lost.then_some(Loss::Weather) };
+        let cut = !self.world.is_link_intact(from, to);
+        let pending_loss =
+            if cut { Some(LossReason::Cut) } else { is_lost.then_some(LossReason::Random) };
         let id = self.envelopes.len() as u32;
         self.envelopes.push(Envelope {
             name,
             message: message.clone(),
-            sent_by: self.steps,
+            sent_in_step: self.steps,
             sent: self.now,
-            held: None,
+            first_held_at: None,
             copy_of: None,
-            journey: DeliveryStatus::Held,
+            status: DeliveryStatus::Held,
             pending_loss,
             key: None,
         });
@@ -103,7 +105,7 @@ impl<P: Protocol> Simulation<'_, P> {
         self.schedule_delivery(id, self.now.after(latency));
         if let Some(duplicate_latency) = duplicate_latency {
             let copy = self.copy(id);
-            self.envelopes[copy as usize].pending_loss = cut.then_some(Loss::Cut);
+            self.envelopes[copy as usize].pending_loss = cut.then_some(LossReason::Cut);
             self.schedule_delivery(copy, self.now.after(duplicate_latency));
             sent.push(copy);
         }
@@ -111,7 +113,7 @@ impl<P: Protocol> Simulation<'_, P> {
             if self.holds_new_messages { vec![MessageFault::Hold] } else { Vec::new() };
         for message_fault in self.pending_faults.remove(&name).unwrap_or(default_faults) {
             if message_fault == MessageFault::Drop {
-                self.envelopes[id as usize].pending_loss = Some(Loss::Dropped);
+                self.envelopes[id as usize].pending_loss = Some(LossReason::Dropped);
                 self.record_disturbance(id, message_fault);
             } else {
                 sent.extend(self.apply_fault_to_copy(id, message_fault));
@@ -122,20 +124,22 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn arrive(&mut self, id: u32) -> Step<P> {
         let envelope = &self.envelopes[id as usize];
         let MessageName { from, to, .. } = envelope.name;
-        let (cause, pending_loss) = (Some(envelope.sent_by), envelope.pending_loss);
+        let (cause, pending_loss) = (Some(envelope.sent_in_step), envelope.pending_loss);
         let event = Event::Deliver { from, to, message: envelope.message.clone() };
         let (applied, loss) = match pending_loss {
             Some(loss) => (lost(loss), Some(loss)),
-            None if !self.world.reaches(from, to) => (lost(Loss::Cut), Some(Loss::Cut)),
+            None if !self.world.is_link_intact(from, to) => {
+                (lost(LossReason::Cut), Some(LossReason::Cut))
+            }
             None => {
                 let applied = self.apply(&event, to);
-                let down = matches!(applied.outcome, Outcome::Lost(_)).then_some(Loss::Down);
+                let down = matches!(applied.outcome, Outcome::Lost(_)).then_some(LossReason::Down);
                 (applied, down)
             }
         };
         let envelope = &mut self.envelopes[id as usize];
         envelope.key = None;
-        envelope.journey = match loss {
+        envelope.status = match loss {
             Some(loss) => DeliveryStatus::Lost(self.steps, loss),
             None => DeliveryStatus::Arrived(self.steps),
         };
@@ -162,7 +166,7 @@ impl<P: Protocol> Simulation<'_, P> {
         }
         let is_pending = |envelope: &Envelope<P>| {
             envelope.name == name
-                && matches!(envelope.journey, DeliveryStatus::Due(_) | DeliveryStatus::Held)
+                && matches!(envelope.status, DeliveryStatus::Due(_) | DeliveryStatus::Held)
         };
         let ids: Vec<u32> =
             (0..).zip(&self.envelopes).filter(|(_, f)| is_pending(f)).map(|(id, _)| id).collect();
@@ -197,24 +201,24 @@ impl<P: Protocol> Simulation<'_, P> {
         }
         match message_fault {
             MessageFault::Drop => {
-                self.envelopes[id as usize].journey =
-                    DeliveryStatus::Lost(self.steps, Loss::Dropped);
+                self.envelopes[id as usize].status =
+                    DeliveryStatus::Lost(self.steps, LossReason::Dropped);
             }
             MessageFault::Hold => {
                 let envelope = &mut self.envelopes[id as usize];
-                envelope.journey = DeliveryStatus::Held;
-                envelope.held.get_or_insert(now);
+                envelope.status = DeliveryStatus::Held;
+                envelope.first_held_at.get_or_insert(now);
             }
             MessageFault::Deliver => self.redeliver(id, now),
             MessageFault::Delay(span) => self.redeliver(id, now.after(span)),
             MessageFault::Duplicate => {
-                let latency = match old.journey {
+                let latency = match old.status {
                     DeliveryStatus::Due(due) => due.since(old.sent),
                     _ => Span(0),
                 };
                 let copy = self.copy(id);
                 self.envelopes[copy as usize].sent = now;
-                self.envelopes[copy as usize].sent_by = self.steps;
+                self.envelopes[copy as usize].sent_in_step = self.steps;
                 self.schedule_delivery(copy, now.after(latency));
                 self.record_disturbance(copy, message_fault);
                 return Some(copy);
@@ -228,12 +232,12 @@ impl<P: Protocol> Simulation<'_, P> {
     fn record_disturbance(&mut self, id: u32, fault: MessageFault) {
         let envelope = &self.envelopes[id as usize];
         let sent = self.envelopes[envelope.copy_of.unwrap_or(id) as usize].sent;
-        let due = match envelope.journey {
-            DeliveryStatus::Due(due) if fault != MessageFault::Drop => Some(due),
+        let arrives_at = match envelope.status {
+            DeliveryStatus::Due(arrives_at) if fault != MessageFault::Drop => Some(arrives_at),
             _ => None,
         };
-        let disturbance = Disturbance { name: envelope.name, fault, sent, due };
-        self.world.record_disturbance(self.now, &disturbance);
+        let disturbance = AppliedMessageFault { name: envelope.name, fault, sent, arrives_at };
+        self.world.record_message_fault(self.now, &disturbance);
         self.disturbances.push((self.steps, disturbance));
     }
 
@@ -241,7 +245,7 @@ impl<P: Protocol> Simulation<'_, P> {
     /// it now arrives.
     pub(super) fn redeliver(&mut self, id: u32, due: Time) {
         let pending_loss = &mut self.envelopes[id as usize].pending_loss;
-        *pending_loss = pending_loss.filter(|loss| *loss != Loss::Weather);
+        *pending_loss = pending_loss.filter(|loss| *loss != LossReason::Random);
         self.schedule_delivery(id, due);
     }
 
@@ -249,7 +253,7 @@ impl<P: Protocol> Simulation<'_, P> {
         let mut copy = self.envelopes[id as usize].clone();
         copy.copy_of = Some(copy.copy_of.unwrap_or(id));
         copy.key = None;
-        copy.held = None;
+        copy.first_held_at = None;
         self.envelopes.push(copy);
         self.envelopes.len() as u32 - 1
     }
@@ -257,17 +261,17 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn schedule_delivery(&mut self, id: u32, due: Time) {
         let key = self.schedule(due, Priority::Protocol, Item::Message(id));
         let envelope = &mut self.envelopes[id as usize];
-        envelope.journey = DeliveryStatus::Due(due);
+        envelope.status = DeliveryStatus::Due(due);
         envelope.key = Some(key);
     }
 }
 
-fn lost<P: Protocol>(loss: Loss) -> Applied<P> {
+fn lost<P: Protocol>(loss: LossReason) -> AppliedEvent<P> {
     let why = match loss {
-        Loss::Weather => "lost on the way",
-        Loss::Cut => "the connection is cut",
-        Loss::Down => "the node is down",
-        Loss::Dropped => "dropped by hand",
+        LossReason::Random => "lost on the way",
+        LossReason::Cut => "the connection is cut",
+        LossReason::Down => "the node is down",
+        LossReason::Dropped => "dropped by hand",
     };
-    Applied::without_effects(Outcome::Lost(why))
+    AppliedEvent::without_effects(Outcome::Lost(why))
 }

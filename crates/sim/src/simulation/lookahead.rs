@@ -22,13 +22,13 @@ const IDLE_ROUNDS_BY_CHANCE: u32 = 100;
 
 impl<P: Protocol> Simulation<'_, P> {
     /// Lets the run outlast `Limits::settle` if that repairs a violation or lets a fault play out,
-    /// and otherwise end as soon as `Protocol::rests_if_stuck` allows.
-    pub fn run_until_stuck(&mut self) {
+    /// and otherwise end as soon as `Protocol::settle_time_if_stuck` allows.
+    pub fn enable_lookahead(&mut self) {
         self.runs_until_stuck = true;
     }
 
     /// Returns the number of steps after which the run would have ended, if it was extended.
-    pub fn extended_after(&self) -> Option<u32> {
+    pub fn steps_before_extension(&self) -> Option<u32> {
         self.extended_after
     }
 
@@ -77,7 +77,7 @@ impl<P: Protocol> Simulation<'_, P> {
             // A violation that can merely no longer be judged has not been repaired.
             let is_open = |(guarantee, was_violated): &&(GuaranteeCheck<P>, bool)| {
                 (guarantee.holds)(protocol, &future.world).is_err()
-                    || *was_violated && (guarantee.judged)(protocol, &future.world).is_err()
+                    || *was_violated && (guarantee.check_limit)(protocol, &future.world).is_err()
             };
             watched.iter().filter(is_open).count() < violations
         });

@@ -4,7 +4,7 @@
 
 use super::{ArmedTimer, DeliveryStatus, Item, PendingFsync, Priority, Simulation};
 use crate::protocol::Protocol;
-use crate::random::{Tag, below};
+use crate::random::{StreamPurpose, uniform_below};
 use crate::time::{LocalTime, NodeId, Span};
 
 impl<P: Protocol> Simulation<'_, P> {
@@ -12,12 +12,12 @@ impl<P: Protocol> Simulation<'_, P> {
         self.disarm(node, timer);
         let mut wait = least;
         if most > least {
-            let mut rng = self.draw(Tag::Timer, node);
-            wait = Span(least.0 + below(&mut rng, most.0 - least.0 + 1));
+            let mut rng = self.draw(StreamPurpose::Timer, node);
+            wait = Span(least.0 + uniform_below(&mut rng, most.0 - least.0 + 1));
         }
         let clock = &self.world.slot(node).clock;
         let deadline = LocalTime(clock.monotonic(self.now).0.saturating_add_unsigned(wait.0));
-        let at = clock.reaches_monotonic(deadline, self.now);
+        let at = clock.true_time_of_monotonic(deadline, self.now);
         let key = Some(self.schedule(at, Priority::Protocol, Item::Timer { node, timer }));
         let armed = ArmedTimer { key, start: self.now, deadline, cause: self.steps };
         self.timers.insert((node, timer), armed);
@@ -33,7 +33,7 @@ impl<P: Protocol> Simulation<'_, P> {
         match &item {
             Item::Message(id) => {
                 let envelope = &mut self.envelopes[*id as usize];
-                envelope.journey = DeliveryStatus::Waiting;
+                envelope.status = DeliveryStatus::QueuedAtPausedNode;
                 envelope.key = None;
             }
             Item::Timer { node, timer } => {
@@ -68,7 +68,7 @@ impl<P: Protocol> Simulation<'_, P> {
             match item {
                 Item::Message(id) => {
                     let envelope = &mut self.envelopes[id as usize];
-                    envelope.journey = DeliveryStatus::Due(self.now);
+                    envelope.status = DeliveryStatus::Due(self.now);
                     envelope.key = Some(key);
                 }
                 Item::Timer { timer, .. } => {
@@ -83,7 +83,7 @@ impl<P: Protocol> Simulation<'_, P> {
     pub(super) fn request_fsync(&mut self, node: NodeId, token: u64) {
         // Draw a latency even if a disk fault overrides it, so that the fault does not change the
         // node's later random draws.
-        let mut rng = self.draw(Tag::Force, node);
+        let mut rng = self.draw(StreamPurpose::Fsync, node);
         let default_latency = self.network.force.draw(&mut rng);
         let write =
             PendingFsync { node, token, cause: self.steps, requested: self.now, default_latency };
@@ -91,7 +91,7 @@ impl<P: Protocol> Simulation<'_, P> {
     }
 
     fn schedule_write(&mut self, write: PendingFsync) {
-        let latency = self.world.slot(write.node).disk.unwrap_or(write.default_latency);
+        let latency = self.world.slot(write.node).fsync_latency.unwrap_or(write.default_latency);
         let at = write.requested.after(latency).max(self.now);
         self.schedule(at, Priority::Protocol, Item::Fsync(write));
     }
@@ -123,7 +123,7 @@ impl<P: Protocol> Simulation<'_, P> {
         for timer in timers {
             let armed = self.timers[&(node, timer)].clone();
             self.queue.remove(&armed.key.expect("the timer is queued"));
-            let at = self.world.slot(node).clock.reaches_monotonic(armed.deadline, self.now);
+            let at = self.world.slot(node).clock.true_time_of_monotonic(armed.deadline, self.now);
             let key = self.schedule(at, Priority::Protocol, Item::Timer { node, timer });
             self.timers.insert((node, timer), ArmedTimer { key: Some(key), ..armed });
         }

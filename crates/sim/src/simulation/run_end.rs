@@ -18,7 +18,9 @@ impl<P: Protocol> Simulation<'_, P> {
     /// Whether the settled run ended although retries were pending, because they were blocked.
     pub fn has_blocked_retries(&self) -> bool {
         self.queue.items().any(|item| match item {
-            Item::Timer { timer, .. } => !self.protocol.background(PendingActivity::Timer(timer)),
+            Item::Timer { timer, .. } => {
+                !self.protocol.is_background(PendingActivity::Timer(timer))
+            }
             _ => false,
         })
     }
@@ -43,10 +45,10 @@ impl<P: Protocol> Simulation<'_, P> {
             Item::Timer { node, timer } if self.runs_until_stuck => {
                 self.protocol.is_background_now(&self.world, *node, timer)
             }
-            Item::Timer { timer, .. } => self.protocol.background(PendingActivity::Timer(timer)),
+            Item::Timer { timer, .. } => self.protocol.is_background(PendingActivity::Timer(timer)),
             Item::Message(id) => {
                 let message = &self.envelopes[*id as usize].message;
-                self.protocol.background(PendingActivity::Message(message))
+                self.protocol.is_background(PendingActivity::Message(message))
             }
             Item::Fsync(_) | Item::Intervention { .. } => false,
         }
@@ -54,13 +56,13 @@ impl<P: Protocol> Simulation<'_, P> {
 
     /// Notes how long the run must go on after `timer`, which is about to fire.
     pub(super) fn expect_aftermath(&mut self, node: NodeId, timer: &P::Timer) {
-        if let Some(span) = self.protocol.aftermath(&self.world, node, timer) {
+        if let Some(span) = self.protocol.run_time_after_timer(&self.world, node, timer) {
             self.aftermath_until = self.aftermath_until.max(self.now.after(span));
         }
     }
 
     fn settling_time(&self) -> Span {
-        let rest = if self.runs_until_stuck { P::rests_if_stuck } else { P::rests };
+        let rest = if self.runs_until_stuck { P::settle_time_if_stuck } else { P::settle_time };
         let wait = rest(self.protocol, &self.world).unwrap_or(self.limits.settle);
         wait.min(self.limits.settle)
     }
@@ -91,7 +93,7 @@ impl<P: Protocol> Simulation<'_, P> {
         // A later fault of the same message replaces the earlier one.
         let mut effects = SortedMap::new();
         for (_, disturbance) in &self.disturbances {
-            effects.insert(disturbance.name, disturbance.due.unwrap_or(disturbance.sent));
+            effects.insert(disturbance.name, disturbance.arrives_at.unwrap_or(disturbance.sent));
         }
         let is_in_reach = |time: &Time| {
             let expected_events = u128::from(self.steps) * u128::from(time.0) / u128::from(next.0);

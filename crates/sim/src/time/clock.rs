@@ -43,7 +43,7 @@ impl Clock {
     }
 
     /// Returns the true time at which the wall clock reaches `local`, or `now` if it already has.
-    pub fn reaches(&self, local: LocalTime, now: Time) -> Time {
+    pub fn true_time_of_local(&self, local: LocalTime, now: Time) -> Time {
         let wait = match (local.since(self.local(now)).0, self.rate_ppm.max(1)) {
             (wait, TRUE_RATE_PPM) => u128::from(wait),
             (wait, rate) => (u128::from(wait) * u128::from(TRUE_RATE_PPM)).div_ceil(rate.into()),
@@ -59,14 +59,14 @@ impl Clock {
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, or `now` if it
     /// already has.
-    pub fn reaches_monotonic(&self, monotonic: LocalTime, now: Time) -> Time {
-        self.reaches(LocalTime(monotonic.0.saturating_add(self.offset_us)), now)
+    pub fn true_time_of_monotonic(&self, monotonic: LocalTime, now: Time) -> Time {
+        self.true_time_of_local(LocalTime(monotonic.0.saturating_add(self.offset_us)), now)
     }
 
     /// Returns the true time at which the monotonic clock reaches `monotonic`, which may be in the
     /// past. The result is never earlier than the time at which the clock was last set.
-    pub fn when(&self, monotonic: LocalTime) -> Time {
-        self.reaches_monotonic(monotonic, self.since)
+    pub fn past_or_future_true_time(&self, monotonic: LocalTime) -> Time {
+        self.true_time_of_monotonic(monotonic, self.since)
     }
 
     /// Changes the offset (µs) and the rate (parts per million) from `now` on.
@@ -98,11 +98,11 @@ mod tests {
         let mut clock = Clock::default();
         clock.set(Time(100), 0, 1_500_000);
         assert_eq!(clock.local(Time(300)), LocalTime(400));
-        assert_eq!(clock.reaches(LocalTime(400), Time(100)), Time(300));
+        assert_eq!(clock.true_time_of_local(LocalTime(400), Time(100)), Time(300));
         clock.set(Time(300), -500, TRUE_RATE_PPM);
         assert_eq!(clock.local(Time(310)), LocalTime(-90));
-        assert_eq!(clock.reaches(LocalTime(-90), Time(400)), Time(400));
+        assert_eq!(clock.true_time_of_local(LocalTime(-90), Time(400)), Time(400));
         assert_eq!(clock.monotonic(Time(310)), LocalTime(410), "a jump is not time that passed");
-        assert_eq!(clock.reaches_monotonic(LocalTime(500), Time(310)), Time(400));
+        assert_eq!(clock.true_time_of_monotonic(LocalTime(500), Time(310)), Time(400));
     }
 }

@@ -7,23 +7,23 @@ use std::fmt;
 /// Displays microseconds without rounding: `12ms`, `20.6ms`, `1.599933s`, `0`. Links use this
 /// format, and [`parse_us`] parses it.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Exact(pub u64);
+pub struct ExactDuration(pub u64);
 
 impl Time {
     /// Returns a wrapper that displays this time without rounding, as in links.
-    pub fn exact(self) -> Exact {
-        Exact(self.0)
+    pub fn exact(self) -> ExactDuration {
+        ExactDuration(self.0)
     }
 }
 
 impl Span {
     /// Returns a wrapper that displays this duration without rounding, as in links.
-    pub fn exact(self) -> Exact {
-        Exact(self.0)
+    pub fn exact(self) -> ExactDuration {
+        ExactDuration(self.0)
     }
 }
 
-impl fmt::Display for Exact {
+impl fmt::Display for ExactDuration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let us = self.0;
         let (scale, digits, unit) = match us {

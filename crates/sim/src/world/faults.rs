@@ -2,7 +2,7 @@
 //! disk changes. This includes which pending writes survive a crash, where a crash interrupts a
 //! step, and the text for a fault without effect ("it is down already").
 
-use super::{Applied, NodeSlot, Outcome, Status, World};
+use super::{AppliedEvent, NodeSlot, Outcome, Status, World};
 use crate::fault::Fault;
 use crate::protocol::{Context, Effect, Input, Protocol};
 use crate::random::Random;
@@ -15,9 +15,9 @@ impl<P: Protocol> World<P> {
         fault: &Fault,
         now: Time,
         random: &mut Random,
-    ) -> Applied<P> {
+    ) -> AppliedEvent<P> {
         let status = |id: &NodeId| self.slots[id.index()].status;
-        let mut applied = Applied::without_effects(Outcome::Done);
+        let mut applied = AppliedEvent::without_effects(Outcome::Done);
         match fault {
             Fault::Crash(id) if status(id) == Status::Down => {
                 applied.outcome = Outcome::NoEffect("it is down already");
@@ -26,7 +26,7 @@ impl<P: Protocol> World<P> {
             Fault::CrashAfter(id, _) if status(id) == Status::Down => {
                 applied.outcome = Outcome::NoEffect("it is down already");
             }
-            Fault::CrashAfter(id, sends) => self.slot_mut(*id).fuse = Some(*sends),
+            Fault::CrashAfter(id, sends) => self.slot_mut(*id).sends_until_crash = Some(*sends),
             Fault::Restart(id) if status(id) != Status::Down => {
                 applied.outcome = Outcome::NoEffect("it is not down");
             }
@@ -52,10 +52,10 @@ impl<P: Protocol> World<P> {
             Fault::Clock(id, offset_us, rate_ppm) => {
                 self.slot_mut(*id).clock.set(now, *offset_us, *rate_ppm);
             }
-            Fault::Disk(id, None) if self.slots[id.index()].disk.is_none() => {
+            Fault::Disk(id, None) if self.slots[id.index()].fsync_latency.is_none() => {
                 applied.outcome = Outcome::NoEffect("it is so already");
             }
-            Fault::Disk(id, span) => self.slot_mut(*id).disk = *span,
+            Fault::Disk(id, span) => self.slot_mut(*id).fsync_latency = *span,
         }
         applied
     }
@@ -73,7 +73,7 @@ impl<P: Protocol> World<P> {
         random: &mut Random,
     ) -> Vec<u32> {
         let slot = self.slot_mut(id);
-        let forcing = std::mem::take(&mut slot.forcing);
+        let forcing = std::mem::take(&mut slot.pending_fsyncs);
         let mut rolls = Vec::new();
         if !forcing.is_empty() {
             let kept = random.roll(u32::try_from(forcing.len()).unwrap_or(u32::MAX - 1) + 1);
@@ -85,7 +85,7 @@ impl<P: Protocol> World<P> {
             }
         }
         slot.timers.clear();
-        slot.fuse = None;
+        slot.sends_until_crash = None;
         slot.status = Status::Down;
         rolls
     }
@@ -98,7 +98,7 @@ impl<P: Protocol> NodeSlot<P> {
     /// A handler changes its node's state as a whole, so all its notes stay too. Otherwise the
     /// history would disagree with the state. The crash comes while the messages are being sent.
     pub(super) fn count_down_fuse(&mut self, effects: &mut Vec<(NodeId, Effect<P>)>) -> bool {
-        let Some(left) = self.fuse else { return false };
+        let Some(left) = self.sends_until_crash else { return false };
         let mut sent = 0;
         for at in 0..effects.len() {
             if !matches!(effects[at].1, Effect::Send { .. }) {
@@ -111,7 +111,7 @@ impl<P: Protocol> NodeSlot<P> {
                 return true;
             }
         }
-        self.fuse = Some(left - sent);
+        self.sends_until_crash = Some(left - sent);
         false
     }
 }

@@ -3,9 +3,9 @@
 
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, Message, MessageOutcome};
 use sim::NodeId;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 /// The kinds of obstacle.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
@@ -103,7 +103,7 @@ impl Blame {
     /// Whether the run has such an obstacle by `event`.
     pub fn exists(&self, trace: &Trace, link: &Link, event: u32) -> bool {
         let mut sent = trace.messages.iter().filter(|it| it.sent_by <= event);
-        trace.fault_intervals.iter().any(|it| it.from <= event && self.means(trace, it))
+        trace.fault_intervals.iter().any(|it| it.start_event <= event && self.means(trace, it))
             || sent.any(|it| self.hits(trace, link, it))
             || self.is_reported(trace, event)
     }
@@ -113,8 +113,8 @@ impl Blame {
     pub fn touches(&self, trace: &Trace, link: &Link, course: &Course) -> bool {
         let mut fault_intervals = trace.fault_intervals.iter().filter(|it| self.means(trace, it));
         let stops_a_node = fault_intervals.any(|interval| {
-            let is_during =
-                interval.from <= course.last && interval.to.is_none_or(|end| end > course.first);
+            let is_during = interval.start_event <= course.last
+                && interval.end_event.is_none_or(|end| end > course.first);
             is_during && node_of(interval).is_some_and(|node| course.nodes.contains(&node))
         });
         let mut own = trace.messages.iter().filter(|it| {
@@ -124,8 +124,8 @@ impl Blame {
         let stays_unread = |message: &Message| {
             let pause = FaultIntervalKind::Paused(message.name.to);
             let mut pauses = trace.fault_intervals.iter().filter(|it| it.kind == pause);
-            matches!(message.ending, Ending::Open(None))
-                && pauses.any(|it| it.from <= course.last && self.means(trace, it))
+            matches!(message.outcome, MessageOutcome::InFlight(None))
+                && pauses.any(|it| it.start_event <= course.last && self.means(trace, it))
         };
         stops_a_node
             || self.is_reported(trace, course.last)
@@ -142,7 +142,7 @@ impl Blame {
             _ => return false,
         };
         let mut notes = (0..=event).flat_map(|at| &trace.record(at).notes);
-        notes.any(|note| note.fact == fact && self.allows(note.node))
+        notes.any(|note| note.fact_id == fact && self.allows(note.node))
     }
 
     fn allows(&self, node: NodeId) -> bool {
@@ -153,7 +153,7 @@ impl Blame {
         match (self.kind, &interval.kind) {
             (Kind::Down, FaultIntervalKind::Down(node))
             | (Kind::Paused, FaultIntervalKind::Paused(node))
-            | (Kind::SlowDisk, FaultIntervalKind::Slow(node)) => self.allows(*node),
+            | (Kind::SlowDisk, FaultIntervalKind::SlowDisk(node)) => self.allows(*node),
             (_, FaultIntervalKind::Cut(pairs)) => {
                 pairs.iter().any(|pair| self.means_cut(trace, *pair))
             }
@@ -176,11 +176,11 @@ impl Blame {
     fn hits(&self, trace: &Trace, link: &Link, message: &Message) -> bool {
         let (from, to) = (message.name.from, message.name.to);
         let is_named = self.allows(from) || self.allows(to);
-        match (self.kind, message.ending) {
-            (Kind::Lost, Ending::Lost(..)) => is_named,
-            (Kind::Down, Ending::Lost(_, Loss::Down)) => self.allows(to),
+        match (self.kind, message.outcome) {
+            (Kind::Lost, MessageOutcome::Lost(..)) => is_named,
+            (Kind::Down, MessageOutcome::Lost(_, LossReason::Down)) => self.allows(to),
             (Kind::Delayed, _) => is_named && is_delayed(trace, link, message),
-            (_, Ending::Lost(_, Loss::Cut)) => self.means_cut(trace, (from, to)),
+            (_, MessageOutcome::Lost(_, LossReason::Cut)) => self.means_cut(trace, (from, to)),
             _ => false,
         }
     }
@@ -190,7 +190,7 @@ fn node_of(interval: &FaultInterval) -> Option<NodeId> {
     match interval.kind {
         FaultIntervalKind::Down(node)
         | FaultIntervalKind::Paused(node)
-        | FaultIntervalKind::Slow(node) => Some(node),
+        | FaultIntervalKind::SlowDisk(node) => Some(node),
         _ => None,
     }
 }
@@ -202,7 +202,7 @@ fn is_delayed(trace: &Trace, link: &Link, message: &Message) -> bool {
     let intervention = format!(".delay.{}-{}.{}.", from.code, to.code, name.ordinal);
     let line = format!("message {} from {} to {} is slow", name.ordinal, from.name, to.name);
     let mut struck = trace.interventions.iter().filter_map(|it| trace.record(it.event?).message);
-    message.held.is_some()
+    message.held_at.is_some()
         || link.interventions.iter().any(|it| it.contains(&intervention))
         || trace.interventions.iter().any(|it| !it.skipped && it.text.starts_with(&line))
         || struck.any(|id| trace.messages[id as usize].name == name)

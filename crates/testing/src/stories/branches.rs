@@ -48,7 +48,7 @@ pub(super) fn labels_of(session: &Session) -> Vec<&'static str> {
     for (_, part) in shown_parts(session) {
         all.push(part.title);
         all.extend(part.focus);
-        all.extend(part.runs.iter().flat_map(|(button, query)| [button, query]));
+        all.extend(part.run_buttons.iter().flat_map(|(button, query)| [button, query]));
         all.extend(
             part.question
                 .iter()
@@ -71,7 +71,7 @@ fn wording(text: &str) -> String {
 }
 
 fn printed_outcome(Outcome { result, cause, row, .. }: &Outcome) -> String {
-    let row = row.as_ref().map(|row| format!("{} | {}. ", row.subject, row.cell));
+    let row = row.as_ref().map(|row| format!("{} | {}. ", row.subject, row.cell_text));
     format!("Outcome: {}{result} {cause}", row.unwrap_or_default())
 }
 
@@ -149,11 +149,12 @@ impl Subject {
         assert!(recorded == *text, "{} differs: run with UPDATE=1, and read it", path.display());
         // `tests/runs/stories/playback/narration.rs` checks that playback reaches these labels.
         let story = self.lesson().story().expect("a story");
-        let mut labels: Vec<&str> = story.repetitions().iter().map(|(.., label)| *label).collect();
+        let mut labels: Vec<&str> =
+            story.fast_forwarded_events().iter().map(|(.., label)| *label).collect();
         // `tests/runs/stories/playback/ways.rs` checks that every further run shows its opening.
         for (index, chapter) in story.chapters().iter().enumerate() {
             let places = chapter.parts.iter().map(|part| (index, Some(part.id)));
-            labels.extend(places.filter_map(|place| story.opening_of(place)));
+            labels.extend(places.filter_map(|place| story.opening_statement(place)));
         }
         // The names of values appear in the settings, and in no part.
         let value_names = self.lesson().storyboard().expect("a storyboard").value_names;

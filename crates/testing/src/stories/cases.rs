@@ -22,7 +22,8 @@ impl Subject {
         for chapter in self.lesson().storyboard().expect("a storyboard").chapters {
             all.push(self.open(chapter.link(self.name())));
             let parts = chapter.parts;
-            let firsts = (1..parts.len()).filter(|index| chapter.last_of_run(index - 1) < *index);
+            let firsts =
+                (1..parts.len()).filter(|index| chapter.last_part_of_run(index - 1) < *index);
             let further = firsts.filter_map(|index| parts[index].further_run(self.name()));
             all.extend(further.map(|(link, _)| self.open(link)));
         }
@@ -39,7 +40,7 @@ impl Subject {
         let shown = start.storyboard().expect("a storyboard").settings;
         let (params, values) = (&start.declared.params, &start.declared.values);
         let mut all = Vec::new();
-        for param in params.applying(values) {
+        for param in params.applicable(values) {
             if shown.iter().all(|(name, _)| *name != param.name) {
                 let set = |text: String| Action::SetParam(param.name, Some(text));
                 all.extend(texts(param, values, 3).into_iter().map(set));
@@ -81,7 +82,7 @@ impl Subject {
                 interventions: [start.link.interventions.clone(), fault].concat(),
                 ..start.link.clone()
             };
-            self.open(Link { at: None, ..link }.with_origin(Some(origin_note(start))))
+            self.open(Link { cursor_event: None, ..link }.with_origin(Some(origin_note(start))))
         };
         sample.concat().into_iter().map(with).collect()
     }
@@ -105,14 +106,14 @@ fn origin_note(start: &Session) -> String {
     if !start.is_further_run() {
         return format!("chapter.{}", index + 1);
     }
-    format!("chapter.{}.{}", index + 1, start.page().parts[0].name)
+    format!("chapter.{}.{}", index + 1, start.panel_content().parts[0].name)
 }
 
 /// Appends to `grid` each way to continue `chosen` with values for `names`.
 fn combine(start: &Session, names: &[&str], points: u32, chosen: Changes, grid: &mut Vec<Changes>) {
     let Some((name, rest)) = names.split_first() else { return grid.push(chosen) };
     let params = &start.declared.params;
-    let link = start.leads_to(&Action::SetParams(chosen.clone())).expect("valid values");
+    let link = start.rerun_link(&Action::SetParams(chosen.clone())).expect("valid values");
     let values = params.resolve(&link.params).0;
     let param = params.get(name).expect("a setting");
     combine(start, rest, points, chosen.clone(), grid);
@@ -127,9 +128,9 @@ fn combine(start: &Session, names: &[&str], points: u32, chosen: Changes, grid: 
 /// range and values between them at equal ratios.
 fn texts(param: &Param, values: &Values, points: u32) -> Vec<String> {
     let (least, most) = param.range_for(values);
-    let text = |number: i64| param.text(param.of(number));
+    let text = |number: i64| param.text(param.value_from_amount(number));
     let mut all: Vec<String> = match param.kind {
-        Kind::Choice(words) | Kind::Several(words) => {
+        Kind::Choice(words) | Kind::Subset(words) => {
             words.iter().map(|(word, _)| word.to_string()).collect()
         }
         _ if most - least < COUNT_MAX => (least..=most).map(text).collect(),

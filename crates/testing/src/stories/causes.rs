@@ -30,7 +30,9 @@ impl Subject {
             let session = &case.session;
             let usual = starts.iter().find(|it| chapter_of(it) == chapter_of(session));
             let mut own = self.cause_faults(&case, usual.expect("the unchanged chapter"));
-            for outcome in self.outcomes(session).iter().filter(|_| session.trace.end.is_final()) {
+            for outcome in
+                self.outcomes(session).iter().filter(|_| session.trace.end_reason.is_final())
+            {
                 match self.test_forecast(session, outcome) {
                     Ok(key) => forecasts.extend(key),
                     Err(fault) => own.push(format!("{fault}: {}", outcome.result)),
@@ -72,7 +74,7 @@ impl Subject {
             let mut report = |fault: &str| {
                 faults.push(format!(
                     "{fault}: {} | {} | {} | {}",
-                    row.subject, row.usual, row.now, row.cause
+                    row.subject, row.usual_result, row.now, row.cause
                 ));
             };
             for blame in Blame::read(&row.cause, &names) {
@@ -88,7 +90,7 @@ impl Subject {
             if row.is_changed && !names_a_fault(row) && !follows {
                 report("the cause names no fault of the reader");
             }
-            if row.is_changed && row.now == row.usual {
+            if row.is_changed && row.now == row.usual_result {
                 report("the cells hide the change");
             }
             if row.now.split([' ', ',']).any(|word| word.eq_ignore_ascii_case("late")) {
@@ -102,7 +104,7 @@ impl Subject {
     fn touches(&self, blame: &Blame, case: &Case, outcome: &Outcome) -> bool {
         let session = &case.session;
         let trace = &session.trace;
-        let Some(row) = outcome.row.as_ref().filter(|row| !row.is_lasting) else { return true };
+        let Some(row) = outcome.row.as_ref().filter(|row| !row.is_final_state) else { return true };
         if blame.touches(trace, &session.link, &course(trace, &row.key, outcome.event)) {
             return true;
         }
@@ -122,7 +124,8 @@ impl Subject {
     /// Returns the names that each node may have in a sentence.
     fn names(&self, trace: &Trace) -> Vec<Vec<String>> {
         let story = self.lesson().story().expect("a story");
-        let names = |name: &str| [name, story.noun_of(name).unwrap_or(name)].map(String::from);
+        let names =
+            |name: &str| [name, story.noun_for_node(name).unwrap_or(name)].map(String::from);
         trace.cast.iter().map(|info| names(&info.name).to_vec()).collect()
     }
 }

@@ -6,7 +6,7 @@ use super::{Asked, Subject, assert_none};
 use crate::wording::empty_clause;
 use lesson::draw::Room;
 use lesson::run::trace::{Verdict, VerdictStatus};
-use lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
+use lesson::telling::{FAULT_PART_PREFIX, Outcome, Telling, ToldPart};
 use session::Session;
 use view::stage;
 use what_if::first_difference;
@@ -21,9 +21,9 @@ const HARMLESS_FIT: usize = 85;
 /// Returns the parts that the run of `session` shows, each with its event in that run.
 pub(super) fn shown_parts(session: &Session) -> Vec<(u32, &ToldPart)> {
     let parts = &chapter(session).parts;
-    let shown = session.trace.parts.iter().filter_map(|part| Some((part.at?, part.place)));
+    let shown = session.trace.parts.iter().filter_map(|part| Some((part.at?, part.declared_index)));
     let all = shown.map(|(event, place)| (event, &parts[place as usize]));
-    let is_own_run = session.is_prepared() && !session.is_further_run();
+    let is_own_run = session.is_unchanged_original() && !session.is_further_run();
     all.filter(|(_, part)| !is_own_run || part.further_run("").is_none()).collect()
 }
 
@@ -110,7 +110,7 @@ impl Subject {
         if parts.is_empty() || !parts.is_sorted_by_key(|(event, _)| *event) {
             faults.push("the parts are out of order".to_string());
         }
-        if !session.is_further_run() && telling.parts[0].event > trace.opening {
+        if !session.is_further_run() && telling.parts[0].event > trace.opening_event {
             faults.push("the first part is later than the run's opening".to_string());
         }
         for (index, (_, part)) in parts.iter().enumerate() {
@@ -131,7 +131,7 @@ impl Subject {
                 faults.push(format!("“{}” marks “{marked}”, not {right:?}", asked.question));
             }
         }
-        let needless = telling.offered.iter().filter(|id| !(self.has_problem)(trace, id));
+        let needless = telling.offered_run_ids.iter().filter(|id| !(self.has_problem)(trace, id));
         faults.extend(needless.map(|id| format!("{id} is offered without its problem")));
         faults.iter().map(|fault| format!("{}\n    {fault}", session.link)).collect()
     }
@@ -170,7 +170,7 @@ pub(super) fn broken_only_in(ours: &Session, theirs: &Session) -> Vec<&'static s
 fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let mut faults = Vec::new();
     let words = part.text.split(' ').count();
-    let is_added = part.id.starts_with("other-") || part.id.starts_with(ADDED_FAULTS);
+    let is_added = part.id.starts_with("other-") || part.id.starts_with(FAULT_PART_PREFIX);
     let most = if is_added || session.is_further_run() { ADDED_WORDS_MAX } else { WORDS_MAX };
     if part.text.is_empty() || words > most {
         faults.push(format!("{} has {words} words: {}", part.id, part.text));
@@ -189,12 +189,12 @@ fn form_faults(session: &Session, part: &ToldPart) -> Vec<String> {
     let long = labels.filter(|(text, most)| text.chars().count() > *most);
     faults.extend(long.map(|(text, most)| format!("over {most} characters: {text}")));
     let storyboard = session.storyboard().expect("a storyboard");
-    for (word, _) in part.pieces().filter(|(_, is_marked)| *is_marked) {
+    for (word, _) in part.text_segments().filter(|(_, is_marked)| *is_marked) {
         let is_known = match storyboard.word(word) {
-            Some(word) => word.node.is_empty() || session.trace.node(word.node).is_some(),
+            Some(word) => word.node.is_empty() || session.trace.node_by_code(word.node).is_some(),
             None => session.trace.cast.iter().any(|info| info.name == word),
         };
-        if !is_known && part.words.iter().all(|(own, _)| own != word) {
+        if !is_known && part.word_colors.iter().all(|(own, _)| own != word) {
             faults.push(format!("{} marks “{word}”, which this run does not have", part.id));
         }
     }

@@ -22,11 +22,11 @@ impl Subject {
         let story = lesson.story().expect("a story");
         for (index, chapter) in story.chapters().iter().enumerate() {
             let telling = story.tell((index, None), &lesson.run(&chapter.link(name)));
-            let lasts = (0..chapter.parts.len()).filter(|it| chapter.last_of_run(*it) == *it);
+            let lasts = (0..chapter.parts.len()).filter(|it| chapter.last_part_of_run(*it) == *it);
             let further =
                 lasts.map(|it| &chapter.parts[it]).filter(|part| part.further_run(name).is_some());
             assert!(telling.fits, "{}", chapter.title);
-            assert_eq!(telling.offered, further.map(|part| part.id).collect::<Vec<_>>());
+            assert_eq!(telling.offered_run_ids, further.map(|part| part.id).collect::<Vec<_>>());
         }
     }
 }
@@ -42,12 +42,24 @@ fn chapter_lines(chapter: &Chapter) -> Vec<String> {
 }
 
 fn part_lines(part: &Part) -> Vec<String> {
-    let Part { id, event, title, text, focus, cues, is_lasting, question, detail, runs } = part;
-    let place = if part.has_place() { format!("event {event}") } else { "unplaced".to_string() };
+    let Part {
+        id,
+        event,
+        title,
+        text,
+        focus,
+        cues,
+        has_lasting_cues,
+        question,
+        detail,
+        run_buttons,
+    } = part;
+    let place =
+        if part.is_in_chapter_run() { format!("event {event}") } else { "unplaced".to_string() };
     let mut lines = vec![
         format!("[{id}] {place}: {title}"),
         format!("  {text}"),
-        format!("  focus {focus:?}, cues {cues:?}, lasting {is_lasting}"),
+        format!("  focus {focus:?}, cues {cues:?}, lasting {has_lasting_cues}"),
     ];
     if !detail.is_empty() {
         lines.push(format!("  Detail: {detail}"));
@@ -56,6 +68,6 @@ fn part_lines(part: &Part) -> Vec<String> {
         lines.push(format!("  Question: {} ({})", question.question, question.options.join(" · ")));
         lines.push(format!("  Answer: {}. {}", question.options[question.answer], question.reason));
     }
-    lines.extend(runs.iter().map(|(button, query)| format!("  {button}: ?{query}")));
+    lines.extend(run_buttons.iter().map(|(button, query)| format!("  {button}: ?{query}")));
     lines
 }

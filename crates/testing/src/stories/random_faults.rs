@@ -5,7 +5,7 @@ use super::checks::shown_parts;
 use super::what_if::has_ineffective_addition;
 use rand_pcg::Pcg32;
 use session::{Action, Session};
-use sim::random::below;
+use sim::random::uniform_below;
 
 /// The verbs of the faults, in the order in which the cases take them.
 pub(super) const VERBS: [&str; 7] = ["crash", "cut", "disk", "split", "pause", "drop", "delay"];
@@ -38,7 +38,7 @@ impl Subject {
         let before = self.at_later_part(&case.session, rng);
         let trace = &before.trace;
         let coming: Vec<_> =
-            trace.messages.iter().filter(|it| it.sent > before.intervention_time()).collect();
+            trace.messages.iter().filter(|it| it.sent_at > before.intervention_time()).collect();
         let message = pick(rng, &coming).copied().or(trace.messages.last())?.name;
         let [from, to] = [message.from, message.to].map(|node| &trace.cast[node.index()].code);
         let node = &pick(rng, &trace.cast)?.code;
@@ -62,7 +62,7 @@ impl Subject {
     fn repaired_later(&self, session: &Session, rng: &mut Pcg32) -> Option<Session> {
         let later = self.at_later_part(session, rng);
         let card = later.what_if().filter(|card| card.can_repair(&later))?;
-        Some(self.open(card.repaired(&self.catalog(), &later)?))
+        Some(self.open(card.link_with_repairs(&self.catalog(), &later)?))
     }
 
     fn at_later_part(&self, session: &Session, rng: &mut Pcg32) -> Session {
@@ -74,5 +74,5 @@ impl Subject {
 }
 
 fn pick<'i, T>(rng: &mut Pcg32, items: &'i [T]) -> Option<&'i T> {
-    items.get(below(rng, items.len().max(1) as u64) as usize)
+    items.get(uniform_below(rng, items.len().max(1) as u64) as usize)
 }

@@ -4,8 +4,8 @@ use super::checks::{broken_only_in, shown_parts};
 use super::{Subject, assert_none};
 use lesson::algorithm::Rule;
 use lesson::link::Link;
-use lesson::run::trace::Source;
-use lesson::telling::{ADDED_FAULTS, Row};
+use lesson::run::trace::InterventionSource;
+use lesson::telling::{FAULT_PART_PREFIX, Row};
 use session::{Action, Session};
 
 /// The most characters in a cell.
@@ -52,9 +52,14 @@ impl Subject {
                 algorithm.lines().filter(|it| !algorithm.is_off(it)).filter_map(|it| it.rule);
             // Switching off an optional rule only restores the default of its setting.
             for rule in effort::thin(3, rules.filter(|rule| rule.on.is_none())) {
-                let changed = start.update(&self.catalog(), Action::Switch(rule.line, false));
+                let changed = start.update(&self.catalog(), Action::SwitchLine(rule.line, false));
                 let card = changed.what_if().unwrap_or_else(|| panic!("{}", changed.link));
-                assert_ne!(card.broken.is_some(), card.luck.is_some(), "{}", changed.link);
+                assert_ne!(
+                    card.broken_guarantee.is_some(),
+                    card.harmless_rule.is_some(),
+                    "{}",
+                    changed.link
+                );
                 faults.extend(self.faults(&changed));
                 faults.extend(self.card_faults(start, &changed));
                 faults.extend(about(&changed, self.losses(start, &changed)));
@@ -64,7 +69,7 @@ impl Subject {
     }
 
     fn rule_text_fault(&self, rule: &Rule) -> Option<String> {
-        let Some(own) = self.lesson().story()?.rule_off(rule.line) else {
+        let Some(own) = self.lesson().story()?.rule_off_text(rule.line) else {
             return Some(format!("the story's rules_off lacks {}", rule.line));
         };
         let fits = own.title.chars().count() <= RULE_TITLE_MAX
@@ -77,17 +82,18 @@ impl Subject {
         let mut faults = Vec::new();
         let card = changed.what_if();
         let broken = broken_only_in(changed, start);
-        let named = card.as_ref().and_then(|card| card.broken.as_ref()).map(|it| it.title);
+        let named =
+            card.as_ref().and_then(|card| card.broken_guarantee.as_ref()).map(|it| it.title);
         if named.map_or(!broken.is_empty(), |title| !broken.contains(&title)) {
             faults.push(format!("the card names {named:?} as broken, and not one of {broken:?}"));
         }
         let rows = self.rows(changed);
-        for (index, Row { key, subject, cell, .. }) in rows.iter().enumerate() {
-            if cell.is_empty()
-                || cell.chars().count() > CELL_MAX
+        for (index, Row { key, subject, cell_text, .. }) in rows.iter().enumerate() {
+            if cell_text.is_empty()
+                || cell_text.chars().count() > CELL_MAX
                 || subject.chars().count() > SUBJECT_MAX
             {
-                faults.push(format!("the row does not fit: {subject} | {cell}"));
+                faults.push(format!("the row does not fit: {subject} | {cell_text}"));
             }
             if rows[..index].iter().any(|earlier| earlier.key == *key) {
                 faults.push(format!("two rows have the key {key}"));
@@ -101,7 +107,7 @@ impl Subject {
             if parts.any(|part| !part.rows.is_empty() && part.text.contains(&row.cause)) {
                 faults.push(format!("a part repeats the cause of {}", row.subject));
             }
-            if row.now == row.usual {
+            if row.now == row.usual_result {
                 faults.push(format!("the cells hide the change of {}", row.subject));
             }
         }
@@ -116,18 +122,18 @@ impl Subject {
         if usual != now || now.is_empty() {
             faults.push(format!("the keys are {now:?}, and usually {usual:?}"));
         }
-        if card.rows.is_empty() && !card.is_late {
+        if card.rows.is_empty() && !card.is_fault_late {
             faults.push("the card is empty".to_string());
         }
         let undone = changed.update(&self.catalog(), card.undo(changed).expect("a change"));
-        if !undone.link.same_experiment(&before.link) || undone.is_changed() {
+        if !undone.link.same_run(&before.link) || undone.is_changed() {
             faults.push(format!("Undo leads to {}", undone.link));
         }
         if changed.complaints().chain(undone.complaints()).count() > 0 {
             faults.push("a link has complaints".to_string());
         }
         let parts = shown_parts(changed);
-        let fault = parts.iter().find(|(_, part)| part.id == ADDED_FAULTS);
+        let fault = parts.iter().find(|(_, part)| part.id == FAULT_PART_PREFIX);
         let Some((onset, _)) =
             fault.filter(|_| changed.link.interventions != before.link.interventions)
         else {
@@ -148,7 +154,7 @@ impl Subject {
         let Some(card) = end.what_if().filter(|card| card.can_repair(&end)) else {
             return Vec::new();
         };
-        let repaired = self.open(card.repaired(&self.catalog(), &end).expect("a repair"));
+        let repaired = self.open(card.link_with_repairs(&self.catalog(), &end).expect("a repair"));
         let mut faults = Vec::new();
         if self.keys(&repaired) != self.keys(before) {
             faults.push(format!("the keys are {:?}", self.keys(&repaired)));
@@ -193,7 +199,7 @@ fn faults_at_parts(start: &Session) -> Vec<(u32, String)> {
 
 /// Whether the added fault has no effect, as when its node is down already.
 pub(super) fn has_ineffective_addition(before: &Session, changed: &Session) -> bool {
-    let added = Source::Link(before.link.interventions.len() as u32);
+    let added = InterventionSource::Link(before.link.interventions.len() as u32);
     changed.trace.interventions.iter().any(|intervention| {
         intervention.source == added
             && (intervention.no_effect.is_some() || intervention.parse_error.is_some())

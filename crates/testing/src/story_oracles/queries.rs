@@ -1,18 +1,20 @@
 //! Trace queries for the oracles of all patterns: notes, messages, intervals and metrics.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message, StateInterval, VerdictStatus};
+use lesson::run::trace::{
+    FaultIntervalKind, Message, MessageOutcome, StateInterval, VerdictStatus,
+};
 use sim::NodeId;
 
 /// Returns the events at which `fact` was announced.
 pub fn announced(trace: &Trace, fact: &str) -> impl Iterator<Item = u32> {
     let all = (0..).zip(&trace.records);
-    all.filter(move |(_, it)| it.notes.iter().any(|note| note.fact == fact)).map(|(at, _)| at)
+    all.filter(move |(_, it)| it.notes.iter().any(|note| note.fact_id == fact)).map(|(at, _)| at)
 }
 
 /// Whether event `at` announced any of `facts`.
 pub fn announces(trace: &Trace, at: u32, facts: &[&str]) -> bool {
-    trace.record(at).notes.iter().any(|note| facts.contains(&note.fact))
+    trace.record(at).notes.iter().any(|note| facts.contains(&note.fact_id))
 }
 
 /// Parses the number that follows `prefix` in `text`.
@@ -38,7 +40,7 @@ pub fn first_sent(trace: &Trace, predicate: impl Fn(&Message) -> bool) -> Option
 pub fn arrivals(trace: &Trace) -> impl Iterator<Item = (u32, &Message)> {
     let all = (0..).zip(&trace.records);
     let all = all.filter_map(|(at, it)| Some((at, &trace.messages[it.message? as usize])));
-    all.filter(|(at, message)| message.ending == Ending::Arrived(*at))
+    all.filter(|(at, message)| message.outcome == MessageOutcome::Arrived(*at))
 }
 
 /// Returns the start of the first fault interval whose kind satisfies `predicate`.
@@ -50,12 +52,16 @@ pub fn first_fault_interval(
         .fault_intervals
         .iter()
         .find(|interval| predicate(&interval.kind))
-        .map(|interval| interval.from)
+        .map(|interval| interval.start_event)
 }
 
 /// Returns the start of the first bar that satisfies `predicate`.
 pub fn first_bar(trace: &Trace, predicate: impl Fn(&StateInterval) -> bool) -> Option<u32> {
-    trace.state_intervals.iter().find(|interval| predicate(interval)).map(|interval| interval.from)
+    trace
+        .state_intervals
+        .iter()
+        .find(|interval| predicate(interval))
+        .map(|interval| interval.start_event)
 }
 
 /// Returns the nodes of the given kind.
@@ -68,7 +74,7 @@ pub fn of_kind(trace: &Trace, kind: &str) -> Vec<NodeId> {
 pub fn downtimes(trace: &Trace, nodes: &[NodeId]) -> Vec<(NodeId, u32, Option<u32>)> {
     let all = trace.fault_intervals.iter().filter_map(|interval| match interval.kind {
         FaultIntervalKind::Down(node) if nodes.contains(&node) => {
-            Some((node, interval.from, interval.to))
+            Some((node, interval.start_event, interval.end_event))
         }
         _ => None,
     });

@@ -68,14 +68,14 @@ pub fn texts(trace: &Trace) -> Vec<String> {
         all.extend(record.notes.iter().map(|note| note.text.clone()));
     }
     all.extend(trace.parts.iter().map(|part| part.text.clone()));
-    all.extend(trace.state_intervals.iter().map(|bar| bar.what.words.clone()));
+    all.extend(trace.state_intervals.iter().map(|bar| bar.state.words.clone()));
     for verdict in &trace.verdicts {
         all.extend(verdict.promised.clone().err());
         if let VerdictStatus::Broken(_, why) | VerdictStatus::Unjudged(why) = &verdict.status {
             all.push(why.clone());
         }
     }
-    for card in trace.stage().cards(trace.last()) {
+    for card in trace.state_queries().cards(trace.last()) {
         all.push(card.line);
         all.extend(card.rows.into_iter().map(|row| row.value));
     }

@@ -11,14 +11,14 @@ pub mod nemesis;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::limits::{EVENTS_MAX, INTERVENTIONS_MAX};
-use lesson::run::trace::{Ending, VerdictStatus};
+use lesson::run::trace::{MessageOutcome, VerdictStatus};
 use lesson::{AnyLesson, ArgKind, CommandSpec, Group};
 use rand_pcg::Pcg32;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 
 /// Returns the random stream for `(seed, number)`, so that every failure is reproducible.
 pub fn seeded_rng(seed: u64, number: u64) -> Pcg32 {
-    Random::stream(seed, Tag::Test, [number, 0, 0])
+    Random::stream(seed, StreamPurpose::Test, [number, 0, 0])
 }
 
 /// Event limit of most random runs.
@@ -35,7 +35,7 @@ pub fn event_limit(number: u64) -> u32 {
 
 /// Returns a random element of `all`.
 pub fn pick<'a, T>(rng: &mut Pcg32, all: &'a [T]) -> &'a T {
-    &all[below(rng, all.len() as u64) as usize]
+    &all[uniform_below(rng, all.len() as u64) as usize]
 }
 
 /// Returns the link of an experiment, or of the default story if `query` is empty.
@@ -61,7 +61,7 @@ pub enum Rules {
 /// Returns a link with random parameters and no interventions.
 pub fn random_link(lesson: &dyn AnyLesson, rules: Rules, rng: &mut Pcg32) -> Link {
     let params = lesson.params();
-    let mut settings = params.differing(&params.draw(rng));
+    let mut settings = params.non_default_pairs(&params.draw(rng));
     if rules == Rules::AllOn {
         let mistake = |name: &str| params.get(name).is_some_and(|p| p.group == Group::Mistake);
         settings.retain(|(name, _)| !mistake(name));
@@ -78,14 +78,14 @@ pub fn with_random_interventions(
     rng: &mut Pcg32,
 ) -> Link {
     let commands = lesson.commands(&lesson.params().resolve(&base.params).0);
-    let count = below(rng, most + 1);
+    let count = uniform_below(rng, most + 1);
     let mut link = base.clone();
     for _ in 0..count {
         let time = random_time(trace, rng);
         link.interventions.push(format!("{time}{}", random_intervention(&commands, trace, rng)));
     }
-    if below(rng, 4) == 0 {
-        link.skips.push("all".to_string());
+    if uniform_below(rng, 4) == 0 {
+        link.skipped_script_lines.push("all".to_string());
     }
     link
 }
@@ -111,12 +111,14 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
     let code = |rng: &mut Pcg32| pick(rng, &trace.cast).code.clone();
     // Under some parameters the pattern has no commands.
     let command_weight = if commands.is_empty() { 0 } else { 5 };
-    let which = below(rng, VERBS.len() as u64 + command_weight) as usize;
+    let which = uniform_below(rng, VERBS.len() as u64 + command_weight) as usize;
     let Some(verb) = VERBS.get(which) else {
         return random_command(pick(rng, commands), trace, rng);
     };
     match *verb {
-        "crash" if below(rng, 2) == 0 => format!("crash.{}.{}", code(rng), below(rng, 6)),
+        "crash" if uniform_below(rng, 2) == 0 => {
+            format!("crash.{}.{}", code(rng), uniform_below(rng, 6))
+        }
         "heal" => "heal".to_string(),
         "split" => {
             let mut groups = [code(rng), code(rng)];
@@ -129,7 +131,7 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
         "cut" => format!("cut.{},{}-{}", code(rng), code(rng), code(rng)),
         "clock" => {
             let sign = pick(rng, &["", "-", "+"]);
-            let offset = below(rng, 2_000);
+            let offset = uniform_below(rng, 2_000);
             let rate = pick(rng, &["10%", "99.5%", "100%", "150%", "1000%"]);
             format!("clock.{}.{sign}{offset}ms,{rate}", code(rng))
         }
@@ -138,7 +140,7 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
             format!("disk.{}.{latency}", code(rng))
         }
         "drop" | "dup" | "hold" | "deliver" => format!("{verb}.{}", random_message(trace, rng)),
-        "delay" => format!("delay.{}.{}ms", random_message(trace, rng), below(rng, 300)),
+        "delay" => format!("delay.{}.{}ms", random_message(trace, rng), uniform_below(rng, 300)),
         _ => format!("{verb}.{}", code(rng)),
     }
 }
@@ -147,9 +149,9 @@ pub fn random_intervention(commands: &[CommandSpec], trace: &Trace, rng: &mut Pc
 /// never be sent.
 fn random_message(trace: &Trace, rng: &mut Pcg32) -> String {
     let code = |id: sim::NodeId| trace.cast[id.index()].code.as_str();
-    if trace.messages.is_empty() || below(rng, 5) == 0 {
+    if trace.messages.is_empty() || uniform_below(rng, 5) == 0 {
         let (a, b) = (pick(rng, &trace.cast), pick(rng, &trace.cast));
-        return format!("{}-{}.{}", a.code, b.code, below(rng, 9) + 1);
+        return format!("{}-{}.{}", a.code, b.code, uniform_below(rng, 9) + 1);
     }
     let name = pick(rng, &trace.messages).name;
     format!("{}-{}.{}", code(name.from), code(name.to), name.ordinal)
@@ -173,7 +175,7 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
                 text.push_str(pick::<&str>(rng, words));
             }
             // The last argument may contain anything, including dots.
-            ArgKind::Word(_) if at == spec.args.len() && below(rng, 4) == 0 => {
+            ArgKind::Word(_) if at == spec.args.len() && uniform_below(rng, 4) == 0 => {
                 text.push_str(pick::<&str>(
                     rng,
                     &["ä ö", "1.5 %41", "~&=?#", "日本語", "</script>", "\""],
@@ -181,7 +183,7 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
             }
             ArgKind::Word(words) => text.push_str(pick::<&str>(rng, words)),
             ArgKind::Row(row, example) => {
-                let cards = trace.stage().cards(trace.last());
+                let cards = trace.state_queries().cards(trace.last());
                 let rows = cards.iter().flat_map(|card| &card.rows);
                 let names: Vec<&str> = rows
                     .filter_map(|one| one.name.strip_prefix(row))
@@ -192,7 +194,9 @@ pub fn random_command(spec: &CommandSpec, trace: &Trace, rng: &mut Pcg32) -> Str
             }
             ArgKind::Number(least, most, _) => {
                 let range = (most - least).unsigned_abs().saturating_add(1);
-                text.push_str(&least.saturating_add_unsigned(below(rng, range)).to_string());
+                text.push_str(
+                    &least.saturating_add_unsigned(uniform_below(rng, range)).to_string(),
+                );
             }
             ArgKind::Node(kind) => text.push_str(&of_kind(kind, rng)),
         }
@@ -231,7 +235,7 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
         let later = at + 1 == trace.records.len() || record.time <= trace.records[at + 1].time;
         check(later, "time does not run backwards", at)?;
         check(earlier(&record.cause), "a cause comes before its effect", at)?;
-        check(earlier(&record.before), "what was before at a node is earlier", at)?;
+        check(earlier(&record.previous_at_node), "what was before at a node is earlier", at)?;
         check(!record.text.is_empty(), "every event has a sentence", at)?;
         for id in &record.sent {
             let sent = trace.messages.get(*id as usize);
@@ -240,15 +244,17 @@ pub fn check_invariants(trace: &Trace) -> Result<(), String> {
         }
     }
     for (at, sent) in trace.messages.iter().enumerate() {
-        match sent.ending {
-            Ending::Arrived(event) => {
+        match sent.outcome {
+            MessageOutcome::Arrived(event) => {
                 let record = trace.records.get(event as usize);
                 let is_linked = record.is_some_and(|record| record.message == Some(at as u32));
                 check(is_linked, "a message that arrived is named by that event", at)?;
                 check(sent.sent_by < event, "a message arrives after it was sent", at)?;
             }
-            Ending::Lost(event, _) => check(event < events, "a lost message has its event", at)?,
-            Ending::Open(_) => {}
+            MessageOutcome::Lost(event, _) => {
+                check(event < events, "a lost message has its event", at)?
+            }
+            MessageOutcome::InFlight(_) => {}
         }
     }
     Ok(())

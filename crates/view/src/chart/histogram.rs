@@ -1,9 +1,10 @@
 //! Draws the histogram beside a chart, such as that of the gaps between heartbeats: a fixed number
 //! of bins, and a fitted probability density curve with a shaded tail.
 //!
-//! The tail is the area under the curve to the right of `Distribution::tail`, if that field is set.
+//! The tail is the area under the curve to the right of `Distribution::tail_start`, if that field
+//! is set.
 
-use crate::labels::{Face, SMALL, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use crate::shapes::{Anchor, Drawing, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::chart::Distribution;
@@ -18,10 +19,10 @@ const MARGIN_SIDE: f64 = 3.0;
 /// Draws the distribution at the given size.
 pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawing {
     let (width, height) = (width.max(40.0), height.max(40.0));
-    let (from, to) = distribution.axis;
+    let (from, to) = distribution.x_range;
     let (baseline, bin_width) = (height - MARGIN_BOTTOM, (to - from) / BINS as f64);
     let heights = densities(distribution, bin_width);
-    let fitted = distribution.fit.iter().map(|(_, density)| *density);
+    let fitted = distribution.fitted_density.iter().map(|(_, density)| *density);
     let max_density = heights.iter().copied().chain(fitted).fold(0.0, f64::max).max(1e-12);
     let x = |value: f64| {
         MARGIN_SIDE + (width - 2.0 * MARGIN_SIDE) * ((value - from) / (to - from)).clamp(0.0, 1.0)
@@ -37,9 +38,10 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawin
     }
     let to_point = |(value, density): &(f64, f64)| Point::new(x(*value), y(*density));
     let inside = |(value, _): &&(f64, f64)| (from..=to).contains(value);
-    let curve: Vec<Point> = distribution.fit.iter().filter(inside).map(to_point).collect();
+    let curve: Vec<Point> =
+        distribution.fitted_density.iter().filter(inside).map(to_point).collect();
     let mut shapes = vec![Shape::path(path, "bins")];
-    if let Some(tail) = distribution.tail {
+    if let Some(tail) = distribution.tail_start {
         shapes.push(Shape::path(area(&curve, x(tail), baseline), "tail"));
     }
     shapes.push(Shape::path(PathData::through(&curve), "fit"));
@@ -48,7 +50,7 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawin
         Shape::text(Point::new(at, height - 3.0), anchor, text, "tick")
     };
     let ends = [from, to].map(|end| format!("{}{}", format_number(Some(end)), distribution.unit));
-    if let Some(tail) = distribution.tail {
+    if let Some(tail) = distribution.tail_start {
         let at = x(tail);
         let (head, low) = (Point::new(at, 0.0), Point::new(at, baseline));
         shapes.push(Shape::line(head, low, "tail-line"));
@@ -59,8 +61,8 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawin
             format_number(Some((tail / resolution).round() * resolution)),
             distribution.unit
         );
-        let half = text_width(&text, SMALL, Face::Sans) / 2.0;
-        let used = ends.each_ref().map(|end| text_width(end, SMALL, Face::Sans) + 5.0);
+        let half = text_width(&text, FONT_SIZE_MIN, Face::Sans) / 2.0;
+        let used = ends.each_ref().map(|end| text_width(end, FONT_SIZE_MIN, Face::Sans) + 5.0);
         if at - half > used[0] && at + half < width - used[1] {
             shapes.push(axis_label(at, Anchor::Middle, text));
         }
@@ -73,7 +75,7 @@ pub fn histogram(distribution: &Distribution, width: f64, height: f64) -> Drawin
     } else {
         "bars for what was observed, a line for what was fitted to it"
     };
-    let label = format!("{}: {description}. {}", distribution.title, distribution.words);
+    let label = format!("{}: {description}. {}", distribution.title, distribution.tail_caption);
     Drawing { width, height, label, shapes }
 }
 
@@ -85,9 +87,9 @@ fn densities(distribution: &Distribution, bin_width: f64) -> Vec<f64> {
     }
     let mut counts = [0_u32; BINS];
     for sample in &distribution.samples {
-        let at = (sample - distribution.axis.0) / bin_width;
+        let at = (sample - distribution.x_range.0) / bin_width;
         // The upper end of the axis belongs to the last bin.
-        let at = if *sample == distribution.axis.1 { at - 0.5 } else { at };
+        let at = if *sample == distribution.x_range.1 { at - 0.5 } else { at };
         if at >= 0.0
             && let Some(count) = counts.get_mut(at as usize)
         {
@@ -120,10 +122,10 @@ mod tests {
 
     fn gaps(samples: &[f64], tail: f64) -> Distribution {
         Distribution {
-            axis: (0.0, 32.0),
+            x_range: (0.0, 32.0),
             samples: samples.to_vec(),
-            fit: vec![(0.0, 0.0), (16.0, 0.1), (32.0, 0.0)],
-            tail: Some(tail),
+            fitted_density: vec![(0.0, 0.0), (16.0, 0.1), (32.0, 0.0)],
+            tail_start: Some(tail),
             ..Distribution::default()
         }
     }

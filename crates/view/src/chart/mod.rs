@@ -7,7 +7,7 @@ pub mod sweep;
 mod time_series;
 pub(super) mod y_axis;
 
-pub use time_series::{ChartOptions, chart, chosen, grid};
+pub use time_series::{ChartOptions, chart, line_of_target, sample_times};
 
 /// Number of colors and of dash patterns. The two cycle independently, which gives twelve distinct
 /// line styles.

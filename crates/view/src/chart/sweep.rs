@@ -7,11 +7,11 @@
 
 use super::line_class;
 use super::y_axis::step;
-use crate::labels::{Face, SMALL, fit, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::Summary;
-use lesson::{Spacing, format_number, format_rounded};
+use lesson::{AxisScale, format_number, format_rounded};
 
 const MARGIN_TOP: f64 = 22.0;
 /// Height of the bottom margin, which holds the x-axis labels and the parameter's name.
@@ -20,7 +20,7 @@ const MARGIN_BOTTOM: f64 = 34.0;
 const PAD: f64 = 12.0;
 /// Minimum distance between labels on the y-axis.
 const Y_LABEL_GAP: f64 = 24.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 /// Half the size of a marker.
 const MARKER_RADIUS: f64 = 3.4;
 
@@ -32,11 +32,11 @@ pub struct Graph {
     /// The name of the varied parameter.
     pub over: String,
     /// The parameter's values from left to right, as text and, if numeric, as a number.
-    pub values: Vec<(String, Option<f64>)>,
+    pub x_values: Vec<(String, Option<f64>)>,
     /// The scale of the x-axis, if all values are numeric.
-    pub across: Spacing,
+    pub x_spacing: AxisScale,
     /// The scale of the y-axis.
-    pub upward: Spacing,
+    pub y_spacing: AxisScale,
     /// The lines, each with one data point per value.
     pub lines: Vec<GraphLine>,
 }
@@ -47,16 +47,16 @@ pub struct GraphLine {
     /// The line's name.
     pub name: String,
     /// For each of the parameter's values: the measurement, and the mean that theory predicts.
-    pub dots: Vec<(Option<Summary>, Option<f64>)>,
+    pub data_points: Vec<(Option<Summary>, Option<f64>)>,
 }
 
 /// A drawn graph, with the positions of its markers.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Plotted {
+pub struct DrawnGraph {
     /// The drawing.
-    pub scene: Drawing,
+    pub drawing: Drawing,
     /// The line index, value index and position of each marker.
-    pub marks: Vec<(usize, usize, Point)>,
+    pub marker_positions: Vec<(usize, usize, Point)>,
 }
 
 /// The two axes of a graph.
@@ -71,7 +71,7 @@ struct Frame<'g> {
 }
 
 /// Draws `graph` at the given size.
-pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
+pub fn graph(graph: &Graph, width: f64, height: f64) -> DrawnGraph {
     let (width, height) = (width.max(120.0), height.max(90.0));
     let (y_min, y_max) = y_range(graph);
     let bottom = height - MARGIN_BOTTOM;
@@ -85,15 +85,15 @@ pub fn graph(graph: &Graph, width: f64, height: f64) -> Plotted {
     for (at, line) in graph.lines.iter().enumerate() {
         shapes.push(frame.line(at, line));
     }
-    let mut marks = Vec::new();
+    let mut marker_positions = Vec::new();
     for (number, line) in graph.lines.iter().enumerate() {
-        for (value, (measured, _)) in line.dots.iter().enumerate() {
-            marks.extend(
+        for (value, (measured, _)) in line.data_points.iter().enumerate() {
+            marker_positions.extend(
                 measured.map(|measured| (number, value, frame.point(value, measured.mean))),
             );
         }
     }
-    Plotted { scene: Drawing { width, height, label: label(graph), shapes }, marks }
+    DrawnGraph { drawing: Drawing { width, height, label: label(graph), shapes }, marker_positions }
 }
 
 /// Draws a legend of the given width, with an entry for each line and optionally one for the
@@ -131,16 +131,16 @@ pub fn legend(names: &[&str], theory: Option<&str>, width: f64) -> Drawing {
 
 /// Returns the range of the y-axis.
 fn y_range(graph: &Graph) -> (f64, f64) {
-    let dots = || graph.lines.iter().flat_map(|line| &line.dots);
+    let dots = || graph.lines.iter().flat_map(|line| &line.data_points);
     let measured = || dots().filter_map(|(measured, _)| *measured);
     let theory = || dots().filter_map(|(_, theory)| *theory);
-    let tops = measured().map(|measured| measured.band.1).chain(theory());
+    let tops = measured().map(|measured| measured.confidence_interval.1).chain(theory());
     let max = tops.fold(1e-9, f64::max);
     let lows =
         measured().map(|measured| measured.mean).chain(theory()).filter(|value| *value > 0.0);
-    match graph.upward {
-        Spacing::Linear => (0.0, max * 1.04),
-        Spacing::Log => {
+    match graph.y_spacing {
+        AxisScale::Linear => (0.0, max * 1.04),
+        AxisScale::Log => {
             let min = lows.fold(max, f64::min);
             (
                 power_of_ten(libm::log10(min).floor()),
@@ -156,15 +156,15 @@ fn power_of_ten(exponent: f64) -> f64 {
 
 /// Returns the x-coordinate of each value.
 fn x_positions(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
-    let amounts: Option<Vec<f64>> = graph.values.iter().map(|(_, amount)| *amount).collect();
+    let amounts: Option<Vec<f64>> = graph.x_values.iter().map(|(_, amount)| *amount).collect();
     let logarithms = |all: Vec<f64>| -> Option<Vec<f64>> {
         all.into_iter().map(|it| (it > 0.0).then(|| libm::log10(it))).collect()
     };
-    let spaced = match graph.across {
-        Spacing::Linear => amounts,
-        Spacing::Log => amounts.and_then(logarithms),
+    let spaced = match graph.x_spacing {
+        AxisScale::Linear => amounts,
+        AxisScale::Log => amounts.and_then(logarithms),
     };
-    let even = || (0..graph.values.len()).map(|at| at as f64).collect();
+    let even = || (0..graph.x_values.len()).map(|at| at as f64).collect();
     let spaced: Vec<f64> = spaced.unwrap_or_else(even);
     let min = spaced.iter().copied().fold(f64::INFINITY, f64::min);
     let max = spaced.iter().copied().fold(f64::NEG_INFINITY, f64::max);
@@ -176,10 +176,12 @@ fn x_positions(graph: &Graph, left: f64, right: f64) -> Vec<f64> {
 
 impl Frame<'_> {
     fn y(&self, value: f64) -> f64 {
-        let fraction = match self.graph.upward {
-            Spacing::Linear => value / self.y_max,
-            Spacing::Log if value <= 0.0 => 0.0,
-            Spacing::Log => libm::log10(value / self.y_min) / libm::log10(self.y_max / self.y_min),
+        let fraction = match self.graph.y_spacing {
+            AxisScale::Linear => value / self.y_max,
+            AxisScale::Log if value <= 0.0 => 0.0,
+            AxisScale::Log => {
+                libm::log10(value / self.y_min) / libm::log10(self.y_max / self.y_min)
+            }
         };
         self.bottom - (self.bottom - MARGIN_TOP) * fraction.clamp(0.0, 1.0)
     }
@@ -191,13 +193,13 @@ impl Frame<'_> {
     /// Returns the round values on the y-axis, with their labels.
     fn ticks(&self) -> Vec<(f64, String)> {
         let text = |value: f64| (value, format_number(Some(value)));
-        match self.graph.upward {
-            Spacing::Linear => {
+        match self.graph.y_spacing {
+            AxisScale::Linear => {
                 let step = step(self.y_max * Y_LABEL_GAP / (self.bottom - MARGIN_TOP));
                 let values = (0..32).map(|k| f64::from(k) * step);
                 values.take_while(|value| *value <= self.y_max).map(text).collect()
             }
-            Spacing::Log => {
+            AxisScale::Log => {
                 let decades = libm::log10(self.y_max / self.y_min).round().max(1.0);
                 // Skip decades if the labels would not fit otherwise.
                 let decades_per_tick =
@@ -210,7 +212,7 @@ impl Frame<'_> {
     }
 
     fn axes(&self, ticks: &[(f64, String)], height: f64) -> Vec<Shape> {
-        let title = fit(&self.graph.title, self.right, TEXT_SIZE, Face::Sans);
+        let title = truncate_to_width(&self.graph.title, self.right, TEXT_SIZE, Face::Sans);
         let mut shapes =
             vec![Shape::text(Point::new(0.0, 11.0), Anchor::Start, title, "axis-name")];
         for (value, text) in ticks {
@@ -221,7 +223,7 @@ impl Frame<'_> {
             shapes.push(Shape::text(at, Anchor::End, text.clone(), "tick"));
         }
         let mut min_label_x = 0.0;
-        for (x, (text, _)) in self.xs.iter().zip(&self.graph.values) {
+        for (x, (text, _)) in self.xs.iter().zip(&self.graph.x_values) {
             let (foot, low) = (Point::new(*x, self.bottom), Point::new(*x, self.bottom + 3.0));
             shapes.push(Shape::line(foot, low, "rail"));
             let half = text_width(text, TEXT_SIZE, Face::Sans) / 2.0;
@@ -233,7 +235,8 @@ impl Frame<'_> {
             }
         }
         let at = Point::new((self.left + self.right) / 2.0, height - 4.0);
-        let over = fit(&self.graph.over, self.right - self.left, TEXT_SIZE, Face::Sans);
+        let over =
+            truncate_to_width(&self.graph.over, self.right - self.left, TEXT_SIZE, Face::Sans);
         shapes.push(Shape::text(at, Anchor::Middle, over, "axis-name"));
         shapes
     }
@@ -242,13 +245,15 @@ impl Frame<'_> {
         let measured = || {
             let measured =
                 |(at, (measured, _)): (usize, &(Option<Summary>, _))| Some((at, (*measured)?));
-            line.dots.iter().enumerate().filter_map(measured)
+            line.data_points.iter().enumerate().filter_map(measured)
         };
-        let theory = line.dots.iter().enumerate();
+        let theory = line.data_points.iter().enumerate();
         let theory: Vec<Point> =
             theory.filter_map(|(at, (_, mean))| Some(self.point(at, (*mean)?))).collect();
-        let high: Vec<Point> = measured().map(|(at, one)| self.point(at, one.band.1)).collect();
-        let low: Vec<Point> = measured().map(|(at, one)| self.point(at, one.band.0)).collect();
+        let high: Vec<Point> =
+            measured().map(|(at, one)| self.point(at, one.confidence_interval.1)).collect();
+        let low: Vec<Point> =
+            measured().map(|(at, one)| self.point(at, one.confidence_interval.0)).collect();
         let means: Vec<Point> = measured().map(|(at, one)| self.point(at, one.mean)).collect();
         let around: Vec<Point> = high.iter().chain(low.iter().rev()).copied().collect();
         let band = if around.is_empty() {
@@ -296,10 +301,11 @@ fn marker(number: usize, at: Point) -> Shape {
 fn label(graph: &Graph) -> String {
     let mut text = format!("{} over {}.", graph.title, graph.over);
     for line in &graph.lines {
-        let readings =
-            graph.values.iter().zip(&line.dots).filter_map(|((value, _), (measured, _))| {
+        let readings = graph.x_values.iter().zip(&line.data_points).filter_map(
+            |((value, _), (measured, _))| {
                 Some(format!("{value}: {}", format_rounded((*measured)?.mean)))
-            });
+            },
+        );
         let readings: Vec<String> = readings.collect();
         let name = if line.name.is_empty() { "Measured" } else { &line.name };
         text.push_str(&format!(" {name}: {}.", readings.join("; ")));

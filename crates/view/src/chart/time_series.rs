@@ -2,8 +2,8 @@
 //! It has axes, labeled curves, threshold lines, shaded intervals, and an overlay over the time
 //! after the current event. `y_axis.rs` chooses the range of the y-axis.
 //!
-//! The chart shares its x-axis with the diagram. A data series is a `Line`, its sampled values are
-//! a `Curve`, and a threshold is a `Level`.
+//! The chart shares its x-axis with the diagram. A data series is a `ChartSeries`, its sampled
+//! values are a `Curve`, and a threshold is a `ChartThreshold`.
 //!
 //! Below the plot area, each series has a row of small marks that show events. If there are many
 //! series, they share one row.
@@ -12,14 +12,14 @@ use super::line_class;
 use super::y_axis::{ROW_HEIGHT, ROWS_MAX, TIME_LABELS_HEIGHT, YAxis, step};
 use crate::diagram::layout;
 use crate::diagram::playhead;
-use crate::diagram::viewport::moment;
+use crate::diagram::viewport::time_at_scale;
 use crate::diagram::x_axis::Scale;
 use crate::diagram::{SpacetimeOptions, scale_of};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, SMALL, fit, text_width, tone_class};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width, tone_class, truncate_to_width};
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
-use lesson::chart::{Chart, Curve, Level, Line};
+use lesson::chart::{Chart, ChartSeries, ChartThreshold, Curve};
 use lesson::format_number;
 use lesson::run::trace::{StateInterval, Trace};
 use sim::time::Time;
@@ -28,7 +28,7 @@ use sim::time::Time;
 const SAMPLE_SPACING: f64 = 2.0;
 /// Minimum distance between labels on the y-axis.
 const Y_LABEL_GAP: f64 = 26.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 /// Horizontal distance between the candidate positions of a threshold's label.
 const LEVEL_LABEL_PITCH: f64 = 24.0;
 
@@ -36,32 +36,32 @@ const LEVEL_LABEL_PITCH: f64 = 24.0;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ChartOptions {
     /// The chart's index in [`Trace::charts`].
-    pub chart: usize,
+    pub chart_index: usize,
     /// The height, in drawing units.
     pub height: f64,
     /// The index of the highlighted line.
-    pub chosen: Option<usize>,
-    /// A fixed maximum for the y-axis, used while the user drags a threshold (`Level`).
-    pub top: Option<f64>,
+    pub highlighted_line: Option<usize>,
+    /// A fixed maximum for the y-axis, used while the user drags a threshold (`ChartThreshold`).
+    pub fixed_y_max: Option<f64>,
 }
 
 /// Returns the times at which to sample the curves of a chart below a diagram with these options.
-pub fn grid(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
+pub fn sample_times(trace: &Trace, options: &SpacetimeOptions) -> Vec<Time> {
     let scale = scale_of(trace, options);
     let columns = ((scale.right - scale.left) / SAMPLE_SPACING) as u32;
     let end = trace.record(trace.last()).time;
     let x = |column: u32| scale.left + SAMPLE_SPACING * f64::from(column);
     let mut times: Vec<Time> = (0..=columns)
-        .map(|column| moment(trace, &scale, options.axis, x(column)).min(end))
+        .map(|column| time_at_scale(trace, &scale, options.axis, x(column)).min(end))
         .collect();
     times.dedup();
     times
 }
 
 /// Returns the index of the line that belongs to `target`.
-pub fn chosen(chart: &Chart, target: Option<Target>) -> Option<usize> {
+pub fn line_of_target(chart: &Chart, target: Option<Target>) -> Option<usize> {
     let Some(Target::Node(node)) = target else { return None };
-    chart.lines.iter().position(|line| line.node == Some(node))
+    chart.series.iter().position(|line| line.node == Some(node))
 }
 
 /// The data and axes from which one chart is drawn.
@@ -76,7 +76,8 @@ struct Frame<'t> {
     playhead_x: f64,
 }
 
-/// Draws a chart with the playhead at event `cursor`. The `curves` must be sampled on [`grid`].
+/// Draws a chart with the playhead at event `cursor`. The `curves` must be sampled on
+/// [`sample_times`].
 pub fn chart(
     trace: &Trace,
     cursor: u32,
@@ -85,7 +86,8 @@ pub fn chart(
     curves: &[Curve],
 ) -> Drawing {
     let scale = scale_of(trace, options);
-    let (chart, playhead_x) = (&trace.charts[chart_options.chart], scale.x_event(trace, cursor));
+    let (chart, playhead_x) =
+        (&trace.charts[chart_options.chart_index], scale.x_event(trace, cursor));
     let frame = Frame {
         trace,
         chart,
@@ -97,11 +99,11 @@ pub fn chart(
     };
     let mut placer = frame.placer();
     let mut shapes = frame.axes();
-    let lines = || chart.lines.iter().zip(curves).enumerate();
+    let lines = || chart.series.iter().zip(curves).enumerate();
     for (at, (line, curve)) in lines() {
         shapes.extend(frame.shades(at, line, curve));
     }
-    let chosen = |at: &usize| Some(*at) == chart_options.chosen;
+    let chosen = |at: &usize| Some(*at) == chart_options.highlighted_line;
     for (at, (line, curve)) in lines().filter(|(at, _)| !chosen(at)) {
         shapes.push(frame.line(at, line, curve));
     }
@@ -109,8 +111,8 @@ pub fn chart(
         shapes.push(frame.line(at, line, curve));
     }
     shapes.extend(frame.future_overlay());
-    shapes.extend(chart.levels.iter().map(|level| frame.level(level, &mut placer)));
-    if !options.hides_future && options.until.is_none_or(|until| until >= trace.last()) {
+    shapes.extend(chart.thresholds.iter().map(|level| frame.level(level, &mut placer)));
+    if !options.hides_future && options.last_revealed.is_none_or(|until| until >= trace.last()) {
         let first = lines().filter(|(at, _)| chosen(at));
         let names = first.chain(lines().filter(|(at, _)| !chosen(at)));
         shapes.extend(
@@ -127,9 +129,9 @@ impl Frame<'_> {
     fn placer(&self) -> Placer {
         let (mut placer, right) = (Placer::default(), self.scale.right);
         placer.reserve(BoundingBox { left: 0.0, top: 0.0, right, bottom: 14.0 });
-        let playhead = Point::new(self.playhead_x, self.y_axis.floor);
-        placer.reserve(BoundingBox::around(playhead, 6.0, 2.0 * self.y_axis.floor));
-        for y in self.chart.levels.iter().map(|level| self.y_axis.y(level.value)) {
+        let playhead = Point::new(self.playhead_x, self.y_axis.bottom_y);
+        placer.reserve(BoundingBox::around(playhead, 6.0, 2.0 * self.y_axis.bottom_y));
+        for y in self.chart.thresholds.iter().map(|level| self.y_axis.y(level.value)) {
             placer.reserve(BoundingBox { left: 0.0, top: y, right, bottom: y });
         }
         placer
@@ -139,12 +141,12 @@ impl Frame<'_> {
         let (left, right, y_axis) = (self.scale.left, self.scale.right, &self.y_axis);
         let unit = if self.chart.unit.is_empty() { "" } else { ", " };
         let title = format!("{}{unit}{}", self.chart.title, self.chart.unit);
-        let title = fit(&title, right, TEXT_SIZE, Face::Sans);
+        let title = truncate_to_width(&title, right, TEXT_SIZE, Face::Sans);
         let mut shapes =
             vec![Shape::text(Point::new(2.0, 11.0), Anchor::Start, title, "axis-name")];
-        let step = step(y_axis.top * Y_LABEL_GAP / (y_axis.floor - y_axis.roof).max(1.0));
+        let step = step(y_axis.max_value * Y_LABEL_GAP / (y_axis.bottom_y - y_axis.top_y).max(1.0));
         let values = (0..64).map(|k| f64::from(k) * step);
-        for value in values.take_while(|value| *value <= y_axis.top * 1.000_001) {
+        for value in values.take_while(|value| *value <= y_axis.max_value * 1.000_001) {
             let y = y_axis.y(value);
             let class = if value == 0.0 { "rail" } else { "grid" };
             shapes.push(Shape::line(Point::new(left, y), Point::new(right, y), class));
@@ -152,7 +154,7 @@ impl Frame<'_> {
             shapes.push(Shape::text(at, Anchor::End, format_number(Some(value)), "tick"));
         }
         for (x, text) in self.scale.ticks() {
-            let (top, low) = (Point::new(x, y_axis.roof), Point::new(x, y_axis.floor));
+            let (top, low) = (Point::new(x, y_axis.top_y), Point::new(x, y_axis.bottom_y));
             shapes.push(Shape::line(top, low, "grid"));
             let half = text_width(&text, TEXT_SIZE, Face::Sans) / 2.0;
             let at = Point::new(x.clamp(left, right + 8.0 - half), self.chart_options.height - 3.0);
@@ -164,12 +166,12 @@ impl Frame<'_> {
     /// Splits a curve into polylines at the points where it has no value.
     fn polylines(&self, curve: &Curve) -> Vec<Vec<Point>> {
         let mut pieces = vec![Vec::new()];
-        for sample in &curve.dots {
+        for sample in &curve.samples {
             let Some(value) = sample.value else {
                 pieces.push(Vec::new());
                 continue;
             };
-            let x = self.scale.x_after(self.trace, sample.after, sample.time);
+            let x = self.scale.x_after(self.trace, sample.after_event, sample.time);
             let point = Point::new(x, self.y_axis.y(value));
             if let Some(piece) = pieces.last_mut()
                 && piece.last() != Some(&point)
@@ -182,9 +184,9 @@ impl Frame<'_> {
         pieces.filter(|piece| !piece.is_empty()).collect()
     }
 
-    fn line(&self, at: usize, line: &Line, curve: &Curve) -> Shape {
+    fn line(&self, at: usize, line: &ChartSeries, curve: &Curve) -> Shape {
         let mut class = line_class(at);
-        class.push_str(match self.chart_options.chosen {
+        class.push_str(match self.chart_options.highlighted_line {
             Some(chosen) if chosen == at => " chosen",
             Some(_) => " aside",
             None => "",
@@ -206,20 +208,20 @@ impl Frame<'_> {
     /// Returns the y-coordinate of the top of the row of event marks for line `at`. Returns `None`
     /// if the lines share one row and another line is highlighted.
     fn row(&self, at: usize) -> Option<f64> {
-        let row = if self.chart.lines.len() <= ROWS_MAX {
+        let row = if self.chart.series.len() <= ROWS_MAX {
             at
-        } else if self.chart_options.chosen.is_none_or(|chosen| chosen == at) {
+        } else if self.chart_options.highlighted_line.is_none_or(|chosen| chosen == at) {
             0
         } else {
             return None;
         };
-        Some(self.y_axis.floor + 1.0 + ROW_HEIGHT * row as f64)
+        Some(self.y_axis.bottom_y + 1.0 + ROW_HEIGHT * row as f64)
     }
 
     fn event_marks(&self, curve: &Curve, y: f64) -> Shape {
         let mut path = PathData::default();
         let mut last = f64::NEG_INFINITY;
-        for at in &curve.ticks {
+        for at in &curve.tick_events {
             let x = self.scale.x_event(self.trace, *at);
             if x - last >= 1.0 {
                 path = path.move_to(x, y).down(ROW_HEIGHT - 1.5);
@@ -231,19 +233,19 @@ impl Frame<'_> {
 
     /// Shades the intervals in which a node is in one of the states that `line.shades` lists. The
     /// shading is drawn under the line's curve and in its row of event marks.
-    fn shades(&self, at: usize, line: &Line, curve: &Curve) -> Vec<Shape> {
+    fn shades(&self, at: usize, line: &ChartSeries, curve: &Curve) -> Vec<Shape> {
         let shaded = |bar: &&StateInterval| {
-            let same = |shade: &&lesson::chart::Shade| {
-                shade.node == bar.node && shade.words == bar.what.words
+            let same = |shade: &&lesson::chart::ShadedState| {
+                shade.node == bar.node && shade.state_label == bar.state.words
             };
-            line.shades.iter().find(same).is_some()
+            line.shaded_states.iter().find(same).is_some()
         };
         let pieces = self.polylines(curve);
         let x = |event: u32| self.scale.x_event(self.trace, event);
         let mut shapes = Vec::new();
         for bar in self.trace.state_intervals.iter().filter(shaded) {
-            let left = x(bar.from).max(self.scale.left);
-            let right = bar.to.map_or(x(self.trace.last()), x).min(self.scale.right);
+            let left = x(bar.start_event).max(self.scale.left);
+            let right = bar.end_event.map_or(x(self.trace.last()), x).min(self.scale.right);
             if right <= left {
                 continue;
             }
@@ -259,9 +261,9 @@ impl Frame<'_> {
             }));
             let name = self.trace.name(bar.node);
             shapes.push(Shape::Group(Group {
-                class: format!("bar shade {}", tone_class(bar.what.tone)).into(),
-                target: Some(Target::Event(bar.from)),
-                label: Some(format!("{name}: {}", bar.what.words)),
+                class: format!("bar shade {}", tone_class(bar.state.tone)).into(),
+                target: Some(Target::Event(bar.start_event)),
+                label: Some(format!("{name}: {}", bar.state.words)),
                 shapes: inner,
                 ..Group::default()
             }));
@@ -275,16 +277,17 @@ impl Frame<'_> {
         let (Some(first), Some(last)) = (points.first(), points.last()) else {
             return PathData::default();
         };
-        let path = PathData::default().move_to(first.x, self.y_axis.floor);
+        let path = PathData::default().move_to(first.x, self.y_axis.bottom_y);
         let path = points.iter().fold(path, |path, point| path.line_to(point.x, point.y));
-        path.line_to(last.x, self.y_axis.floor).closed()
+        path.line_to(last.x, self.y_axis.bottom_y).closed()
     }
 
     /// Draws a translucent overlay over the time after the playhead. The overlay is opaque where
     /// the run is not revealed yet, and everywhere while the story asks a question.
     fn future_overlay(&self) -> Vec<Shape> {
         let left = self.playhead_x.max(self.scale.left) + 0.7;
-        let revealed_x = match self.options.until.filter(|until| *until < self.trace.last()) {
+        let revealed_x = match self.options.last_revealed.filter(|until| *until < self.trace.last())
+        {
             _ if self.options.hides_future => left,
             Some(until) => self.scale.x_event(self.trace, until).max(left),
             None => f64::INFINITY,
@@ -292,9 +295,9 @@ impl Frame<'_> {
         let end = self.scale.right + 2.0;
         let overlay = |(from, to, class): (f64, f64, &'static str)| {
             (from + 2.0 < to).then(|| Shape::Rect {
-                at: Point::new(from, self.y_axis.roof - 2.0),
+                at: Point::new(from, self.y_axis.top_y - 2.0),
                 width: to - from,
-                height: self.chart_options.height - TIME_LABELS_HEIGHT - self.y_axis.roof + 2.0,
+                height: self.chart_options.height - TIME_LABELS_HEIGHT - self.y_axis.top_y + 2.0,
                 r: 0.0,
                 class: class.into(),
             })
@@ -305,7 +308,7 @@ impl Frame<'_> {
 
     /// Draws a threshold. Its label takes the leftmost free place above the line, or else below it.
     /// The other two rows lie beyond a second threshold that is too close.
-    fn level(&self, level: &Level, placer: &mut Placer) -> Shape {
+    fn level(&self, level: &ChartThreshold, placer: &mut Placer) -> Shape {
         let (y, Scale { left, right, .. }) = (self.y_axis.y(level.value), &self.scale);
         let text = format!("{} {}", level.label, format_number(Some(level.value)));
         let width = text_width(&text, TEXT_SIZE, Face::Sans);
@@ -318,7 +321,7 @@ impl Frame<'_> {
             let column = |index: u8| left + 10.0 + LEVEL_LABEL_PITCH * f64::from(index);
             candidates.extend((0..16).map(|index| Point::new(column(index), baseline)));
         }
-        candidates.retain(|at| at.x + width <= *right && at.y < self.y_axis.floor);
+        candidates.retain(|at| at.x + width <= *right && at.y < self.y_axis.bottom_y);
         let line = Shape::line(Point::new(*left, y), Point::new(*right, y), "level-line");
         let mut shapes = vec![line];
         if let Some(index) = placer.place(candidates.iter().map(space)) {
@@ -332,7 +335,7 @@ impl Frame<'_> {
     fn line_label(
         &self,
         at: usize,
-        line: &Line,
+        line: &ChartSeries,
         curve: &Curve,
         placer: &mut Placer,
     ) -> Option<Shape> {
@@ -344,7 +347,7 @@ impl Frame<'_> {
             BoundingBox::around(Point::new(x - width / 2.0, y - 3.5), width, TEXT_SIZE + 1.0)
         });
         let fits = |space: &BoundingBox| {
-            space.left > self.scale.left && space.bottom < self.y_axis.floor + 1.0
+            space.left > self.scale.left && space.bottom < self.y_axis.bottom_y + 1.0
         };
         let in_plot: Vec<BoundingBox> = spaces.into_iter().filter(fits).collect();
         let chosen = in_plot[placer.place(in_plot.iter().copied())?];
@@ -360,7 +363,7 @@ impl Frame<'_> {
 
     fn playhead(&self, cursor: u32) -> Option<Shape> {
         let line = Shape::line(
-            Point::new(0.0, self.y_axis.roof - 4.0),
+            Point::new(0.0, self.y_axis.top_y - 4.0),
             Point::new(0.0, self.chart_options.height - TIME_LABELS_HEIGHT),
             "playhead-line",
         );
@@ -376,15 +379,16 @@ impl Frame<'_> {
     }
 
     fn label(&self, cursor: u32) -> String {
-        let values = self.trace.values_at(self.chart_options.chart, cursor);
+        let values = self.trace.chart_values_at_event(self.chart_options.chart_index, cursor);
         let now = self.trace.record(cursor).time;
-        let value = |(line, value): (&Line, Option<f64>)| {
+        let value = |(line, value): (&ChartSeries, Option<f64>)| {
             format!("{} {}", line.name, self.y_axis.format_value(value))
         };
-        let values: Vec<String> = self.chart.lines.iter().zip(values).map(value).collect();
-        let level =
-            |level: &Level| format!("; {} at {}", level.label, format_number(Some(level.value)));
-        let levels: String = self.chart.levels.iter().map(level).collect();
+        let values: Vec<String> = self.chart.series.iter().zip(values).map(value).collect();
+        let level = |level: &ChartThreshold| {
+            format!("; {} at {}", level.label, format_number(Some(level.value)))
+        };
+        let levels: String = self.chart.thresholds.iter().map(level).collect();
         format!("{} over time. At {now}: {}{levels}.", self.chart.title, values.join(", "))
     }
 }

@@ -25,49 +25,54 @@ pub const ROWS_MAX: usize = 4;
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub struct YAxis {
     /// The value at the top of the axis. The value at the bottom is 0.
-    pub top: f64,
+    pub max_value: f64,
     /// The y-coordinate of the top.
-    pub roof: f64,
+    pub top_y: f64,
     /// The y-coordinate of the bottom.
-    pub floor: f64,
+    pub bottom_y: f64,
 }
 
 impl YAxis {
     /// Returns the y-axis of the chart that `options` selects.
     pub fn new(trace: &Trace, options: &ChartOptions) -> YAxis {
-        let chart = &trace.charts[options.chart];
-        let levels = chart.levels.iter().map(|level| level.value).fold(0.0, f64::max);
-        let top = match options.top.or(chart.top) {
-            Some(top) if options.top.is_some() => top,
+        let chart = &trace.charts[options.chart_index];
+        let levels = chart.thresholds.iter().map(|level| level.value).fold(0.0, f64::max);
+        let top = match options.fixed_y_max.or(chart.y_max) {
+            Some(top) if options.fixed_y_max.is_some() => top,
             Some(top) => top.max(levels),
             // Leave 8% of headroom, because a threshold at the very top of the axis could not be
             // dragged up.
-            None => trace.chart_max(options.chart).max(levels) * 1.08,
+            None => trace.chart_max(options.chart_index).max(levels) * 1.08,
         };
         let floor = options.height - TIME_LABELS_HEIGHT - ROW_HEIGHT * rows(chart) as f64;
-        YAxis { top: top.max(1e-9), roof: MARGIN_TOP, floor: floor.max(MARGIN_TOP + 20.0) }
+        YAxis {
+            max_value: top.max(1e-9),
+            top_y: MARGIN_TOP,
+            bottom_y: floor.max(MARGIN_TOP + 20.0),
+        }
     }
 
     /// Returns the y-coordinate of a value, clamped to the axis.
     pub fn y(&self, value: f64) -> f64 {
-        self.floor - (self.floor - self.roof) * (value / self.top).clamp(0.0, 1.0)
+        self.bottom_y - (self.bottom_y - self.top_y) * (value / self.max_value).clamp(0.0, 1.0)
     }
 
     /// Returns the value at a y-coordinate, rounded to the resolution of the axis.
     pub fn value(&self, y: f64) -> f64 {
-        let step = step(self.top / (self.floor - self.roof));
-        let value = self.top * ((self.floor - y) / (self.floor - self.roof)).clamp(0.0, 1.0);
+        let step = step(self.max_value / (self.bottom_y - self.top_y));
+        let value =
+            self.max_value * ((self.bottom_y - y) / (self.bottom_y - self.top_y)).clamp(0.0, 1.0);
         (value / step).round() * step
     }
 
     /// Returns the amount by which one key press moves a threshold (`Level`).
-    pub fn step(&self) -> f64 {
-        step(self.top / 200.0)
+    pub fn keyboard_step(&self) -> f64 {
+        step(self.max_value / 200.0)
     }
 
     /// Formats a value with a precision that suits the axis, or as a dash if it is `None`.
     pub fn format_value(&self, value: Option<f64>) -> String {
-        let digits = match self.top {
+        let digits = match self.max_value {
             top if top < 20.0 => 2,
             top if top < 200.0 => 1,
             _ => 0,
@@ -78,7 +83,7 @@ impl YAxis {
 
 /// Returns the number of rows of event marks.
 pub fn rows(chart: &Chart) -> usize {
-    if chart.lines.len() > ROWS_MAX { 1 } else { chart.lines.len() }
+    if chart.series.len() > ROWS_MAX { 1 } else { chart.series.len() }
 }
 
 /// Rounds up to a value in the sequence …, 0.1, 0.2, 0.5, 1, 2, 5, ….

@@ -5,7 +5,7 @@
 //! that finds no such place is shortened, or else omitted.
 
 use super::detail::{Detail, Visible};
-use super::layout::{Plot, RAIL};
+use super::layout::{Plot, RAIL_Y};
 use super::routes::{clip, route};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, role_class, text_width};
@@ -107,7 +107,7 @@ fn arrow<'t>(plot: &Plot<'t>, id: u32) -> Arrow<'t> {
     // A crowded diagram ignores the sending event, so that each title appears only once.
     let event = if plot.is_crowded() { 0 } else { message.sent_by };
     let route = route(plot, message);
-    let paths = route.paths.into_iter().chain(route.wait.map(Vec::from));
+    let paths = route.paths.into_iter().chain(route.wait_segment.map(Vec::from));
     let paths = paths.map(|path| clip(&path, plot.scale.left, plot.revealed_x)).collect();
     Arrow { id, message, key: (event, plot.trace.message_title(message)), paths }
 }
@@ -130,15 +130,15 @@ fn candidates(plot: &Plot<'_>, arrow: &Arrow<'_>, text: &str) -> Vec<BoundingBox
     let is_inside = |it: &BoundingBox| {
         let covers_playhead = (it.left..=it.right).contains(&plot.now_x);
         let is_in_plot = plot.scale.left <= it.left && it.right <= plot.scale.right;
-        is_in_plot && it.top >= RAIL && !covers_playhead
+        is_in_plot && it.top >= RAIL_Y && !covers_playhead
     };
     centers.map(|center| BoundingBox::around(center, width, TEXT_SIZE)).filter(is_inside).collect()
 }
 
 /// Returns `point`, or the places above and below it if a label around it would be on a lane.
 fn off_lanes(plot: &Plot<'_>, point: Point) -> Vec<Point> {
-    let clearance = TEXT_SIZE.min(plot.gap / 2.0);
-    let mut lanes = plot.lanes.all().map(|node| plot.lane_y(node));
+    let clearance = TEXT_SIZE.min(plot.lane_spacing / 2.0);
+    let mut lanes = plot.lanes.nodes_with_lane().map(|node| plot.lane_y(node));
     let Some(lane) = lanes.find(|lane| (point.y - lane).abs() < clearance) else {
         return vec![point];
     };

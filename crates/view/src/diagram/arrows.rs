@@ -10,7 +10,7 @@ use crate::labels;
 use crate::shapes::{Anchor, Grip, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
-use lesson::run::trace::{Ending, Message, MessageRole};
+use lesson::run::trace::{Message, MessageOutcome, MessageRole};
 use sim::time::Time;
 
 /// Distance from an arrowhead's tip to the center of its target event.
@@ -33,9 +33,11 @@ pub enum ArrowDetail {
 /// Whether the story has revealed the arrival or loss of `message`. If the message is still in
 /// flight at the end of the run, the whole run must be revealed.
 pub fn is_end_revealed(plot: &Plot<'_>, message: &Message) -> bool {
-    match message.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_revealed,
-        Ending::Open(_) => plot.is_fully_revealed(),
+    match message.outcome {
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+            event <= plot.last_revealed
+        }
+        MessageOutcome::InFlight(_) => plot.is_fully_revealed(),
     }
 }
 
@@ -44,9 +46,9 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     let message = &plot.trace.messages[id as usize];
     let route = route(plot, message);
     let sent = message.sent_by <= plot.last_past;
-    let ended = match message.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => event <= plot.last_past,
-        Ending::Open(_) => false,
+    let ended = match message.outcome {
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event <= plot.last_past,
+        MessageOutcome::InFlight(_) => false,
     };
     // The x-coordinate at which the arrow turns faint. Event order decides this, not time: an event
     // can have the same time as the playhead and still be in the future.
@@ -63,16 +65,16 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
     for path in &route.paths {
         pen.line(path, "arrow");
     }
-    if let Some(wait) = &route.wait {
+    if let Some(wait) = &route.wait_segment {
         pen.line(wait, "arrow wait");
     }
-    if let (Ending::Arrived(_), Some(last), true) =
-        (message.ending, route.paths.last(), is_revealed)
+    if let (MessageOutcome::Arrived(_), Some(last), true) =
+        (message.outcome, route.paths.last(), is_revealed)
     {
         pen.head(last, message.role, Some(id));
     }
-    if let (Ending::Lost(event, _), Some(last), true) =
-        (message.ending, route.paths.last(), is_revealed)
+    if let (MessageOutcome::Lost(event, _), Some(last), true) =
+        (message.outcome, route.paths.last(), is_revealed)
     {
         // If the loss is an event of its own, that event draws the cross. Draw a cross here only
         // for a message that the user dropped.
@@ -110,12 +112,12 @@ pub fn arrow(plot: &Plot<'_>, id: u32, detail: ArrowDetail) -> Option<Group> {
 
 fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
     let mut class = format!("letter {}", labels::role_class(message.role));
-    if matches!(message.ending, Ending::Lost(..)) && is_end_revealed(plot, message) {
+    if matches!(message.outcome, MessageOutcome::Lost(..)) && is_end_revealed(plot, message) {
         class.push_str(" lost");
     }
-    if message.held.is_some() {
+    if message.held_at.is_some() {
         class.push_str(" held");
-    } else if message.ending == Ending::Open(None) && plot.is_fully_revealed() {
+    } else if message.outcome == MessageOutcome::InFlight(None) && plot.is_fully_revealed() {
         class.push_str(" waiting");
     }
     if message.copy_of.is_some() {
@@ -124,10 +126,10 @@ fn class(plot: &Plot<'_>, id: u32, message: &Message) -> String {
     if message.is_routine {
         class.push_str(" routine");
     }
-    if plot.options.dragged.is_some_and(|(dragged, _)| dragged == id) {
+    if plot.options.dragged_arrival.is_some_and(|(dragged, _)| dragged == id) {
         class.push_str(" leaving");
     }
-    plot.focus.mark_message(&mut class, id, message);
+    plot.focus.push_message_classes(&mut class, id, message);
     let relation = plot.message_relation(message);
     plot.push_state_classes(&mut class, Target::Message(id), message.sent_by, relation);
     class
@@ -148,11 +150,11 @@ fn orphan_mark(plot: &Plot<'_>, path: &[Point]) -> Option<Shape> {
 }
 
 /// Draws the preview of message `id` arriving at `time`, while its arrowhead is dragged.
-pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
+pub fn drag_preview(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     let message = plot.trace.messages.get(id as usize)?;
-    let time = time.max(message.sent);
+    let time = time.max(message.sent_at);
     let scale = &plot.scale;
-    let start = Point::new(routes::span(plot, message).0, plot.lane_y(message.name.from));
+    let start = Point::new(routes::x_extent(plot, message).0, plot.lane_y(message.name.from));
     let x = scale.x_time(plot.trace, time).max(start.x);
     let end = Point::new(x, plot.lane_y(message.name.to));
     let path = if message.name.from == message.name.to {
@@ -165,7 +167,7 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
     pen.head(&path, message.role, None);
     let mut shapes = pen.shapes;
     let text = labels::rounded(time).to_string();
-    let width = labels::text_width(&text, labels::SMALL, labels::Face::Mono);
+    let width = labels::text_width(&text, labels::FONT_SIZE_MIN, labels::Face::Mono);
     // Put the time label on the side of the receiver's lane that faces away from the sender, so
     // that the arrow does not cross it.
     let offset_y = if start.y > end.y { -8.0 } else { 16.0 };
@@ -183,18 +185,19 @@ pub fn dragged(plot: &Plot<'_>, id: u32, time: Time) -> Option<Group> {
 /// Returns the position, shape and width of the note beside an arrow: "held" or "×2".
 pub fn note(plot: &Plot<'_>, message: &Message) -> Option<(Point, Shape, f64)> {
     let route = route(plot, message);
-    let (at, text, class) = if let (Some(_), Some([from, to])) = (message.held, route.wait) {
-        let shown = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
-        let x = (shown(from.x) + shown(to.x)) / 2.0;
-        (Point::new(x, from.y - 5.0), "held", "held-label")
-    } else if message.copy_of.is_some() {
-        let path = route.paths.last()?;
-        let at = path.first()?.toward(*path.last()?, 0.72);
-        (Point::new(at.x, at.y - 5.0), "×2", "copy-label")
-    } else {
-        return None;
-    };
-    let width = labels::text_width(text, labels::SMALL, labels::Face::Mono);
+    let (at, text, class) =
+        if let (Some(_), Some([from, to])) = (message.held_at, route.wait_segment) {
+            let shown = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
+            let x = (shown(from.x) + shown(to.x)) / 2.0;
+            (Point::new(x, from.y - 5.0), "held", "held-label")
+        } else if message.copy_of.is_some() {
+            let path = route.paths.last()?;
+            let at = path.first()?.toward(*path.last()?, 0.72);
+            (Point::new(at.x, at.y - 5.0), "×2", "copy-label")
+        } else {
+            return None;
+        };
+    let width = labels::text_width(text, labels::FONT_SIZE_MIN, labels::Face::Mono);
     let fits = plot.scale.contains(at.x - width) && at.x + width <= plot.revealed_x;
     fits.then(|| (at, Shape::text(at, Anchor::Middle, text, class), width))
 }
@@ -298,7 +301,7 @@ impl<'p> Pen<'p> {
         self.shapes.push(Shape::Group(Group {
             class: "grip".into(),
             target: Some(Target::Message(id)),
-            grip: Some(Grip::Head(id)),
+            grip: Some(Grip::Arrowhead(id)),
             shapes: vec![hit_area, head],
             ..Group::default()
         }));

@@ -17,7 +17,7 @@
 
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{self, Face, SMALL, fit, text_width};
+use crate::labels::{self, FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use lesson::run::trace::StateInterval;
@@ -29,7 +29,7 @@ pub const BARS_MAX: usize = 200;
 const ROWS: usize = 2;
 /// Distance from a lane to the top of its first row.
 pub const BAR_TOP: f64 = 6.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 const FACE: Face = Face::Sans;
 /// The distance by which a label moves right in one step, to avoid other text.
 const LABEL_SHIFT: f64 = 12.0;
@@ -74,16 +74,16 @@ fn visible_bar<'t>(plot: &Plot<'t>, bar: &'t StateInterval, row: usize) -> Optio
     // end.
     let last_revealed = if hides_future { plot.cursor } else { plot.last_revealed };
     let is_fully_revealed = !hides_future && plot.is_fully_revealed();
-    if !is_fully_revealed && bar.from > last_revealed {
+    if !is_fully_revealed && bar.start_event > last_revealed {
         return None;
     }
     let revealed_until = plot.trace.record(last_revealed).time;
     let end = bar.end(plot.trace).filter(|end| is_fully_revealed || *end <= revealed_until);
-    let left = scale.x_event(plot.trace, bar.from).max(scale.left);
+    let left = scale.x_event(plot.trace, bar.start_event).max(scale.left);
     let right = match end {
         // Several events can have the same time but different x-coordinates. If an event ends the
         // bar, use that event's position.
-        Some(end) => match bar.to.filter(|to| plot.trace.record(*to).time == end) {
+        Some(end) => match bar.end_event.filter(|to| plot.trace.record(*to).time == end) {
             Some(to) => scale.x_event(plot.trace, to),
             None => scale.x_time(plot.trace, end),
         },
@@ -99,11 +99,11 @@ impl VisibleBar<'_> {
     /// Returns the bounding box.
     pub fn bounds(&self, plot: &Plot<'_>) -> BoundingBox {
         let (left, right) = (self.left, self.right);
-        if self.bar.what.strands.is_empty() {
+        if self.bar.state.strands.is_empty() {
             let (top, height) = top_and_height(plot, self.bar, self.row);
             return BoundingBox { left, top, right, bottom: top + height };
         }
-        let (first, step, count) = strands(plot.gap, self.bar);
+        let (first, step, count) = strands(plot.lane_spacing, self.bar);
         let top = plot.lane_y(self.bar.node);
         BoundingBox { left, top, right, bottom: top + first + step * (count - 1) as f64 }
     }
@@ -117,7 +117,7 @@ pub fn bars(plot: &Plot<'_>, bars: &[VisibleBar<'_>], placer: &mut Placer) -> Ve
 /// Returns the number of shapes needed to draw `bar`, assuming that the playhead does not split it
 /// into a past and a future part.
 pub fn shape_count(bar: &StateInterval) -> usize {
-    match bar.what.strands.len().min(STRANDS_MAX) {
+    match bar.state.strands.len().min(STRANDS_MAX) {
         0 => 4,
         strands => 2 + 3 * strands,
     }
@@ -130,13 +130,13 @@ fn rows(bars: &[StateInterval], nodes: usize) -> Vec<usize> {
     let mut free = vec![[0_u32; ROWS]; nodes];
     let row = |bar: &StateInterval| {
         let free = &mut free[bar.node.index()];
-        let until = bar.to.unwrap_or(u32::MAX);
-        if !bar.what.strands.is_empty() {
+        let until = bar.end_event.unwrap_or(u32::MAX);
+        if !bar.state.strands.is_empty() {
             // A fork occupies all rows.
             free.iter_mut().for_each(|free| *free = until.max(*free));
             return 0;
         }
-        let row = free.iter().position(|free| *free <= bar.from).unwrap_or(ROWS - 1);
+        let row = free.iter().position(|free| *free <= bar.start_event).unwrap_or(ROWS - 1);
         free[row] = until.max(free[row]);
         row
     };
@@ -145,14 +145,14 @@ fn rows(bars: &[StateInterval], nodes: usize) -> Vec<usize> {
 
 fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> Group {
     let VisibleBar { bar, end, left, now, right, .. } = visible;
-    let mut shapes = match bar.what.strands.as_slice() {
+    let mut shapes = match bar.state.strands.as_slice() {
         [] => bar_rects(top_and_height(plot, bar, visible.row), (*left, *now, *right)),
         _ => fork(plot, visible),
     };
     shapes.extend(labels_of(plot, visible, placer));
     let name = plot.trace.name(bar.node);
-    let (begins, what) = (plot.trace.record(bar.from).time, &bar.what.words);
-    let strand_list = match bar.what.strands.as_slice() {
+    let (begins, what) = (plot.trace.record(bar.start_event).time, &bar.state.words);
+    let strand_list = match bar.state.strands.as_slice() {
         [] => String::new(),
         strands => format!(" ({})", strands.join("; ")),
     };
@@ -165,10 +165,10 @@ fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
         label.push_str(&format!("; now it is to last until {until}"));
         shapes.extend(bracket(plot, visible, until));
     }
-    let kind = if bar.what.strands.is_empty() { "bar" } else { "bar fork" };
-    let mut class = format!("{kind} {}", labels::tone_class(bar.what.tone));
-    let target = Target::Event(bar.from);
-    plot.focus.mark(&mut class, target);
+    let kind = if bar.state.strands.is_empty() { "bar" } else { "bar fork" };
+    let mut class = format!("{kind} {}", labels::tone_class(bar.state.tone));
+    let target = Target::Event(bar.start_event);
+    plot.focus.push_classes(&mut class, target);
     Group {
         class: class.into(),
         target: Some(target),
@@ -182,15 +182,15 @@ fn bar_group(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> 
 fn labels_of(plot: &Plot<'_>, visible: &VisibleBar<'_>, placer: &mut Placer) -> Vec<Shape> {
     let VisibleBar { bar, row, left, right, .. } = visible;
     let mut shapes = Vec::new();
-    match bar.what.strands.as_slice() {
-        [] if plot.gap >= LABELED_GAP => {
+    match bar.state.strands.as_slice() {
+        [] if plot.lane_spacing >= LABELED_GAP => {
             let (top, height) = top_and_height(plot, bar, *row);
             let at = Point::new(left + 4.0, top + height - 3.0);
-            let label = Label { text: &bar.what.words, suffix: "", at, end: right - 4.0 };
+            let label = Label { text: &bar.state.words, suffix: "", at, end: right - 4.0 };
             shapes.extend(label.at_free_position(placer).or(label.at(0)));
         }
-        all if plot.gap >= FORK_LABELED_GAP => {
-            let (first, step, count) = strands(plot.gap, bar);
+        all if plot.lane_spacing >= FORK_LABELED_GAP => {
+            let (first, step, count) = strands(plot.lane_spacing, bar);
             for (k, strand) in all.iter().take(count).enumerate() {
                 let more = match all.len() - count {
                     more if more > 0 && k + 1 == count => format!(", and {more} more"),
@@ -225,7 +225,12 @@ impl Label<'_> {
     /// little of it would be left.
     fn at(&self, step: u32) -> Option<Shape> {
         let at = Point::new(self.at.x + LABEL_SHIFT * f64::from(step), self.at.y);
-        let text = fit(&format!("{}{}", self.text, self.suffix), self.end - at.x, TEXT_SIZE, FACE);
+        let text = truncate_to_width(
+            &format!("{}{}", self.text, self.suffix),
+            self.end - at.x,
+            TEXT_SIZE,
+            FACE,
+        );
         let enough = text.chars().count() >= self.text.chars().count().min(8);
         enough.then(|| Shape::text(at, Anchor::Start, text, "bar-text"))
     }
@@ -249,12 +254,12 @@ impl Label<'_> {
 /// playhead and has such a time.
 fn expected_end(plot: &Plot<'_>, bar: &StateInterval) -> Option<Time> {
     let at = plot.cursor;
-    let open = bar.from <= at && bar.to.is_none_or(|to| to > at);
-    if !open || bar.what.until.is_none() {
+    let open = bar.start_event <= at && bar.end_event.is_none_or(|to| to > at);
+    if !open || bar.state.until.is_none() {
         return None;
     }
-    let states = plot.trace.stage().node_states(at, bar.node);
-    let until = states.iter().find(|what| bar.what.is_same_state(what))?.until?;
+    let states = plot.trace.state_queries().node_states(at, bar.node);
+    let until = states.iter().find(|what| bar.state.is_same_state(what))?.until?;
     (until > plot.trace.record(at).time).then_some(until)
 }
 
@@ -272,7 +277,7 @@ fn bracket(plot: &Plot<'_>, visible: &VisibleBar<'_>, until: Time) -> Option<Sha
 
 /// Returns the y-coordinate of the top of `bar` in the given row, and its height.
 fn top_and_height(plot: &Plot<'_>, bar: &StateInterval, row: usize) -> (f64, f64) {
-    let height = match plot.gap {
+    let height = match plot.lane_spacing {
         FULL_HEIGHT_GAP.. => 14.0,
         LABELED_GAP.. => 11.0,
         gap => (gap * 0.16).clamp(2.0, 5.0),
@@ -297,7 +302,7 @@ fn strands(gap: f64, bar: &StateInterval) -> (f64, f64, usize) {
     let roomy = gap >= FORK_LABELED_GAP;
     let step = if roomy { 13.0 } else { (gap * 0.12).clamp(2.0, 5.0) };
     let first = if roomy { 15.0 } else { 1.6 * step };
-    (first, step, bar.what.strands.len().min(STRANDS_MAX))
+    (first, step, bar.state.strands.len().min(STRANDS_MAX))
 }
 
 /// Draws a fork: strands that branch off the lane at its start and rejoin it at its end.
@@ -306,9 +311,9 @@ fn fork(plot: &Plot<'_>, visible: &VisibleBar<'_>) -> Vec<Shape> {
     let (left, now, right) = (*left, *now, *right);
     let lane = plot.lane_y(bar.node);
     // A fork that begins or ends outside the window does not meet the lane at the window's edge.
-    let begins = plot.scale.x_event(plot.trace, bar.from) >= left;
+    let begins = plot.scale.x_event(plot.trace, bar.start_event) >= left;
     let ends = end.is_some() && right < plot.scale.right;
-    let (first, step, count) = strands(plot.gap, bar);
+    let (first, step, count) = strands(plot.lane_spacing, bar);
     let branch_width = BRANCH_WIDTH.min((right - left) / 2.0);
     let height = first + step * (count - 1) as f64;
     let (at, width) = (Point::new(left, lane), right - left);

@@ -6,8 +6,8 @@
 //! line passes just right of the last event inside the cut.
 
 use super::divergence_flag::DIVERGENCE_FLAG_WIDTH;
-use super::layout::{Plot, RAIL};
-use crate::labels::{Face, SMALL, text_width};
+use super::layout::{Plot, RAIL_Y};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use crate::shapes::{Anchor, Grip, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::cut::Cut;
@@ -20,7 +20,7 @@ const HIT_RADIUS: f64 = 11.0;
 const HANDLE_RADIUS: f64 = 5.0;
 /// Length of the vertical segment on each side of a lane, as a fraction of the lane spacing.
 const VERTICAL_FRACTION: f64 = 0.22;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 
 /// Draws the cut with a drag handle on each lane, and a label that says whether it is consistent.
 /// Returns `None` if there is no cut.
@@ -38,7 +38,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let mut shapes = vec![Shape::Group(Group {
         class: "cut-whole".into(),
         label: Some(sentence.clone()),
-        grip: Some(Grip::Line),
+        grip: Some(Grip::WholeCut),
         shapes: vec![Shape::path(d.clone(), "hit"), Shape::path(d, "cut-path")],
         ..Group::default()
     })];
@@ -48,7 +48,7 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
     let bottom_x = bottom_x.clamp(plot.scale.left, plot.scale.right);
     let width = text_width(text, TEXT_SIZE, Face::Sans) + 6.0;
     // Prefer to put the label left of the line, unless the "run changes here" flag is in the way.
-    let divergence_x = plot.options.differs.map(|at| plot.scale.x_event(plot.trace, at));
+    let divergence_x = plot.options.divergence_event.map(|at| plot.scale.x_event(plot.trace, at));
     let hits_flag = |x: f64| bottom_x > x && bottom_x - width < x + DIVERGENCE_FLAG_WIDTH;
     let fits_left = bottom_x - width > plot.scale.left && !divergence_x.is_some_and(hits_flag);
     let right_x = match divergence_x.filter(|x| hits_flag(*x)) {
@@ -74,15 +74,15 @@ pub fn cut(plot: &Plot<'_>) -> Option<Group> {
 fn handle(plot: &Plot<'_>, cut: &Cut, node: NodeId, x: f64) -> Shape {
     let circle = |r: f64, class: &'static str| Shape::Circle {
         at: Point::default(),
-        r: r.min(plot.gap / 2.0),
+        r: r.min(plot.lane_spacing / 2.0),
         class: class.into(),
     };
     let name = plot.trace.name(node);
     Shape::Group(Group {
         at: Point::new(x, plot.lane_y(node)),
         class: "cut-handle".into(),
-        label: Some(format!("cut at {name}: after event {}", cut.event(node))),
-        grip: Some(Grip::Cut(node)),
+        label: Some(format!("cut at {name}: after event {}", cut.frontier(node))),
+        grip: Some(Grip::CutPoint(node)),
         shapes: vec![circle(HIT_RADIUS, "catch"), circle(HANDLE_RADIUS, "cut-knob")],
         ..Group::default()
     })
@@ -96,10 +96,10 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     let mut next: Vec<Option<u32>> = vec![None; nodes];
     let mut nodes_without_next = nodes;
     let ids = (0..).map(NodeId).take(nodes);
-    let first = ids.clone().map(|node| cut.event(node)).min().unwrap_or(0);
+    let first = ids.clone().map(|node| cut.frontier(node)).min().unwrap_or(0);
     for at in first + 1..=trace.last() {
         let Some(node) = trace.record(at).node else { continue };
-        if at > cut.event(node) && next[node.index()].is_none() {
+        if at > cut.frontier(node) && next[node.index()].is_none() {
             next[node.index()] = Some(at);
             nodes_without_next -= 1;
             if nodes_without_next == 0 {
@@ -109,7 +109,7 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
     }
     let x = |at: u32| plot.scale.x_event(trace, at);
     let crossing = |(node, next): (NodeId, Option<u32>)| {
-        let last = x(cut.event(node));
+        let last = x(cut.frontier(node));
         let space = next.map_or(f64::INFINITY, |next| (x(next) - last) / 2.0);
         (node, last + space.min(OFFSET_MAX))
     };
@@ -121,11 +121,11 @@ fn crossings(plot: &Plot<'_>, cut: &Cut) -> Vec<(NodeId, f64)> {
 /// where it crosses a lane, and is clamped to the visible window.
 fn line(plot: &Plot<'_>, crossings: &[(NodeId, f64)]) -> PathData {
     let clamped = |x: f64| x.clamp(plot.scale.left, plot.scale.right);
-    let half_height = (plot.gap * VERTICAL_FRACTION).min(9.0);
+    let half_height = (plot.lane_spacing * VERTICAL_FRACTION).min(9.0);
     let mut points = Vec::with_capacity(2 * crossings.len() + 2);
     for (row, (node, x)) in crossings.iter().enumerate() {
         let y = plot.lane_y(*node);
-        let first = points.is_empty().then_some(RAIL);
+        let first = points.is_empty().then_some(RAIL_Y);
         let last = (row + 1 == crossings.len()).then_some(plot.bottom());
         points.push(Point::new(clamped(*x), first.unwrap_or(y - half_height)));
         points.push(Point::new(clamped(*x), last.unwrap_or(y + half_height)));

@@ -10,7 +10,7 @@ use crate::label_placement::Placer;
 use crate::labels::{self, role_class};
 use crate::shapes::{Shape, Target};
 use crate::svg::path::PathData;
-use lesson::run::trace::{Ending, Message, RecordKind, Relation};
+use lesson::run::trace::{Message, MessageOutcome, RecordKind, Relation};
 use sim::sorted::SortedMap;
 
 /// The width of one histogram bucket, in drawing units.
@@ -35,7 +35,7 @@ pub fn ticks(plot: &Plot<'_>, events: &[u32]) -> Vec<Shape> {
             columns.push(column);
         }
     }
-    let height = (plot.gap * 0.3).clamp(2.0, 7.0);
+    let height = (plot.lane_spacing * 0.3).clamp(2.0, 7.0);
     let mut shapes = Vec::with_capacity(paths.len());
     for ((y, future, state, lost), columns) in paths {
         let mut d = PathData::with_capacity(columns.len());
@@ -58,10 +58,10 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
     let columns = ((plot.scale.right - plot.scale.left) / BUCKET_WIDTH) as usize + 1;
     let mut max_count = 1;
     for message in messages {
-        let (event, class) = match message.ending {
-            Ending::Arrived(event) => (event, role_class(message.role)),
-            Ending::Lost(event, _) => (event, "lost"),
-            Ending::Open(_) => continue,
+        let (event, class) = match message.outcome {
+            MessageOutcome::Arrived(event) => (event, role_class(message.role)),
+            MessageOutcome::Lost(event, _) => (event, "lost"),
+            MessageOutcome::InFlight(_) => continue,
         };
         let x = plot.scale.x_event(plot.trace, event);
         if !plot.scale.contains(x) || plot.lanes.row(message.name.to).is_none() {
@@ -74,7 +74,7 @@ pub fn density<'l>(plot: &Plot<'_>, messages: impl Iterator<Item = &'l Message>)
         *count += 1;
         max_count = max_count.max(*count);
     }
-    let max_height = plot.gap * 0.55;
+    let max_height = plot.lane_spacing * 0.55;
     let mut shapes = Vec::with_capacity(bars.len());
     for ((node, future, class), counts) in bars {
         let lane = plot.lane_y(sim::time::NodeId(node));

@@ -55,7 +55,7 @@ impl Visible {
         // The current and the selected event come last, so that they are drawn on top.
         let all = plot
             .scale
-            .events(trace)
+            .visible_events(trace)
             .filter(|at| *at <= plot.last_revealed && fold::is_drawn_individually(plot, *at));
         let all = all.filter(|at| part::has_event(plot, *at));
         let (above, mut events): (Vec<u32>, Vec<u32>) =
@@ -65,7 +65,8 @@ impl Visible {
             fold::is_message_shown(plot, message) && part::has_message(plot, id)
                 || plot.focus.is_highlighted(Target::Message(id))
         };
-        let messages = routes::near_window(plot).map(|id| (id, &trace.messages[id as usize]));
+        let messages =
+            routes::messages_near_window(plot).map(|id| (id, &trace.messages[id as usize]));
         let messages = messages.filter(|(id, message)| {
             message.sent_by <= plot.last_revealed
                 && is_shown(*id, message)
@@ -80,9 +81,12 @@ impl Visible {
         let bars: usize =
             trace.state_intervals.iter().take(bars::BARS_MAX).map(bars::shape_count).sum();
         let interval_cost = bars + overlaps::shape_count(trace) + local_clock::shape_count(plot);
-        let fixed_cost =
-            interval_cost + 4 * plot.lanes.shown + 4 * trace.fault_intervals.len().min(SINGLES_MAX);
-        let clocked = |event: &&u32| plot.options.clocks && trace.record(**event).clock.is_some();
+        let fixed_cost = interval_cost
+            + 4 * plot.lanes.row_count
+            + 4 * trace.fault_intervals.len().min(SINGLES_MAX);
+        let clocked = |event: &&u32| {
+            plot.options.shows_logical_clocks && trace.record(**event).clock.is_some()
+        };
         let clocks = COST_CLOCK * events.iter().filter(clocked).count();
         let budget = ELEMENT_BUDGET.saturating_sub(fixed_cost);
         let fits = |(event, message, tag): (usize, usize, usize)| {
@@ -164,7 +168,7 @@ pub(super) fn draw_labels(
         rest.truncate(SINGLES_MAX);
     }
     for at in first.into_iter().chain(rest) {
-        event_labels::tags(plot, at, placer, shapes);
+        event_labels::draw_chip_and_flags(plot, at, placer, shapes);
     }
 }
 
@@ -185,6 +189,9 @@ pub(super) fn draw_clocks(
         rest.clear();
     }
     shapes.extend(
-        first.into_iter().chain(rest).filter_map(|at| event_labels::clock(plot, at, placer)),
+        first
+            .into_iter()
+            .chain(rest)
+            .filter_map(|at| event_labels::logical_clock_label(plot, at, placer)),
     );
 }

@@ -25,19 +25,19 @@ const PERCENT: u32 = TRUE_RATE_PPM / 100;
 
 /// A dial for the clocks of a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Dial {
+pub struct ClockDial {
     turn_us: i64,
 }
 
-impl Dial {
+impl ClockDial {
     /// Returns a dial on which one revolution is the run's duration, rounded up to 1, 2 or 5 times
     /// a power of ten microseconds, and at least 100 µs.
-    pub fn of(trace: &Trace) -> Dial {
-        Dial { turn_us: nice_ceil(axis_length(trace, Axis::Time)).max(100.0) as i64 }
+    pub fn of(trace: &Trace) -> ClockDial {
+        ClockDial { turn_us: nice_ceil(axis_length(trace, Axis::Time)).max(100.0) as i64 }
     }
 
     /// Returns the duration of one revolution.
-    pub fn turn(&self) -> Span {
+    pub fn revolution(&self) -> Span {
         Span(self.turn_us.unsigned_abs())
     }
 
@@ -53,7 +53,7 @@ impl Dial {
 
     /// Returns the clock's new offset after the hand is turned clockwise by the angle `by`. The
     /// result is in microseconds, rounded to a whole step.
-    pub fn turned(&self, offset_us: i64, by: f64) -> i64 {
+    pub fn offset_after_turn(&self, offset_us: i64, by: f64) -> i64 {
         let steps = (offset_us as f64 + by / TAU * self.turn_us as f64) / self.step_us() as f64;
         steps.round() as i64 * self.step_us()
     }
@@ -74,11 +74,11 @@ pub fn rate_at(angle: f64) -> u32 {
     }
     let fraction = (angle / RING_HALF_ANGLE).clamp(-1.0, 1.0) * 0.9;
     let factor = if fraction < 0.0 { 1.0 + fraction } else { 1.0 / (1.0 - fraction) };
-    rate_of((factor * 100.0).round() as i64)
+    ppm_from_percent((factor * 100.0).round() as i64)
 }
 
 /// Converts a percentage to parts per million, clamped to the allowed rates.
-pub fn rate_of(percent: i64) -> u32 {
+pub fn ppm_from_percent(percent: i64) -> u32 {
     let ppm = percent.clamp(0, 10_000) as u32 * PERCENT;
     ppm.clamp(RATES.0, RATES.1)
 }
@@ -107,22 +107,22 @@ mod tests {
     #[test]
     fn rates_round_trip_through_angles() {
         for percent in [10, 25, 50, 60, 99, 100, 104, 120, 150, 170, 200, 400, 1_000] {
-            let ppm = rate_of(percent);
+            let ppm = ppm_from_percent(percent);
             let expected = if (98..=102).contains(&percent) { TRUE_RATE_PPM } else { ppm };
             assert_eq!(rate_at(rate_angle(ppm)), expected, "{percent}");
         }
         assert!((rate_angle(2_000_000) + rate_angle(500_000)).abs() < 1e-9);
         assert_eq!((rate_at(-9.0), rate_at(9.0)), RATES);
-        assert_eq!((rate_of(-3), rate_of(12_000)), RATES);
+        assert_eq!((ppm_from_percent(-3), ppm_from_percent(12_000)), RATES);
     }
 
     #[test]
     fn the_hand_turns_in_steps_and_past_a_full_revolution() {
-        let dial = Dial { turn_us: 20_000_000 };
+        let dial = ClockDial { turn_us: 20_000_000 };
         assert_eq!(dial.step_us(), 200_000);
-        assert_eq!(dial.turned(0, TAU / 4.0), 5_000_000);
-        assert_eq!(dial.turned(5_000_000, -TAU), -15_000_000);
-        assert_eq!(dial.turned(5_000, TAU / 400.0), 0, "to whole steps");
+        assert_eq!(dial.offset_after_turn(0, TAU / 4.0), 5_000_000);
+        assert_eq!(dial.offset_after_turn(5_000_000, -TAU), -15_000_000);
+        assert_eq!(dial.offset_after_turn(5_000, TAU / 400.0), 0, "to whole steps");
         assert_eq!(dial.angle(LocalTime(-5_000_000)), dial.angle(LocalTime(15_000_000)));
         assert!((dial.angle(LocalTime(5_000_000)) - PI / 2.0).abs() < 1e-9);
     }

@@ -1,7 +1,7 @@
 //! Draws the flag "the run changes here" in the space-time diagram. When two runs are compared,
 //! such as before and after the user's last change, it marks the first event that differs.
 
-use super::layout::{Plot, RAIL};
+use super::layout::{Plot, RAIL_Y};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
@@ -12,7 +12,7 @@ const FLAG_HEIGHT: f64 = 15.0;
 
 /// Returns the first event that differs and its x-coordinate, if the diagram shows it.
 fn pole(plot: &Plot<'_>) -> Option<(u32, f64)> {
-    let at = plot.options.differs.filter(|at| *at <= plot.last_revealed)?;
+    let at = plot.options.divergence_event.filter(|at| *at <= plot.last_revealed)?;
     let x = plot.scale.x_event(plot.trace, at);
     plot.scale.contains(x).then_some((at, x))
 }
@@ -44,7 +44,7 @@ pub fn divergence_flag(plot: &Plot<'_>) -> Option<Shape> {
         target: Some(Target::Event(at)),
         label: Some(format!("from event {at} on, this run differs from the one before")),
         shapes: vec![
-            Shape::line(Point::new(0.0, RAIL), Point::new(0.0, bottom), "differs-line"),
+            Shape::line(Point::new(0.0, RAIL_Y), Point::new(0.0, bottom), "differs-line"),
             Shape::path(banner.right(-side * width).closed(), "differs-flag"),
             Shape::text(text, anchor, "the run changes here", "differs-text"),
         ],

@@ -6,13 +6,13 @@
 
 use super::layout::{CHIP_ROW_HEIGHT, Plot};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{self, Face, SMALL, fit, text_width};
+use crate::labels::{self, FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use lesson::Tone;
 use sim::time::NodeId;
 
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 const CHIP_HEIGHT: f64 = 17.0;
 const CHIP_TEXT_WIDTH: f64 = 90.0;
 /// A vector is useless without its last entries, so it gets more room.
@@ -27,7 +27,7 @@ const CLOCK_HEIGHT: f64 = 13.0;
 const CLOCK_GAP_MIN: f64 = 26.0;
 
 /// Draws the chip and the flags of event `at` where there is room.
-pub fn tags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>) {
+pub fn draw_chip_and_flags(plot: &Plot<'_>, at: u32, placer: &mut Placer, out: &mut Vec<Shape>) {
     let record = plot.trace.record(at);
     let x = plot.scale.x_event(plot.trace, at);
     if plot.chip_rows == 0 || !plot.scale.contains(x) {
@@ -65,9 +65,9 @@ fn chip(
     placer: &mut Placer,
 ) -> Option<Shape> {
     let text = if is_vector(text) && text_width(text, TEXT_SIZE, Face::Mono) > CHIP_TEXT_WIDTH {
-        fit(&text.replace(", ", ","), VECTOR_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
+        truncate_to_width(&text.replace(", ", ","), VECTOR_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
     } else {
-        fit(text, CHIP_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
+        truncate_to_width(text, CHIP_TEXT_WIDTH, TEXT_SIZE, Face::Mono)
     };
     if text.is_empty() {
         return None;
@@ -107,7 +107,7 @@ fn flag(
     (text, tone): (&str, Tone),
     placer: &mut Placer,
 ) -> Option<Shape> {
-    let text = fit(text, FLAG_TEXT_WIDTH, TEXT_SIZE, Face::Mono);
+    let text = truncate_to_width(text, FLAG_TEXT_WIDTH, TEXT_SIZE, Face::Mono);
     if text.is_empty() {
         return None;
     }
@@ -142,10 +142,10 @@ fn flag(
 }
 
 /// Draws the logical clock of event `at` below its lane or else above it, if there is room.
-pub fn clock(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
+pub fn logical_clock_label(plot: &Plot<'_>, at: u32, placer: &mut Placer) -> Option<Shape> {
     let node = plot.trace.record(at).node?;
     let x = plot.scale.x_event(plot.trace, at);
-    if plot.gap < CLOCK_GAP_MIN || !plot.scale.contains(x) {
+    if plot.lane_spacing < CLOCK_GAP_MIN || !plot.scale.contains(x) {
         return None;
     }
     let text = plot.trace.clock_text(at)?;

@@ -2,7 +2,7 @@
 //! rings around the current and the selected event, and the red line where a guarantee first
 //! breaks. The markers' shapes are in `crates/view/src/symbols.rs`.
 
-use super::layout::{Plot, RAIL};
+use super::layout::{Plot, RAIL_Y};
 use crate::labels;
 use crate::shapes::{Group, Point, Shape, Target};
 use crate::svg::path::PathData;
@@ -34,7 +34,7 @@ pub enum FaultTransition {
 pub fn fault_transitions(plot: &Plot<'_>) -> FaultTransitions {
     let mut transitions = FaultTransitions::new();
     for interval in &plot.trace.fault_intervals {
-        if let Some(end) = interval.to {
+        if let Some(end) = interval.end_event {
             transitions.entry(end).or_insert(FaultTransition::Recovery);
         }
     }
@@ -43,11 +43,11 @@ pub fn fault_transitions(plot: &Plot<'_>) -> FaultTransitions {
     for interval in &plot.trace.fault_intervals {
         let transition = match interval.kind {
             FaultIntervalKind::Paused(_) => FaultTransition::Pause,
-            FaultIntervalKind::Skewed(_) => FaultTransition::ClockSkew,
-            FaultIntervalKind::Slow(_) => FaultTransition::SlowDisk,
+            FaultIntervalKind::ClockSkewed(_) => FaultTransition::ClockSkew,
+            FaultIntervalKind::SlowDisk(_) => FaultTransition::SlowDisk,
             FaultIntervalKind::Down(_) | FaultIntervalKind::Cut(_) => FaultTransition::Crash,
         };
-        transitions.insert(interval.from, transition);
+        transitions.insert(interval.start_event, transition);
     }
     transitions
 }
@@ -77,7 +77,7 @@ pub fn event(
     if plot.focus.is_compared(at) {
         shapes.push(symbols::frame(10.5, "event-compared"));
     }
-    let r = (plot.gap * 0.2).clamp(1.6, 4.0);
+    let r = (plot.lane_spacing * 0.2).clamp(1.6, 4.0);
     shapes.push(marker(record.kind, role, transitions.get(&at).copied(), r));
     let crashed =
         record.kind != RecordKind::Fault && transitions.get(&at) == Some(&FaultTransition::Crash);
@@ -130,12 +130,14 @@ fn marker(
         }
         // This fault event starts or ends no fault interval: it takes effect later, or had no
         // effect.
-        (RecordKind::Fault, None) => symbols::square(r * 0.9, "mark"),
+        (RecordKind::Fault, None) => symbols::intervention_marker(r * 0.9, "mark"),
         (RecordKind::Lost, _) => symbols::cross(origin, r, "cross"),
         (RecordKind::Deliver, _) => symbols::role_mark(role.unwrap_or(MessageRole::Request), r),
         (RecordKind::Timer, _) => symbols::disc(r * 0.9, "mark"),
-        (RecordKind::Fsynced, _) => symbols::bar(r, "mark"),
-        (RecordKind::Command | RecordKind::MessageFault, _) => symbols::square(r * 0.9, "mark"),
+        (RecordKind::Fsynced, _) => symbols::fsync_marker(r, "mark"),
+        (RecordKind::Command | RecordKind::MessageFault, _) => {
+            symbols::intervention_marker(r * 0.9, "mark")
+        }
         (RecordKind::Start, _) => {
             Shape::path(PathData::default().move_to(0.0, -r * 1.4).down(r * 2.8), "mark")
         }
@@ -151,8 +153,11 @@ pub fn violation_line(plot: &Plot<'_>, at: u32) -> Option<Group> {
     }
     let point = plot.position(at);
     let (top, bottom) = match record.node {
-        Some(node) => (plot.lane_y(node) - plot.gap * 0.45, plot.lane_y(node) + plot.gap * 0.4),
-        None => (RAIL, plot.bottom()),
+        Some(node) => (
+            plot.lane_y(node) - plot.lane_spacing * 0.45,
+            plot.lane_y(node) + plot.lane_spacing * 0.4,
+        ),
+        None => (RAIL_Y, plot.bottom()),
     };
     let describe = |number: &u32| {
         let verdict = plot.trace.verdicts.get(*number as usize)?;

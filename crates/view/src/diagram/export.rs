@@ -16,12 +16,12 @@ pub fn diagram_with_charts(trace: &Trace, cursor: u32, options: &SpacetimeOption
     let mut scene = spacetime(trace, cursor, options);
     for number in 0..trace.charts.len() {
         let chart_options = ChartOptions {
-            chart: number,
+            chart_index: number,
             height: CHART_HEIGHT,
-            chosen: chart::chosen(&trace.charts[number], options.selected),
-            top: None,
+            highlighted_line: chart::line_of_target(&trace.charts[number], options.selected),
+            fixed_y_max: None,
         };
-        let curves = trace.curves(number, &chart::grid(trace, options));
+        let curves = trace.curves(number, &chart::sample_times(trace, options));
         let chart_scene = chart::chart(trace, cursor, options, &chart_options, &curves);
         scene.shapes.push(Shape::Group(Group {
             at: Point::new(0.0, scene.height + GAP),

@@ -10,11 +10,11 @@
 use super::SpacetimeOptions;
 use super::layout::Plot;
 use super::routes;
-use crate::labels::mark_target;
+use crate::labels::push_selection_classes;
 use crate::shapes::{Shape, Target};
 use crate::svg::path::PathData;
 use lesson::run::cut::CutVerdict;
-use lesson::run::trace::{Ending, Message, Relation, Trace};
+use lesson::run::trace::{Message, MessageOutcome, Relation, Trace};
 
 /// The highlight state of a diagram.
 pub struct Focus {
@@ -38,7 +38,7 @@ impl Focus {
         };
         let compared = options.compared.filter(|event| *event <= trace.last());
         let chain = match (selected_event, compared) {
-            (Some(a), Some(b)) => trace.chain(a.min(b), a.max(b)),
+            (Some(a), Some(b)) => trace.causal_chain(a.min(b), a.max(b)),
             _ => None,
         };
         let targets = [options.selected, options.hovered];
@@ -50,7 +50,7 @@ impl Focus {
             relations: selected_event.map(|event| trace.relations(event)),
             linked: linked.collect(),
             chain: chain.unwrap_or_default(),
-            cut_verdict: options.cut.as_ref().map(|cut| cut.judge(trace)),
+            cut_verdict: options.cut.as_ref().map(|cut| cut.check_consistency(trace)),
         }
     }
 
@@ -73,8 +73,8 @@ impl Focus {
     }
 
     /// Appends the highlight classes of `target`.
-    pub fn mark(&self, class: &mut String, target: Target) {
-        mark_target(class, target, self.selected, self.hovered);
+    pub fn push_classes(&self, class: &mut String, target: Target) {
+        push_selection_classes(class, target, self.selected, self.hovered);
         if self.linked.contains(&target) {
             class.push_str(" linked");
         }
@@ -84,7 +84,7 @@ impl Focus {
     }
 
     /// Appends the classes for a message's role in the causal chain and in the cut.
-    pub fn mark_message(&self, class: &mut String, id: u32, message: &Message) {
+    pub fn push_message_classes(&self, class: &mut String, id: u32, message: &Message) {
         if self.is_in_chain(message) {
             class.push_str(" chain");
         }
@@ -105,7 +105,7 @@ impl Focus {
 
     /// Whether a message is part of the causal chain.
     pub fn is_in_chain(&self, message: &Message) -> bool {
-        let Ending::Arrived(event) = message.ending else { return false };
+        let MessageOutcome::Arrived(event) = message.outcome else { return false };
         let Ok(at) = self.chain.binary_search(&event) else { return false };
         at > 0 && self.chain[at - 1] == message.sent_by
     }
@@ -124,9 +124,9 @@ fn linked(trace: &Trace, target: Target) -> Vec<Target> {
         }
         Target::Message(id) => {
             let Some(message) = trace.messages.get(id as usize) else { return Vec::new() };
-            let end = match message.ending {
-                Ending::Arrived(event) | Ending::Lost(event, _) => Some(event),
-                Ending::Open(_) => None,
+            let end = match message.outcome {
+                MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => Some(event),
+                MessageOutcome::InFlight(_) => None,
             };
             [Some(message.sent_by), end].into_iter().flatten().map(Target::Event).collect()
         }
@@ -142,7 +142,7 @@ pub fn chain(plot: &Plot<'_>) -> Option<Shape> {
         let paths = match arrived.filter(|message| plot.focus.is_in_chain(message)) {
             Some(message) => {
                 let route = routes::route(plot, message);
-                let wait = route.wait.map(|wait| wait.to_vec());
+                let wait = route.wait_segment.map(|wait| wait.to_vec());
                 route.paths.into_iter().chain(wait).collect()
             }
             None => vec![vec![plot.position(pair[0]), plot.position(pair[1])]],

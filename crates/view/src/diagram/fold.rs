@@ -15,7 +15,7 @@
 //! ```
 
 use super::dense;
-use super::layout::{GAP_MIN, MARGINS, Plot, lane_height};
+use super::layout::{LANE_SPACING_MIN, MARGINS, Plot, lane_height};
 use super::{SpacetimeOptions, scale_of};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use lesson::run::trace::{Message, RecordKind, Trace};
@@ -31,7 +31,7 @@ const LANES_ABOVE_BAND_MIN: usize = 3;
 /// Minimum lane spacing at which a label fits between two lanes.
 const READABLE_GAP: f64 = 22.0;
 /// The height of the band.
-pub const BAND: f64 = 26.0;
+pub const BAND_HEIGHT: f64 = 26.0;
 /// Padding at the top and bottom of the band.
 const BAND_PADDING: f64 = 4.0;
 
@@ -40,16 +40,16 @@ pub struct Lanes {
     /// The row of each node, counted from the top, or `None` if the node is folded.
     rows: Vec<Option<u16>>,
     /// Number of rows.
-    pub shown: usize,
+    pub row_count: usize,
 }
 
 impl Lanes {
     /// Assigns rows to the nodes that `options` shows.
     pub fn new(trace: &Trace, options: &SpacetimeOptions) -> Lanes {
         let count = trace.cast.len();
-        let Some(chosen) = &options.lanes else {
+        let Some(chosen) = &options.nodes_with_lane else {
             let rows = (0..).map(Some).take(count).collect();
-            return Lanes { rows, shown: count };
+            return Lanes { rows, row_count: count };
         };
         let mut rows = vec![None; count];
         let mut shown = 0;
@@ -57,7 +57,7 @@ impl Lanes {
             rows[node.index()] = Some(shown);
             shown += 1;
         }
-        Lanes { rows, shown: usize::from(shown) }
+        Lanes { rows, row_count: usize::from(shown) }
     }
 
     /// Returns the row of a node, counted from the top, or `None` if it is folded.
@@ -66,38 +66,38 @@ impl Lanes {
     }
 
     /// Returns the number of folded nodes.
-    pub fn folded(&self) -> usize {
-        self.rows.len() - self.shown
+    pub fn folded_count(&self) -> usize {
+        self.rows.len() - self.row_count
     }
 
     /// Returns the nodes that have a lane, from top to bottom.
-    pub fn all(&self) -> impl Iterator<Item = NodeId> {
+    pub fn nodes_with_lane(&self) -> impl Iterator<Item = NodeId> {
         (0..).map(NodeId).zip(&self.rows).filter(|(_, row)| row.is_some()).map(|(node, _)| node)
     }
 
     /// Returns the vertical distance from the top of the band at which a folded node is drawn.
-    pub fn depth(&self, node: NodeId) -> f64 {
+    pub fn offset_in_band(&self, node: NodeId) -> f64 {
         let fraction = f64::from(node.0) / self.rows.len().max(2) as f64;
-        BAND_PADDING + (BAND - 2.0 * BAND_PADDING) * fraction
+        BAND_PADDING + (BAND_HEIGHT - 2.0 * BAND_PADDING) * fraction
     }
 }
 
 /// Returns the number of lanes that fit into `height` at the minimum spacing.
 fn capacity(height: f64) -> usize {
-    ((height - MARGINS) / GAP_MIN) as usize + 1
+    ((height - MARGINS) / LANE_SPACING_MIN) as usize + 1
 }
 
 /// Returns the number of lanes to keep above the band so that none is cut off, or `None` if all
 /// `nodes` can have a lane.
 pub fn lanes_within(nodes: usize, height: f64) -> Option<usize> {
     let needs_band = nodes > capacity(height).max(LANES_MIN);
-    needs_band.then(|| capacity(height - BAND).max(LANES_ABOVE_BAND_MIN))
+    needs_band.then(|| capacity(height - BAND_HEIGHT).max(LANES_ABOVE_BAND_MIN))
 }
 
 /// Like [`lane_height`], but moves the lanes closer together if they then fit into `height`.
 pub fn lane_height_within(lanes: usize, height: f64) -> f64 {
     let (usual, tight) = (lane_height(lanes, height), (height - MARGINS) / (lanes as f64 - 1.0));
-    if tight >= GAP_MIN { usual.min(tight) } else { usual }
+    if tight >= LANE_SPACING_MIN { usual.min(tight) } else { usual }
 }
 
 /// Picks up to `max` nodes to get a lane, based on the events in the visible window. Returns them
@@ -111,7 +111,7 @@ pub fn most_relevant_nodes(
     focus: Option<NodeId>,
     max: usize,
 ) -> Vec<NodeId> {
-    let events = scale_of(trace, options).events(trace);
+    let events = scale_of(trace, options).visible_events(trace);
     let mut scores = vec![0_u64; trace.cast.len()];
     for at in events.clone() {
         let record = trace.record(at);
@@ -177,7 +177,7 @@ pub fn active_nodes_within(
     };
     let active = active_nodes(trace, (from, to), focus);
     let mut nodes = match &active {
-        Some(nodes) if !fits(nodes.len(), height - BAND) => nodes.clone(),
+        Some(nodes) if !fits(nodes.len(), height - BAND_HEIGHT) => nodes.clone(),
         // Fold only if at least two lanes do not fit, because the band is taller than one lane.
         None if !fits(trace.cast.len() - 1, height) => {
             (0..).map(NodeId).take(trace.cast.len()).collect()
@@ -192,7 +192,7 @@ pub fn active_nodes_within(
         }
     }
     sort_by_key(&mut nodes, |node| (Some(*node) != focus, u64::MAX - scores[node.index()], *node));
-    while !fits(nodes.len(), height - BAND) {
+    while !fits(nodes.len(), height - BAND_HEIGHT) {
         nodes.pop();
     }
     sort_by_key(&mut nodes, |node| *node);
@@ -218,23 +218,23 @@ pub fn is_message_shown(plot: &Plot<'_>, message: &Message) -> bool {
 
 /// Draws the band, with a tick for each revealed event that is not drawn individually.
 pub fn band(plot: &Plot<'_>) -> Option<Shape> {
-    let folded = plot.lanes.folded();
+    let folded = plot.lanes.folded_count();
     if folded == 0 {
         return None;
     }
     let (scale, top) = (&plot.scale, plot.band_top());
-    let revealed = scale.events(plot.trace).filter(|at| *at <= plot.last_revealed);
+    let revealed = scale.visible_events(plot.trace).filter(|at| *at <= plot.last_revealed);
     let events: Vec<u32> = revealed.filter(|at| !is_drawn_individually(plot, *at)).collect();
     let mut shapes = vec![
         Shape::Rect {
             at: Point::new(scale.left, top),
             width: scale.right - scale.left,
-            height: BAND,
+            height: BAND_HEIGHT,
             r: 3.0,
             class: "fold-band".into(),
         },
         Shape::text(
-            Point::new(10.0, top + BAND / 2.0 + 4.0),
+            Point::new(10.0, top + BAND_HEIGHT / 2.0 + 4.0),
             Anchor::Start,
             format!("{folded} more"),
             "fold-name",
@@ -259,7 +259,7 @@ mod tests {
     fn a_short_diagram_folds_its_least_active_nodes() {
         let link = Link::of("state-machine-replication");
         let trace = catalog().get(&link.pattern).expect("a pattern").run(&link);
-        let (part, operator) = ((21, 85), trace.node("OP"));
+        let (part, operator) = ((21, 85), trace.node_by_code("OP"));
         let lanes = active_nodes_within(&trace, part, None, 200.0).expect("some are folded");
         let codes = lanes.iter().map(|node| trace.cast[node.index()].code.as_str());
         assert_eq!(codes.collect::<Vec<_>>(), ["A", "B", "C", "D", "E", "S1"]);
@@ -276,15 +276,18 @@ mod tests {
         for nodes in 1..=9 {
             let trace = catalog().run(&Link::parse(&format!("quorum?n={nodes}"))).expect("a run");
             for height in (122..=400).map(f64::from) {
-                let first = |lanes| (0..).map(NodeId).take(lanes).collect();
+                let first = |nodes_with_lane| (0..).map(NodeId).take(nodes_with_lane).collect();
                 let part = active_nodes_within(&trace, (0, 12), None, height);
-                for lanes in [part, lanes_within(nodes, height).map(first)] {
-                    let lane_height = match &lanes {
-                        Some(lanes) => lane_height_within(lanes.len(), height - BAND),
+                for nodes_with_lane in [part, lanes_within(nodes, height).map(first)] {
+                    let lane_height = match &nodes_with_lane {
+                        Some(nodes_with_lane) => {
+                            lane_height_within(nodes_with_lane.len(), height - BAND_HEIGHT)
+                        }
                         None => lane_height_within(nodes, height),
                     };
-                    let lanes = lanes.map(Into::into);
-                    let options = SpacetimeOptions { lanes, lane_height, ..Default::default() };
+                    let nodes_with_lane = nodes_with_lane.map(Into::into);
+                    let options =
+                        SpacetimeOptions { nodes_with_lane, lane_height, ..Default::default() };
                     let drawn = Plot::new(&trace, 0, &options).height();
                     assert!(drawn <= height + 0.01, "{nodes} nodes in {height}: {drawn}");
                 }
@@ -295,9 +298,9 @@ mod tests {
     #[test]
     fn the_band_has_no_ticks_for_events_that_are_not_revealed() {
         let trace = catalog().run(&Link::of("quorum")).expect("a pattern");
-        let has_future_ticks = |until| {
-            let lanes = Some([NodeId(0)].into());
-            let options = SpacetimeOptions { lanes, until, ..Default::default() };
+        let has_future_ticks = |last_revealed| {
+            let nodes_with_lane = Some([NodeId(0)].into());
+            let options = SpacetimeOptions { nodes_with_lane, last_revealed, ..Default::default() };
             let Some(Shape::Group(band)) = band(&Plot::new(&trace, 1, &options)) else {
                 panic!("no band");
             };
@@ -312,9 +315,10 @@ mod tests {
     fn crowded_lanes_are_named_by_row() {
         let trace = catalog().run(&Link::parse("quorum?n=9")).expect("a pattern");
         let nodes = [1, 3, 5, 7].map(NodeId);
-        let options = SpacetimeOptions { lanes: Some(nodes.into()), ..Default::default() };
+        let options =
+            SpacetimeOptions { nodes_with_lane: Some(nodes.into()), ..Default::default() };
         let mut plot = Plot::new(&trace, 0, &options);
-        plot.gap = 8.0;
+        plot.lane_spacing = 8.0;
         assert_eq!(nodes.map(|node| plot.lane_name(node).is_some()), [true, false, true, false]);
     }
 
@@ -323,7 +327,8 @@ mod tests {
         let trace = catalog().run(&Link::parse("quorum?n=9&do=0.drop.A-I.1")).expect("a pattern");
         let (from, to) = (NodeId(0), NodeId(8));
         let lost = trace.messages.iter().find(|it| (it.name.from, it.name.to) == (from, to));
-        let options = SpacetimeOptions { lanes: Some([from, to].into()), ..Default::default() };
+        let options =
+            SpacetimeOptions { nodes_with_lane: Some([from, to].into()), ..Default::default() };
         let plot = Plot::new(&trace, trace.last(), &options);
         let end = plot.arrow_end_y(lost.expect("A writes to I"));
         assert!(plot.lane_y(from) < end && end < plot.lane_y(to), "{end}");

@@ -13,12 +13,12 @@ pub fn lanes(plot: &Plot<'_>) -> Vec<Shape> {
     for interval in &plot.trace.fault_intervals {
         let node = match interval.kind {
             FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => node,
-            FaultIntervalKind::Skewed(node) | FaultIntervalKind::Slow(node) => node,
+            FaultIntervalKind::ClockSkewed(node) | FaultIntervalKind::SlowDisk(node) => node,
             FaultIntervalKind::Cut(_) => continue,
         };
         faults_by_node[node.index()].push(interval);
     }
-    let shown = plot.lanes.all();
+    let shown = plot.lanes.nodes_with_lane();
     shown.map(|node| Shape::Group(lane(plot, node, &faults_by_node[node.index()]))).collect()
 }
 
@@ -33,17 +33,19 @@ fn lane(plot: &Plot<'_>, node: NodeId, fault_intervals: &[&FaultInterval]) -> Gr
     let mut status = String::new();
     for interval in fault_intervals {
         let (down, word) = match interval.kind {
-            FaultIntervalKind::Skewed(_) => (false, ", its clock is not true"),
-            FaultIntervalKind::Slow(_) => (false, ", its disk is not as usual"),
+            FaultIntervalKind::ClockSkewed(_) => (false, ", its clock is not true"),
+            FaultIntervalKind::SlowDisk(_) => (false, ", its disk is not as usual"),
             FaultIntervalKind::Paused(_) => (false, ", paused"),
             _ => (true, ", down"),
         };
-        if interval.from <= plot.cursor && interval.to.is_none_or(|end| end > plot.cursor) {
+        if interval.start_event <= plot.cursor
+            && interval.end_event.is_none_or(|end| end > plot.cursor)
+        {
             status.push_str(word);
         }
-        let offset = (plot.gap * 0.12).clamp(1.5, 4.0);
+        let offset = (plot.lane_spacing * 0.12).clamp(1.5, 4.0);
         match interval.kind {
-            FaultIntervalKind::Skewed(_) => {
+            FaultIntervalKind::ClockSkewed(_) => {
                 shapes.extend(fault_line(
                     plot,
                     interval,
@@ -52,7 +54,7 @@ fn lane(plot: &Plot<'_>, node: NodeId, fault_intervals: &[&FaultInterval]) -> Gr
                 ));
                 continue;
             }
-            FaultIntervalKind::Slow(_) => {
+            FaultIntervalKind::SlowDisk(_) => {
                 shapes.extend(fault_line(
                     plot,
                     interval,
@@ -90,7 +92,7 @@ fn lane(plot: &Plot<'_>, node: NodeId, fault_intervals: &[&FaultInterval]) -> Gr
     }
     let mut class = "lane".to_string();
     let target = Target::Node(node);
-    plot.focus.mark(&mut class, target);
+    plot.focus.push_classes(&mut class, target);
     Group {
         class: class.into(),
         target: Some(target),
@@ -119,12 +121,12 @@ fn fault_line(
 /// Returns the visible x-range of a fault interval, or `None` if none of it is visible.
 pub(super) fn visible_range(plot: &Plot<'_>, interval: &FaultInterval) -> Option<(f64, f64)> {
     let (left, right) = (plot.scale.left, plot.revealed_x);
-    let from = plot.scale.x_event(plot.trace, interval.from);
-    let to = match interval.to.filter(|end| *end <= plot.last_revealed) {
+    let from = plot.scale.x_event(plot.trace, interval.start_event);
+    let to = match interval.end_event.filter(|end| *end <= plot.last_revealed) {
         Some(end) => plot.scale.x_event(plot.trace, end),
         None => right,
     };
-    if interval.from > plot.last_revealed {
+    if interval.start_event > plot.last_revealed {
         return None;
     }
     let (from, to) = (from.max(left), to.min(right));
@@ -139,7 +141,7 @@ pub(super) fn split_at_playhead(
     left: f64,
     right: f64,
 ) -> Vec<(f64, f64, bool)> {
-    let now = if interval.from > plot.last_past {
+    let now = if interval.start_event > plot.last_past {
         left
     } else {
         plot.now_x.clamp(left.min(right), right)

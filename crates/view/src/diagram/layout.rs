@@ -9,17 +9,17 @@
 
 use super::SpacetimeOptions;
 use super::focus::Focus;
-use super::fold::{BAND, Lanes};
+use super::fold::{BAND_HEIGHT, Lanes};
 use super::x_axis::Scale;
-use crate::labels::{Face, fit, text_width};
+use crate::labels::{Face, text_width, truncate_to_width};
 use crate::shapes::{Point, Target};
-use lesson::run::trace::{Ending, Message, RecordKind, Relation, Trace};
-use sim::simulation::Loss;
+use lesson::run::trace::{Message, MessageOutcome, RecordKind, Relation, Trace};
+use sim::simulation::LossReason;
 use sim::sorted::SortedSet;
 use sim::time::{NodeId, Span};
 
 /// The y-coordinate of the rail.
-pub const RAIL: f64 = 24.0;
+pub const RAIL_Y: f64 = 24.0;
 /// The height of one row of chips.
 pub const CHIP_ROW_HEIGHT: f64 = 18.0;
 /// The height of the playhead's handle.
@@ -41,9 +41,9 @@ const PADDING_BOTTOM: f64 = 4.0;
 /// Below this available height, as in an iframe, lanes may be closer together.
 const LOW_HEIGHT: f64 = 150.0;
 /// Minimum lane spacing, at which the lanes' names still have room.
-pub const GAP_MIN: f64 = 15.0;
+pub const LANE_SPACING_MIN: f64 = 15.0;
 /// The height of everything above the first lane and below the last one, if there are no chips.
-pub const MARGINS: f64 = RAIL + 12.0 + BOTTOM_MARGIN_MIN + HANDLE_HEIGHT + PADDING_BOTTOM;
+pub const MARGINS: f64 = RAIL_Y + 12.0 + BOTTOM_MARGIN_MIN + HANDLE_HEIGHT + PADDING_BOTTOM;
 /// Minimum number of lanes in a [crowded](Plot::is_crowded) diagram.
 const CROWDED_LANES: usize = 5;
 const NAME_SIZE: f64 = 12.0;
@@ -70,7 +70,7 @@ pub struct Plot<'t> {
     /// The x-coordinate of event `last_revealed`, or the plot's right edge if no event is hidden.
     pub revealed_x: f64,
     /// The distance between lanes.
-    pub gap: f64,
+    pub lane_spacing: f64,
     /// Number of chip rows that fit above a lane.
     pub chip_rows: u32,
     /// The highlight state.
@@ -80,7 +80,7 @@ pub struct Plot<'t> {
     /// The assignment of nodes to lanes.
     pub lanes: Lanes,
     /// The ids of the messages to draw, or `None` for all. See `part.rs`.
-    pub only: Option<&'t SortedSet<u32>>,
+    pub message_filter: Option<&'t SortedSet<u32>>,
     first_lane: f64,
 }
 
@@ -88,13 +88,13 @@ impl<'t> Plot<'t> {
     /// Computes the layout of `trace` under `options`.
     pub fn new(trace: &'t Trace, cursor: u32, options: &'t SpacetimeOptions) -> Plot<'t> {
         let cursor = cursor.min(trace.last());
-        let gap = lane_gap(options);
-        let (left, right) = sides(trace, options);
+        let lane_spacing = lane_gap(options);
+        let (left, right) = plot_edges(trace, options);
         let window = (options.from, options.to);
         let scale = Scale::new(trace, options.axis, window, left, right);
-        let rows = chip_rows(gap);
+        let rows = chip_rows(lane_spacing);
         let last_revealed =
-            options.until.map_or(trace.last(), |until| until.clamp(cursor, trace.last()));
+            options.last_revealed.map_or(trace.last(), |until| until.clamp(cursor, trace.last()));
         let revealed_x = if last_revealed == trace.last() {
             scale.right
         } else {
@@ -114,19 +114,19 @@ impl<'t> Plot<'t> {
             last_revealed,
             revealed_x,
             scale,
-            gap,
+            lane_spacing,
             chip_rows: rows,
-            first_lane: RAIL + 12.0 + f64::from(rows) * CHIP_ROW_HEIGHT,
+            first_lane: RAIL_Y + 12.0 + f64::from(rows) * CHIP_ROW_HEIGHT,
             focus: Focus::new(trace, options),
             mean_latency: trace.mean_latency(),
             lanes: Lanes::new(trace, options),
-            only: None,
+            message_filter: None,
         }
     }
 
     /// Whether there are many lanes, and they are too close together for a row of chips.
     pub fn is_crowded(&self) -> bool {
-        self.chip_rows == 0 && self.lanes.shown >= CROWDED_LANES
+        self.chip_rows == 0 && self.lanes.row_count >= CROWDED_LANES
     }
 
     /// Whether the whole run is revealed.
@@ -138,22 +138,22 @@ impl<'t> Plot<'t> {
     /// a position in a shared band below the lanes.
     pub fn lane_y(&self, node: NodeId) -> f64 {
         match self.lanes.row(node) {
-            Some(row) => self.first_lane + self.gap * f64::from(row),
-            None => self.band_top() + self.lanes.depth(node),
+            Some(row) => self.first_lane + self.lane_spacing * f64::from(row),
+            None => self.band_top() + self.lanes.offset_in_band(node),
         }
     }
 
     /// Returns the top of the band of folded nodes, which is below the visible lanes.
     pub fn band_top(&self) -> f64 {
-        let lanes = self.lanes.shown.max(1) as f64;
+        let lanes = self.lanes.row_count.max(1) as f64;
         self.first_lane
-            + self.gap * (lanes - 1.0)
-            + (self.gap * BOTTOM_MARGIN).max(BOTTOM_MARGIN_MIN)
+            + self.lane_spacing * (lanes - 1.0)
+            + (self.lane_spacing * BOTTOM_MARGIN).max(BOTTOM_MARGIN_MIN)
     }
 
     /// Returns the bottom of the plot.
     pub fn bottom(&self) -> f64 {
-        self.band_top() + if self.lanes.folded() > 0 { BAND + 2.0 } else { 0.0 }
+        self.band_top() + if self.lanes.folded_count() > 0 { BAND_HEIGHT + 2.0 } else { 0.0 }
     }
 
     /// Returns the height of the whole drawing, including the playhead's handle below the plot.
@@ -171,7 +171,7 @@ impl<'t> Plot<'t> {
         let y = match (message, record.node) {
             (Some(message), _) => self.arrow_end_y(message),
             (None, Some(node)) => self.lane_y(node),
-            (None, None) => RAIL,
+            (None, None) => RAIL_Y,
         };
         Point::new(x, y)
     }
@@ -182,22 +182,26 @@ impl<'t> Plot<'t> {
     pub fn arrow_end_y(&self, message: &Message) -> f64 {
         let (from, to) = (self.lane_y(message.name.from), self.lane_y(message.name.to));
         // The signed distance in lanes. Node ids would not give it, as folded nodes have no lane.
-        let lanes_apart = ((to - from) / self.gap * 1_000.0).round() / 1_000.0;
-        match message.ending {
-            Ending::Lost(..) if message.name.from == message.name.to => to - self.loop_height(),
-            Ending::Lost(_, Loss::Down) => to - lanes_apart.signum() * self.stop_short_distance(),
-            Ending::Lost(..) if message.held.is_some() => self.held_y(message),
-            Ending::Lost(..) => {
+        let lanes_apart = ((to - from) / self.lane_spacing * 1_000.0).round() / 1_000.0;
+        match message.outcome {
+            MessageOutcome::Lost(..) if message.name.from == message.name.to => {
+                to - self.loop_height()
+            }
+            MessageOutcome::Lost(_, LossReason::Down) => {
+                to - lanes_apart.signum() * self.stop_short_distance()
+            }
+            MessageOutcome::Lost(..) if message.held_at.is_some() => self.held_y(message),
+            MessageOutcome::Lost(..) => {
                 // End the arrow halfway to the receiver. If a third node's lane is there, stop a
                 // little earlier, or that node would seem to have lost the message.
                 let lanes = lanes_apart.abs() / 2.0;
                 let aside = if lanes >= 1.0 && lanes.fract() == 0.0 { 0.4 } else { 0.0 };
-                from + lanes_apart.signum() * (lanes - aside) * self.gap
+                from + lanes_apart.signum() * (lanes - aside) * self.lane_spacing
             }
-            Ending::Open(None) if message.held.is_none() => {
+            MessageOutcome::InFlight(None) if message.held_at.is_none() => {
                 to - lanes_apart.signum() * self.stop_short_distance()
             }
-            Ending::Arrived(_) | Ending::Open(_) => to,
+            MessageOutcome::Arrived(_) | MessageOutcome::InFlight(_) => to,
         }
     }
 
@@ -210,12 +214,12 @@ impl<'t> Plot<'t> {
     /// Returns the distance by which an arrow stops short of the lane of a receiver that is down or
     /// paused.
     pub fn stop_short_distance(&self) -> f64 {
-        (self.gap * 0.3).min(11.0)
+        (self.lane_spacing * 0.3).min(11.0)
     }
 
     /// Returns the height of the arc for a message that a node sends to itself.
     pub fn loop_height(&self) -> f64 {
-        (self.gap * 0.55).min(20.0)
+        (self.lane_spacing * 0.55).min(20.0)
     }
 
     /// Returns the relation of event `at` to the selected event, or `None` if no event is selected.
@@ -236,16 +240,16 @@ impl<'t> Plot<'t> {
             class.push_str(" future");
         }
         class.push_str(relation_class(relation));
-        self.focus.mark(class, target);
+        self.focus.push_classes(class, target);
     }
 
     /// Returns the causal relation of a message to the selected event, derived from its send and
     /// receive events.
     pub fn message_relation(&self, message: &Message) -> Option<Relation> {
         let sent = self.relation(message.sent_by)?;
-        let arrived = match message.ending {
-            Ending::Arrived(event) => self.relation(event),
-            Ending::Lost(..) | Ending::Open(_) => None,
+        let arrived = match message.outcome {
+            MessageOutcome::Arrived(event) => self.relation(event),
+            MessageOutcome::Lost(..) | MessageOutcome::InFlight(_) => None,
         };
         Some(match (sent, arrived) {
             (_, Some(Relation::Before | Relation::Same)) => Relation::Before,
@@ -257,14 +261,14 @@ impl<'t> Plot<'t> {
     /// Returns a lane's label, truncated to fit, or `None` if the lanes are too close to label this
     /// one.
     pub fn lane_name(&self, node: NodeId) -> Option<String> {
-        let every = (NAME_GAP / self.gap).ceil().max(1.0) as u16;
+        let every = (NAME_GAP / self.lane_spacing).ceil().max(1.0) as u16;
         let shown = self.lanes.row(node).unwrap_or(node.0).is_multiple_of(every);
         let max_width = self.scale.left - 18.0;
         let name = lane_text(self.trace, self.options, node);
         let is_too_wide = |text: &str| text_width(text, NAME_SIZE, Face::Sans) > max_width;
         let shorter = self.trace.abbreviations(node).iter();
         let name = shorter.fold(name, |name, next| if is_too_wide(name) { next } else { name });
-        shown.then(|| fit(name, max_width, NAME_SIZE, Face::Sans))
+        shown.then(|| truncate_to_width(name, max_width, NAME_SIZE, Face::Sans))
     }
 }
 
@@ -285,7 +289,7 @@ pub fn width(options: &SpacetimeOptions) -> f64 {
 }
 
 /// Returns the left and right edges of the plot within the drawing.
-pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
+pub fn plot_edges(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     let ids = (0..).map(NodeId).take(trace.cast.len());
     let widest = ids
         .map(|id| text_width(lane_text(trace, options, id), NAME_SIZE, Face::Sans))
@@ -319,9 +323,9 @@ fn chip_rows(gap: f64) -> u32 {
 /// Returns the lane spacing at which `lanes` lanes fill `height`, clamped to a readable range.
 pub fn lane_height(lanes: usize, height: f64) -> f64 {
     let gaps = lanes.max(1) as f64 - 1.0;
-    let free = height - (RAIL + 12.0 + HANDLE_HEIGHT + 2.0 + PADDING_BOTTOM);
+    let free = height - (RAIL_Y + 12.0 + HANDLE_HEIGHT + 2.0 + PADDING_BOTTOM);
     let fit = |rows: f64| (free - rows * CHIP_ROW_HEIGHT) / (gaps + BOTTOM_MARGIN);
-    let min_gap = if height < LOW_HEIGHT { GAP_MIN } else { 19.0 };
+    let min_gap = if height < LOW_HEIGHT { LANE_SPACING_MIN } else { 19.0 };
     match (fit(2.0), fit(1.0)) {
         (two, _) if two >= TWO_ROWS_GAP => two.min(GAP_MAX),
         (_, one) if one >= ONE_ROW_GAP => one.min(TWO_ROWS_GAP - 0.1),

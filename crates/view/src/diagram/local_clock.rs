@@ -19,7 +19,7 @@
 use super::Axis;
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, SMALL, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use crate::shapes::{Anchor, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::run::clocks::ClockInterval;
@@ -30,7 +30,7 @@ use sim::time::{LocalTime, NodeId, Percent, Span, TRUE_RATE_PPM, Time};
 const MINOR_TICKS: i64 = 5;
 /// Minimum spacing of minor ticks. They are omitted if they would be closer.
 const TICK_GAP_MIN: f64 = 3.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 /// The CSS class of the label for a clock jump.
 const JUMP: &str = "local-time jump";
 /// Maximum number of time labels per lane.
@@ -51,19 +51,23 @@ pub fn shape_count(plot: &Plot<'_>) -> usize {
 /// Returns the nodes whose ticks are drawn.
 fn nodes_with_ticks(plot: &Plot<'_>) -> Vec<NodeId> {
     match plot.options.axis {
-        Axis::Time => plot.lanes.all().filter(|node| plot.trace.clocks.matters(*node)).collect(),
+        Axis::Time => plot
+            .lanes
+            .nodes_with_lane()
+            .filter(|node| plot.trace.clocks.is_relevant(*node))
+            .collect(),
         Axis::Steps => Vec::new(),
     }
 }
 
 /// Whether a node's clock ever deviates from true time.
 fn is_skewed(plot: &Plot<'_>, node: NodeId) -> bool {
-    plot.trace.clocks.of(node).iter().any(|interval| !interval.is_true())
+    plot.trace.clocks.intervals_of(node).iter().any(|interval| !interval.is_accurate())
 }
 
 /// Draws the ticks of each lane that has any, split into past and future.
 pub fn ticks(plot: &Plot<'_>) -> Vec<Shape> {
-    let height = (plot.gap * 0.12).clamp(2.0, 5.0);
+    let height = (plot.lane_spacing * 0.12).clamp(2.0, 5.0);
     let mut shapes = Vec::new();
     for node in nodes_with_ticks(plot) {
         let y = plot.lane_y(node);
@@ -90,7 +94,7 @@ pub fn time_labels(plot: &Plot<'_>, placer: &mut Placer) -> Vec<Shape> {
         return shapes;
     }
     for node in nodes_with_ticks(plot).into_iter().filter(|node| is_skewed(plot, *node)) {
-        let intervals = plot.trace.clocks.of(node);
+        let intervals = plot.trace.clocks.intervals_of(node);
         let jumps =
             intervals.windows(2).map(|pair| (plot.scale.x(pair[1].since.0 as f64), &pair[1]));
         let jumps = jumps.zip(&intervals).filter_map(|((x, new), old)| Some((x, jump(old, new)?)));
@@ -140,11 +144,11 @@ fn jump(old: &ClockInterval, new: &ClockInterval) -> Option<String> {
 /// Returns the ticks of a node's clock within the window, from left to right.
 fn node_ticks(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
     let scale = &plot.scale;
-    let (step, width) = scale.step();
+    let (step, width) = scale.tick_interval();
     let (first, last) = (scale.value(scale.left).max(0.0), scale.value(scale.right).max(0.0));
     let stopped_ranges = stopped_ranges(plot, node);
     let mut ticks = Vec::new();
-    for interval in plot.trace.clocks.of(node) {
+    for interval in plot.trace.clocks.intervals_of(node) {
         let since = Time((first as u64).max(interval.since.0));
         let until = Time((last as u64 + 1).min(interval.until.map_or(u64::MAX, |until| until.0)));
         if since >= until {
@@ -158,7 +162,7 @@ fn node_ticks(plot: &Plot<'_>, node: NodeId) -> Vec<Tick> {
         let first = from.div_euclid(tick_step) + i64::from(from.rem_euclid(tick_step) > 0);
         for number in first..=to.div_euclid(tick_step) {
             let local = LocalTime(number.saturating_mul(tick_step));
-            let time = interval.clock.reaches(local, since);
+            let time = interval.clock.true_time_of_local(local, since);
             let x = scale.x(time.0 as f64);
             let hidden = stopped_ranges.iter().any(|(from, to)| *from < x && x < *to);
             if time < until && !hidden && scale.contains(x) && x <= plot.revealed_x {
@@ -178,5 +182,5 @@ fn stopped_ranges(plot: &Plot<'_>, node: NodeId) -> Vec<(f64, f64)> {
     let fault_intervals =
         plot.trace.fault_intervals.iter().filter(|interval| stops_node(&interval.kind));
     let x = |event: u32| plot.scale.x_event(plot.trace, event);
-    fault_intervals.map(|it| (x(it.from), it.to.map_or(f64::INFINITY, x))).collect()
+    fault_intervals.map(|it| (x(it.start_event), it.end_event.map_or(f64::INFINITY, x))).collect()
 }

@@ -68,7 +68,7 @@ pub fn with_labels(
     only: Option<&SortedSet<u32>>,
 ) -> Drawing {
     let mut plot = Plot::new(trace, cursor, options);
-    plot.only = only;
+    plot.message_filter = only;
     let mut shapes = axis_labels::axis(&plot);
     let previous_run =
         options.previous_run.as_ref().and_then(|other| previous_run::previous_run(&plot, other));
@@ -92,7 +92,8 @@ pub fn with_labels(
     shapes.extend(overlaps::bands(&plot));
     shapes.extend(focus::chain(&plot));
     shapes.extend(events);
-    let dragged = options.dragged.and_then(|(id, time)| arrows::dragged(&plot, id, time));
+    let dragged =
+        options.dragged_arrival.and_then(|(id, time)| arrows::drag_preview(&plot, id, time));
     shapes.extend(dragged.map(Shape::Group));
     shapes.extend(overlaps::labels(&plot, &mut placer));
     bars.iter().for_each(|bar| placer.reserve(bar.bounds(&plot)));
@@ -102,7 +103,7 @@ pub fn with_labels(
     }
     shapes.extend(divergence_flag::divergence_flag(&plot));
     shapes.extend(playhead(&plot));
-    if options.clocks {
+    if options.shows_logical_clocks {
         // Draw the clocks over the playhead, which would otherwise strike through one of them.
         draw_clocks(&plot, &visible, &mut placer, &mut shapes);
     }
@@ -128,17 +129,17 @@ pub fn with_labels(
 
 /// Returns the x-coordinates of `options.from` and `options.to`, the two ends of the visible part
 /// of the run.
-pub fn sides(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
+pub fn window_edges(trace: &Trace, options: &SpacetimeOptions) -> (f64, f64) {
     scale_of(trace, options).window()
 }
 
 /// Returns the position of event `at` as a fraction (0 to 1) of the whole axis.
-pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
-    x_axis::share_of(trace, axis, at)
+pub fn axis_fraction_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
+    x_axis::axis_fraction_of(trace, axis, at)
 }
 
 /// Returns the x-axis for these options.
 pub fn scale_of(trace: &Trace, options: &SpacetimeOptions) -> Scale {
-    let (left, right) = layout::sides(trace, options);
+    let (left, right) = layout::plot_edges(trace, options);
     Scale::new(trace, options.axis, (options.from, options.to), left, right)
 }

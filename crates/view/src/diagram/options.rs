@@ -25,7 +25,7 @@ pub struct SpacetimeOptions {
     /// Distance between lanes; the height of the drawing follows from it.
     pub lane_height: f64,
     /// The nodes that get a lane, or `None` for all. The others are folded into a band.
-    pub lanes: Option<Rc<[NodeId]>>,
+    pub nodes_with_lane: Option<Rc<[NodeId]>>,
     /// The unit of the x-axis.
     pub axis: Axis,
     /// Left end of the visible window, as a fraction (0 to 1) of the whole axis.
@@ -38,12 +38,12 @@ pub struct SpacetimeOptions {
     /// The hovered item.
     pub hovered: Option<Target>,
     /// The last event to draw, or `None` for the whole run.
-    pub until: Option<u32>,
+    pub last_revealed: Option<u32>,
     /// Whether to hide the event labels, bars, violations and chart curves after the cursor. This
     /// is set while the story asks a question, so that the diagram does not give away the answer.
     pub hides_future: bool,
     /// Whether to show each event's logical clock beside it, where there is room.
-    pub clocks: bool,
+    pub shows_logical_clocks: bool,
     /// A second event to compare with the selected one. The causal chain between them is
     /// highlighted if there is one.
     pub compared: Option<u32>,
@@ -52,9 +52,9 @@ pub struct SpacetimeOptions {
     /// Another run of the same cluster, drawn behind this one.
     pub previous_run: Option<PreviousRun>,
     /// The id of a message that is being dragged, and the arrival time to preview.
-    pub dragged: Option<(u32, Time)>,
+    pub dragged_arrival: Option<(u32, Time)>,
     /// The event at which this run first differs from another.
-    pub differs: Option<u32>,
+    pub divergence_event: Option<u32>,
 }
 
 /// Another run to draw in the background, and the first event to show of it.
@@ -63,19 +63,19 @@ pub struct PreviousRun {
     /// The other run.
     pub trace: Rc<Trace>,
     /// The first event at which the two runs differ.
-    pub from: u32,
+    pub divergence_event: u32,
 }
 
 impl PartialEq for PreviousRun {
     fn eq(&self, other: &PreviousRun) -> bool {
-        Rc::ptr_eq(&self.trace, &other.trace) && self.from == other.from
+        Rc::ptr_eq(&self.trace, &other.trace) && self.divergence_event == other.divergence_event
     }
 }
 
 impl fmt::Debug for PreviousRun {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let events = self.trace.records.len();
-        write!(f, "Ghost {{ from event {} of {events} }}", self.from)
+        write!(f, "Ghost {{ from event {} of {events} }}", self.divergence_event)
     }
 }
 
@@ -84,20 +84,20 @@ impl Default for SpacetimeOptions {
         SpacetimeOptions {
             width: 760.0,
             lane_height: 42.0,
-            lanes: None,
+            nodes_with_lane: None,
             axis: Axis::Time,
             from: 0.0,
             to: 1.0,
             selected: None,
             hovered: None,
-            until: None,
+            last_revealed: None,
             hides_future: false,
-            clocks: false,
+            shows_logical_clocks: false,
             compared: None,
             cut: None,
             previous_run: None,
-            dragged: None,
-            differs: None,
+            dragged_arrival: None,
+            divergence_event: None,
         }
     }
 }

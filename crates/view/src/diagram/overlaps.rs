@@ -14,7 +14,7 @@
 use super::bars::BAR_TOP;
 use super::layout::Plot;
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, SMALL, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use lesson::run::intervals::Overlap;
@@ -24,7 +24,7 @@ use lesson::run::trace::Trace;
 const OVERLAPS_MAX: usize = 40;
 /// Spacing of the hatch lines.
 const HATCH: f64 = 5.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 
 /// Returns an upper bound on the number of shapes for a run's overlaps.
 pub fn shape_count(trace: &Trace) -> usize {
@@ -59,7 +59,7 @@ fn visible_overlaps(plot: &Plot<'_>) -> Vec<VisibleOverlap> {
         let [left, right] = [overlap.from, overlap.to].map(|it| plot.scale.x_time(plot.trace, it));
         let (left, right) = (left.max(plot.scale.left), right.min(plot.scale.right));
         let (a, b) = (plot.lane_y(a), plot.lane_y(b));
-        let (top, bottom) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.gap.min(11.0));
+        let (top, bottom) = (a.min(b) + BAR_TOP, a.max(b) + BAR_TOP + plot.lane_spacing.min(11.0));
         (right > left).then_some(VisibleOverlap { overlap, left, right, top, bottom })
     };
     plot.trace.overlaps().into_iter().map(until).filter_map(to_visible).take(OVERLAPS_MAX).collect()
@@ -74,12 +74,12 @@ pub fn bands(plot: &Plot<'_>) -> Vec<Shape> {
             [intervals.0, intervals.1].map(|number| &trace.state_intervals[number as usize]);
         let (at, width, height, r) = (Point::new(left, top), right - left, bottom - top, 2.0);
         let (holder, other) = (trace.name(a.node), trace.name(b.node));
-        let (what, span) = (a.what.sole.unwrap_or_default(), to.since(from));
+        let (what, span) = (a.state.sole.unwrap_or_default(), to.since(from));
         let label =
             format!("{holder} and {other} both have {what}, from {from} until {to}: {span}");
         Shape::Group(Group {
             class: if from > now { "overlap future" } else { "overlap" }.into(),
-            target: Some(Target::Event(b.from)),
+            target: Some(Target::Event(b.start_event)),
             label: Some(label),
             shapes: vec![
                 Shape::Rect { at, width, height, r, class: "overlap-box".into() },

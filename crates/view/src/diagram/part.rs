@@ -7,7 +7,7 @@
 use super::layout::Plot;
 use super::{SpacetimeOptions, detail, routes};
 use crate::shapes::Target;
-use lesson::run::trace::{Ending, Message, MessageRole, RecordKind, Trace};
+use lesson::run::trace::{Message, MessageOutcome, MessageRole, RecordKind, Trace};
 use sim::sorted::{SortedSet, sort_by_key};
 
 /// Maximum number of messages to keep: two rounds between a node and four others.
@@ -31,7 +31,7 @@ pub fn messages_to_draw(
             message.sent_by <= plot.last_revealed && routes::is_in_window(&plot, message);
         is_drawn && message.sent_by != to && !kept.contains(&id)
     };
-    let has_others = routes::near_window(&plot).any(is_left_out);
+    let has_others = routes::messages_near_window(&plot).any(is_left_out);
     has_others.then_some(kept)
 }
 
@@ -75,9 +75,11 @@ fn request_of<'t>(trace: &'t Trace, message: &'t Message) -> &'t Message {
 /// Whether message `id` is drawn. Messages of the current event and highlighted ones always are.
 pub(super) fn has_message(plot: &Plot<'_>, id: u32) -> bool {
     let message = &plot.trace.messages[id as usize];
-    let ends_now =
-        matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at == plot.cursor);
-    plot.only.is_none_or(|only| only.contains(&id))
+    let ends_now = match message.outcome {
+        MessageOutcome::Arrived(at) | MessageOutcome::Lost(at, _) => at == plot.cursor,
+        MessageOutcome::InFlight(_) => false,
+    };
+    plot.message_filter.is_none_or(|only| only.contains(&id))
         || message.sent_by == plot.cursor
         || ends_now
         || plot.focus.is_highlighted(Target::Message(id))
@@ -88,7 +90,7 @@ pub(super) fn has_message(plot: &Plot<'_>, id: u32) -> bool {
 pub(super) fn has_event(plot: &Plot<'_>, at: u32) -> bool {
     let record = plot.trace.record(at);
     let mut messages = record.sent.iter().chain(&record.message).peekable();
-    plot.only.is_none()
+    plot.message_filter.is_none()
         || messages.peek().is_none()
         || messages.any(|id| has_message(plot, *id))
         || matches!(record.kind, RecordKind::Fault | RecordKind::Command)
@@ -106,7 +108,8 @@ mod tests {
     fn a_crowded_diagram_keeps_the_latest_exchanges_and_leaves_out_heartbeats() {
         let trace = catalog().run(&Link::of("state-machine-replication")).expect("a pattern");
         let draw = |lane_height| {
-            let options = SpacetimeOptions { lane_height, until: Some(85), ..Default::default() };
+            let options =
+                SpacetimeOptions { lane_height, last_revealed: Some(85), ..Default::default() };
             messages_to_draw(&trace, &options, (20, 85))
         };
         let kept = draw(15.0).expect("some are left out");

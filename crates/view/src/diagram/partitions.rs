@@ -2,7 +2,7 @@
 //! network link that is cut in only one direction.
 
 use super::lanes::{split_at_playhead, visible_range};
-use super::layout::{Plot, RAIL};
+use super::layout::{Plot, RAIL_Y};
 use crate::shapes::{Group, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
@@ -17,11 +17,11 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
     let mut shapes = Vec::new();
     for interval in &plot.trace.fault_intervals {
         let FaultIntervalKind::Cut(pairs) = &interval.kind else { continue };
-        let end = interval.to.filter(|end| *end <= plot.last_revealed);
+        let end = interval.end_event.filter(|end| *end <= plot.last_revealed);
         let Some((left, right)) = visible_range(plot, interval) else {
             continue;
         };
-        let record = plot.trace.record(interval.from);
+        let record = plot.trace.record(interval.start_event);
         let until = match end {
             Some(end) => format!(" until {}", plot.trace.record(end).time),
             None if plot.is_fully_revealed() => " until the end".to_string(),
@@ -31,7 +31,7 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
         let (top, bottom) = match lanes_of(plot, &one_way) {
             // If every cut of this partition is one-way, shade only the lanes involved.
             Some(lanes) if one_way.len() == pairs.len() => lanes,
-            _ => (RAIL, plot.bottom()),
+            _ => (RAIL_Y, plot.bottom()),
         };
         let mut inner = Vec::new();
         for (from, to, future) in split_at_playhead(plot, interval, left, right) {
@@ -43,14 +43,14 @@ pub fn partitions(plot: &Plot<'_>) -> Vec<Shape> {
                 class: if future { "split-band future" } else { "split-band" }.into(),
             });
         }
-        if plot.scale.contains(plot.scale.x_event(plot.trace, interval.from)) {
-            inner.push(symbols::cross(Point::new(left, RAIL), 4.0, "cross"));
+        if plot.scale.contains(plot.scale.x_event(plot.trace, interval.start_event)) {
+            inner.push(symbols::cross(Point::new(left, RAIL_Y), 4.0, "cross"));
             inner.extend(cut_arrows(plot, &one_way, left));
         }
         let mut class =
             if one_way.is_empty() { "split".to_string() } else { "split one-way".to_string() };
-        let target = Target::Event(interval.from);
-        plot.push_state_classes(&mut class, target, interval.from, None);
+        let target = Target::Event(interval.start_event);
+        plot.push_state_classes(&mut class, target, interval.start_event, None);
         shapes.push(Shape::Group(Group {
             class: class.into(),
             target: Some(target),
@@ -70,7 +70,7 @@ fn one_way(pairs: &[(NodeId, NodeId)]) -> Vec<(NodeId, NodeId)> {
 /// Returns the vertical extent of the lanes that these links connect.
 fn lanes_of(plot: &Plot<'_>, pairs: &[(NodeId, NodeId)]) -> Option<(f64, f64)> {
     let nodes = || pairs.iter().flat_map(|(a, b)| [*a, *b]);
-    let reach = plot.gap * 0.3;
+    let reach = plot.lane_spacing * 0.3;
     Some((plot.lane_y(nodes().min()?) - reach, plot.lane_y(nodes().max()?) + reach))
 }
 

@@ -2,7 +2,7 @@
 //! Also draws the playhead's drag handle, and computes how the playhead moves between events.
 
 use super::Axis;
-use super::layout::{HANDLE_HEIGHT, Plot, RAIL};
+use super::layout::{HANDLE_HEIGHT, Plot, RAIL_Y};
 use super::x_axis::Scale;
 use crate::shapes::{Grip, Group, Motion, Point, Shape};
 use crate::svg::path::PathData;
@@ -30,7 +30,7 @@ pub fn playhead(plot: &Plot<'_>) -> Option<Shape> {
         label: Some(format!("playhead: event {}, {}", plot.cursor, record.time)),
         motion: motion(trace, &plot.scale, plot.options.axis, plot.cursor),
         shapes: vec![
-            Shape::line(Point::new(0.0, RAIL - 6.0), Point::new(0.0, bottom), "playhead-line"),
+            Shape::line(Point::new(0.0, RAIL_Y - 6.0), Point::new(0.0, bottom), "playhead-line"),
             Shape::Group(Group {
                 class: "playhead-grip".into(),
                 label: Some("drag the playhead to another event".into()),

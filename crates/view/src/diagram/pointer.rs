@@ -27,7 +27,7 @@ pub fn event_near(trace: &Trace, options: &SpacetimeOptions, point: Point) -> u3
 }
 
 /// Returns the fraction (0 to 1) of the whole axis at coordinate `x`.
-pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
+pub fn axis_fraction_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
     let scale = scale_of(trace, options);
     (axis_value(&scale, x) / axis_length(trace, options.axis)).clamp(0.0, 1.0)
 }
@@ -35,11 +35,11 @@ pub fn share_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> f64 {
 /// Returns the time at coordinate `x`. On `Axis::Steps`, it is interpolated linearly between
 /// events.
 pub fn time_at(trace: &Trace, options: &SpacetimeOptions, x: f64) -> Time {
-    moment(trace, &scale_of(trace, options), options.axis, x)
+    time_at_scale(trace, &scale_of(trace, options), options.axis, x)
 }
 
 /// Returns the time at coordinate `x` of `scale`.
-pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
+pub fn time_at_scale(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
     let value = axis_value(scale, x).max(0.0);
     match axis {
         Axis::Time => Time((value + 0.5) as u64),
@@ -55,7 +55,7 @@ pub fn moment(trace: &Trace, scale: &Scale, axis: Axis, x: f64) -> Time {
 /// Returns the last event of `node` at or left of `x`, or 0 (the start) if there is none.
 pub fn frontier_at(trace: &Trace, options: &SpacetimeOptions, node: NodeId, x: f64) -> u32 {
     let scale = scale_of(trace, options);
-    let event_count = scale.events_until(trace, axis_value(&scale, x));
+    let event_count = scale.count_events_until(trace, axis_value(&scale, x));
     let is_own = |at: &u32| trace.record(*at).node == Some(node);
     (0..event_count).rev().find(is_own).unwrap_or(0)
 }

@@ -8,7 +8,7 @@ use super::{Axis, PreviousRun};
 use crate::shapes::{Group, Point, Shape};
 use crate::svg::path::PathData;
 use crate::symbols;
-use lesson::run::trace::{Ending, Message, Record, RecordKind, Trace};
+use lesson::run::trace::{Message, MessageOutcome, Record, RecordKind, Trace};
 use sim::time::NodeId;
 
 /// Maximum number of arrows drawn for the ghost. The first ones are kept.
@@ -33,8 +33,9 @@ pub fn previous_run(plot: &Plot<'_>, previous_run: &PreviousRun) -> Option<Group
             shapes.push(Shape::path(stroke, class));
         }
     }
-    let from = other.record(previous_run.from);
-    let label = format!("the other run, from event {} at {} on", previous_run.from, from.time);
+    let from = other.record(previous_run.divergence_event);
+    let label =
+        format!("the other run, from event {} at {} on", previous_run.divergence_event, from.time);
     (!shapes.is_empty()).then(|| Group {
         class: "ghost".into(),
         label: Some(label),
@@ -54,8 +55,10 @@ fn x_event(plot: &Plot<'_>, other: &Trace, at: u32) -> f64 {
 /// Returns the range of the ghost's events that may be visible.
 fn visible(plot: &Plot<'_>, previous_run: &PreviousRun) -> std::ops::Range<u32> {
     let (other, scale) = (&*previous_run.trace, &plot.scale);
-    let from = previous_run.from.max(scale.events_until(other, scale.value(scale.left) - 1.0));
-    from..scale.events_until(other, scale.value(scale.right)).max(from)
+    let from = previous_run
+        .divergence_event
+        .max(scale.count_events_until(other, scale.value(scale.left) - 1.0));
+    from..scale.count_events_until(other, scale.value(scale.right)).max(from)
 }
 
 /// Draws the messages that only the ghost has. Returns one path for their arrows, and one for the
@@ -68,7 +71,9 @@ fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
     let nodes = plot.trace.cast.len();
     let drawn = |message: &&Message| {
         let (from, to) = (message.name.from.index(), message.name.to.index());
-        let (Ending::Arrived(end) | Ending::Lost(end, _)) = message.ending else { return false };
+        let (MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _)) = message.outcome else {
+            return false;
+        };
         from < nodes
             && to < nodes
             && end >= events.start
@@ -76,10 +81,10 @@ fn arrows(plot: &Plot<'_>, previous_run: &PreviousRun) -> (PathData, PathData) {
             && !has_same_message(plot.trace, other, message)
     };
     for message in other.messages[..sent].iter().filter(drawn).take(ARROWS_MAX) {
-        let (end, lost) = match message.ending {
-            Ending::Arrived(event) => (event, false),
-            Ending::Lost(event, _) => (event, true),
-            Ending::Open(_) => continue,
+        let (end, lost) = match message.outcome {
+            MessageOutcome::Arrived(event) => (event, false),
+            MessageOutcome::Lost(event, _) => (event, true),
+            MessageOutcome::InFlight(_) => continue,
         };
         let start =
             Point::new(x_event(plot, other, message.sent_by), plot.lane_y(message.name.from));
@@ -143,13 +148,14 @@ fn marks(plot: &Plot<'_>, previous_run: &PreviousRun) -> PathData {
 /// Whether `trace` has a message that matches `message`, which is from the run `other`. The two
 /// must have the same name, label and send time, and the same outcome at the same time.
 fn has_same_message(trace: &Trace, other: &Trace, message: &Message) -> bool {
-    let end = |run: &Trace, message: &Message| match message.ending {
-        Ending::Arrived(event) => Some((run.record(event).time, None)),
-        Ending::Lost(event, why) => Some((run.record(event).time, Some(why))),
-        Ending::Open(_) => None,
+    let end = |run: &Trace, message: &Message| match message.outcome {
+        MessageOutcome::Arrived(event) => Some((run.record(event).time, None)),
+        MessageOutcome::Lost(event, why) => Some((run.record(event).time, Some(why))),
+        MessageOutcome::InFlight(_) => None,
     };
-    let first = trace.messages.partition_point(|own| own.sent < message.sent);
-    let candidates = trace.messages[first..].iter().take_while(|own| own.sent == message.sent);
+    let first = trace.messages.partition_point(|own| own.sent_at < message.sent_at);
+    let candidates =
+        trace.messages[first..].iter().take_while(|own| own.sent_at == message.sent_at);
     let ends = end(other, message);
     let mut candidates = candidates
         .take(CANDIDATES_MAX)

@@ -4,7 +4,7 @@
 
 use super::layout::Plot;
 use crate::shapes::Point;
-use lesson::run::trace::{Ending, Message};
+use lesson::run::trace::{Message, MessageOutcome};
 
 /// The path of a message in the diagram.
 pub struct Route {
@@ -12,68 +12,72 @@ pub struct Route {
     pub paths: Vec<Vec<Point>>,
     /// The horizontal segment along which the message is held, or waits for a receiver that stays
     /// paused to the end of the run.
-    pub wait: Option<[Point; 2]>,
+    pub wait_segment: Option<[Point; 2]>,
 }
 
 /// Returns the path of a message.
 pub fn route(plot: &Plot<'_>, message: &Message) -> Route {
     let (trace, scale) = (plot.trace, &plot.scale);
-    let (begin, end) = span(plot, message);
+    let (begin, end) = x_extent(plot, message);
     let start = Point::new(begin, plot.lane_y(message.name.from));
     let target = Point::new(end, plot.arrow_end_y(message));
     if message.name.from == message.name.to {
-        let extent = if matches!(message.ending, Ending::Lost(..)) {
+        let extent = if matches!(message.outcome, MessageOutcome::Lost(..)) {
             Extent::FirstHalf
         } else {
             Extent::Whole
         };
-        return Route { paths: vec![arc(plot, start, target, extent)], wait: None };
+        return Route { paths: vec![arc(plot, start, target, extent)], wait_segment: None };
     }
-    let stop = match (message.held, message.ending) {
+    let stop = match (message.held_at, message.outcome) {
         (Some(held), _) => Point::new(scale.x_time(trace, held), plot.held_y(message)),
-        (None, Ending::Open(None)) => {
-            Point::new(scale.x_time(trace, message.sent.after(plot.mean_latency)), target.y)
+        (None, MessageOutcome::InFlight(None)) => {
+            Point::new(scale.x_time(trace, message.sent_at.after(plot.mean_latency)), target.y)
         }
         (None, _) => {
-            return Route { paths: vec![vec![start, target]], wait: None };
+            return Route { paths: vec![vec![start, target]], wait_segment: None };
         }
     };
     let stop = Point::new(stop.x.clamp(begin, end), stop.y);
     let leave = Point::new(end, stop.y);
     let mut paths = vec![vec![start, stop]];
-    if !matches!(message.ending, Ending::Open(None)) && leave != target {
+    if !matches!(message.outcome, MessageOutcome::InFlight(None)) && leave != target {
         paths.push(vec![leave, target]);
     }
-    Route { paths, wait: Some([stop, leave]) }
+    Route { paths, wait_segment: Some([stop, leave]) }
 }
 
 /// Returns the x-coordinates of a message's start and end. If it is still held or waiting when the
 /// run ends, its end lies beyond the right edge.
-pub fn span(plot: &Plot<'_>, message: &Message) -> (f64, f64) {
+pub fn x_extent(plot: &Plot<'_>, message: &Message) -> (f64, f64) {
     let (trace, scale) = (plot.trace, &plot.scale);
     let begin = scale.x_event(trace, message.sent_by);
-    let end = match message.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => scale.x_event(trace, event),
-        Ending::Open(Some(due)) => scale.x_time(trace, due),
-        Ending::Open(None) => scale.x_event(trace, trace.last()) + 4.0 * plot.scale.right,
+    let end = match message.outcome {
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+            scale.x_event(trace, event)
+        }
+        MessageOutcome::InFlight(Some(due)) => scale.x_time(trace, due),
+        MessageOutcome::InFlight(None) => {
+            scale.x_event(trace, trace.last()) + 4.0 * plot.scale.right
+        }
     };
     (begin, end.max(begin))
 }
 
 /// Returns the ids of the messages that may cross the window (the visible part of the run). For
 /// speed, it skips whole blocks of messages that lie outside.
-pub fn near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
+pub fn messages_near_window<'p>(plot: &'p Plot<'_>) -> impl Iterator<Item = u32> + 'p {
     let x = move |event: u32| plot.scale.x_event(plot.trace, event);
     let blocks = plot.trace.message_blocks().iter().filter(move |block| {
-        x(block.first) <= plot.scale.right
-            && block.last.is_none_or(|last| x(last) >= plot.scale.left)
+        x(block.first_event) <= plot.scale.right
+            && block.last_event.is_none_or(|last| x(last) >= plot.scale.left)
     });
     blocks.flat_map(|block| block.ids.clone())
 }
 
 /// Whether any part of a message's arrow is within the window.
 pub fn is_in_window(plot: &Plot<'_>, message: &Message) -> bool {
-    let (begin, end) = span(plot, message);
+    let (begin, end) = x_extent(plot, message);
     begin <= plot.scale.right && end >= plot.scale.left
 }
 
@@ -140,16 +144,18 @@ mod tests {
         let interventions = format!("1ms.hold.A-B.1{}", reads.collect::<String>());
         let link = Link::parse(&format!("quorum?skip=all&do={interventions}"));
         let trace = catalog().run(&link).expect("a known pattern");
-        assert!(trace.messages.len() > 1_500 && trace.messages.iter().any(|it| it.held.is_some()));
+        assert!(
+            trace.messages.len() > 1_500 && trace.messages.iter().any(|it| it.held_at.is_some())
+        );
         for axis in [Axis::Time, Axis::Steps] {
             for from in (0..50).map(|step| f64::from(step) / 50.0) {
                 let options =
                     SpacetimeOptions { axis, from, to: from + 0.02, ..Default::default() };
                 let plot = Plot::new(&trace, 0, &options);
-                let visited: Vec<u32> = near_window(&plot).collect();
+                let visited: Vec<u32> = messages_near_window(&plot).collect();
                 assert!(visited.len() <= 256, "{} from {from}", visited.len());
                 for (id, message) in (0..).zip(&trace.messages) {
-                    let (begin, end) = span(&plot, message);
+                    let (begin, end) = x_extent(&plot, message);
                     let is_outside = begin > plot.scale.right || end < plot.scale.left;
                     assert!(is_outside || visited.contains(&id), "{id} from {from}");
                 }

@@ -6,10 +6,10 @@
 //! is a fraction of the whole axis, from 0 to 1.
 
 use super::Axis;
-use super::x_axis::{NARROWEST, axis_length};
+use super::x_axis::{WINDOW_WIDTH_MIN, axis_length};
 use lesson::run::trace::Trace;
 
-pub use super::pointer::{frontier_at, moment, share_at, time_at};
+pub use super::pointer::{axis_fraction_at, frontier_at, time_at, time_at_scale};
 
 /// Approximate number of events in the narrowest useful window.
 const EVENTS_MIN: usize = 8;
@@ -22,9 +22,9 @@ const TIME_MIN_US: u64 = 40;
 /// This function allows windows that are too narrow to be useful. To prevent that, pass
 /// `factor.max(least_width(…) / (to − from))` as the factor.
 pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
-    let old = (to - from).clamp(NARROWEST, 1.0);
+    let old = (to - from).clamp(WINDOW_WIDTH_MIN, 1.0);
     let factor = if factor.is_finite() { factor.max(0.0) } else { 1.0 };
-    let width = (old * factor).clamp(NARROWEST, 1.0);
+    let width = (old * factor).clamp(WINDOW_WIDTH_MIN, 1.0);
     // If `around` is not finite, zoom around the center.
     let fraction = match (around - from) / old {
         fraction if fraction.is_finite() => fraction.clamp(0.0, 1.0),
@@ -37,7 +37,7 @@ pub fn zoomed((from, to): (f64, f64), factor: f64, around: f64) -> (f64, f64) {
 /// Moves the window right by the axis fraction `by`, stopping at the ends of the axis.
 pub fn panned((from, to): (f64, f64), by: f64) -> (f64, f64) {
     let by = if by.is_finite() { by } else { 0.0 };
-    fitted(from + by, (to - from).clamp(NARROWEST, 1.0))
+    fitted(from + by, (to - from).clamp(WINDOW_WIDTH_MIN, 1.0))
 }
 
 fn fitted(from: f64, width: f64) -> (f64, f64) {
@@ -48,7 +48,7 @@ fn fitted(from: f64, width: f64) -> (f64, f64) {
 /// Returns the width of the narrowest useful window, as a fraction of the axis. On the step axis,
 /// that is eight steps. On the time axis, it is the shortest span that holds eight consecutive
 /// events, but at least 40 µs.
-pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
+pub fn min_window_width(trace: &Trace, axis: Axis) -> f64 {
     let length = axis_length(trace, axis);
     let least = match axis {
         Axis::Steps => EVENTS_MIN as f64,
@@ -58,7 +58,7 @@ pub fn least_width(trace: &Trace, axis: Axis) -> f64 {
             spans.min().unwrap_or(TIME_MIN_US).max(TIME_MIN_US) as f64
         }
     };
-    (least / length).clamp(NARROWEST, 1.0)
+    (least / length).clamp(WINDOW_WIDTH_MIN, 1.0)
 }
 
 #[cfg(test)]

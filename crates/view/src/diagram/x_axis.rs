@@ -5,17 +5,17 @@
 //! `(0.5, 1.0)` is the second half.
 
 use super::Axis;
-use crate::labels::{Face, SMALL, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use lesson::run::trace::Trace;
 use sim::time::Time;
 
 /// Padding on both sides of the window, so that the first and last events are not on the edge.
 const PAD: f64 = 12.0;
 /// The narrowest window, as a fraction of the axis. In a run of one hour, this is about 4 µs.
-pub const NARROWEST: f64 = 1e-9;
+pub const WINDOW_WIDTH_MIN: f64 = 1e-9;
 /// Minimum distance between ticks.
 const TICK_GAP: f64 = 64.0;
-const TICK_SIZE: f64 = SMALL;
+const TICK_SIZE: f64 = FONT_SIZE_MIN;
 
 /// The horizontal axis of a diagram.
 #[derive(Clone, Debug)]
@@ -95,16 +95,16 @@ impl Scale {
     }
 
     /// Returns the range of visible events.
-    pub fn events(&self, trace: &Trace) -> std::ops::Range<u32> {
+    pub fn visible_events(&self, trace: &Trace) -> std::ops::Range<u32> {
         let first = match self.axis {
             Axis::Time => trace.records.partition_point(|r| (r.time.0 as f64) < self.from) as u32,
             Axis::Steps => (self.from.ceil().max(0.0) as u32).min(trace.last() + 1),
         };
-        first..self.events_until(trace, self.to).max(first)
+        first..self.count_events_until(trace, self.to).max(first)
     }
 
     /// Counts the events at or before an axis value. The count is also the next event's index.
-    pub fn events_until(&self, trace: &Trace, value: f64) -> u32 {
+    pub fn count_events_until(&self, trace: &Trace, value: f64) -> u32 {
         match self.axis {
             Axis::Time => trace.records.partition_point(|r| r.time.0 as f64 <= value) as u32,
             Axis::Steps => ((value.floor() + 1.0).max(0.0) as u32).min(trace.last() + 1),
@@ -119,7 +119,7 @@ impl Scale {
     }
 
     /// Returns the interval between neighboring ticks in two units: (µs or events, drawing units).
-    pub fn step(&self) -> (i64, f64) {
+    pub fn tick_interval(&self) -> (i64, f64) {
         let width = self.right - self.left;
         let mut step = nice_ceil((self.to - self.from) * TICK_GAP / width);
         // Late in a long run the labels grow long, so widen the interval until they fit.
@@ -138,7 +138,7 @@ impl Scale {
     /// Returns the coordinates and labels of the ticks. Their interval is 1, 2 or 5 times a power
     /// of ten.
     pub fn ticks(&self) -> Vec<(f64, String)> {
-        let values = self.values(self.step().0 as f64);
+        let values = self.values(self.tick_interval().0 as f64);
         values.map(|value| (self.x(value), self.text(value))).collect()
     }
 
@@ -151,7 +151,7 @@ impl Scale {
 
 /// Returns the position of event `at` as a fraction (0 to 1) of the whole axis, the unit in which
 /// windows are given.
-pub fn share_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
+pub fn axis_fraction_of(trace: &Trace, axis: Axis, at: u32) -> f64 {
     value_of(trace, axis, at) / axis_length(trace, axis)
 }
 
@@ -161,11 +161,11 @@ fn normalize_window((from, to): (f64, f64)) -> (f64, f64) {
         if value.is_finite() { value.clamp(0.0, 1.0) } else { otherwise }
     };
     let (from, to) = (fraction(from, 0.0), fraction(to, 1.0));
-    if to - from >= NARROWEST {
+    if to - from >= WINDOW_WIDTH_MIN {
         return (from, to);
     }
-    let from = from.min(to).min(1.0 - NARROWEST);
-    (from, from + NARROWEST)
+    let from = from.min(to).min(1.0 - WINDOW_WIDTH_MIN);
+    (from, from + WINDOW_WIDTH_MIN)
 }
 
 fn value_of(trace: &Trace, axis: Axis, at: u32) -> f64 {

@@ -65,7 +65,7 @@ impl Condition {
     pub(super) fn parse(text: &'static str, trace: &Trace) -> Option<Condition> {
         let source = text.strip_prefix('!').unwrap_or(text);
         let (name, id) = source.split_once('=').unwrap_or((source, ""));
-        let line = || trace.algorithm.line(id).map_or(Lines::NONE, |line| line.line);
+        let line = || trace.algorithm.line(id).map_or(Lines::NONE, |line| line.bit);
         let test = match name {
             "kind" => Test::Kind(KINDS.iter().find(|it| it.0 == id)?.1),
             "fault" => Test::Fault(FAULTS.iter().find(|it| it.0 == id)?.1),
@@ -76,7 +76,7 @@ impl Condition {
             "sends" => Test::Sends(id),
             "line" => Test::Reaches(line().without(trace.algorithm.off)),
             "reaches" => Test::Reaches(line()),
-            "off" => Test::Constant(trace.algorithm.off.meets(line())),
+            "off" => Test::Constant(trace.algorithm.off.intersects(line())),
             "at" => Test::At(id),
             "has" => Test::Has(id),
             "crashes" => Test::Crashes,
@@ -114,17 +114,17 @@ impl Test {
                 matches!(record.kind, RecordKind::Fault | RecordKind::MessageFault)
                     && trace.fault_kind(event) == Some(kind)
             }
-            Test::Fact(id) => record.notes.iter().any(|note| id.is_empty() || note.fact == id),
+            Test::Fact(id) => record.notes.iter().any(|note| id.is_empty() || note.fact_id == id),
             Test::Message(kind, id) => {
                 record.kind == kind && record.message.is_some_and(|it| has_type(it, id))
             }
             Test::Sends(id) => record.sent.iter().any(|it| has_type(*it, id)),
-            Test::Reaches(lines) => record.lines.meets(lines),
+            Test::Reaches(lines) => record.lines.intersects(lines),
             Test::Constant(passes) => passes,
             Test::At(kind) => record
                 .node
                 .is_some_and(|node| trace.cast[node.index()].kind.split(' ').eq(kind.split('-'))),
-            Test::Has(name) => trace.stage().has_condition(trace, event, name),
+            Test::Has(name) => trace.state_queries().has_condition(trace, event, name),
             Test::Crashes => crashes_mid_step(trace, event),
             Test::NoEffect => has_no_effect(trace, event),
         }
@@ -140,5 +140,5 @@ pub(super) fn goes_down(trace: &Trace, event: u32) -> bool {
     trace
         .fault_intervals
         .iter()
-        .any(|it| it.from == event && matches!(it.kind, FaultIntervalKind::Down(_)))
+        .any(|it| it.start_event == event && matches!(it.kind, FaultIntervalKind::Down(_)))
 }

@@ -15,7 +15,11 @@ pub fn are_alike(trace: &Trace, one: u32, other: u32) -> bool {
     };
     first.kind == second.kind
         && first.lines == second.lines
-        && first.notes.iter().map(|note| note.fact).eq(second.notes.iter().map(|note| note.fact))
+        && first
+            .notes
+            .iter()
+            .map(|note| note.fact_id)
+            .eq(second.notes.iter().map(|note| note.fact_id))
         && types(first) == types(second)
         && trace.fault_kind(one) == trace.fault_kind(other)
 }

@@ -1,6 +1,6 @@
 //! The names of nodes inside a sentence, alone and in a list.
 
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use sim::time::NodeId;
@@ -10,11 +10,14 @@ const LISTED_MAX: usize = 4;
 
 /// Returns the name of `node` at `event`. A fault strikes a person's device, and not the person.
 pub(super) fn name(trace: &Trace, event: u32, node: NodeId) -> String {
-    let machine = trace.machine(node);
+    let machine = trace.machine_name(node);
     if trace.record(event).kind == RecordKind::Fault && machine != trace.name(node) {
         return machine;
     }
-    trace.stage().node_name(trace, event, node).unwrap_or_else(|| trace.name(node).to_string())
+    trace
+        .state_queries()
+        .node_name(trace, event, node)
+        .unwrap_or_else(|| trace.name(node).to_string())
 }
 
 /// Lists different `names`, as in "Clinics A, B and C" or "7 members".
@@ -24,12 +27,12 @@ pub(super) fn list(names: &[String]) -> String {
     for name in names {
         match name.split_once(' ') {
             Some((own, code)) if own == kind && is_code(code) => codes.push(code),
-            _ => return listed(names),
+            _ => return english_list(names),
         }
     }
     match codes.len() {
-        0 | 1 => listed(names),
-        2..=LISTED_MAX => format!("{kind}s {}", listed(&codes)),
+        0 | 1 => english_list(names),
+        2..=LISTED_MAX => format!("{kind}s {}", english_list(&codes)),
         count => format!("{count} {}s", kind.to_ascii_lowercase()),
     }
 }

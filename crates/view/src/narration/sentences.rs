@@ -33,7 +33,7 @@ fn shown_reports(record: &Record) -> Vec<&EventNote> {
     let mut words = record.text.split(' ').count();
     for note in &record.notes {
         let with_note = words + note.text.split(' ').count();
-        if with_note <= REPEATS_MAX_WORDS || shown.iter().all(|it| it.fact != note.fact) {
+        if with_note <= REPEATS_MAX_WORDS || shown.iter().all(|it| it.fact_id != note.fact_id) {
             shown.push(note);
             words = with_note;
         }
@@ -42,7 +42,7 @@ fn shown_reports(record: &Record) -> Vec<&EventNote> {
 }
 
 /// Returns the description of an event with the nodes' reports.
-pub fn described(record: &Record) -> String {
+pub fn describe_event(record: &Record) -> String {
     let mut all = record.text.clone();
     let is_fragment = |note: &EventNote| note.text.split(' ').count() <= FRAGMENT_WORDS;
     if record.notes.len() > FRAGMENTS_MAX && record.notes.iter().all(is_fragment) {
@@ -76,7 +76,7 @@ pub fn first_sentence(text: &str) -> &str {
 
 /// Whether the sentences of two events are the same, except for one node's name.
 pub fn have_same_values(trace: &Trace, one: u32, other: u32) -> bool {
-    let [one, other] = [one, other].map(|event| described(trace.record(event)));
+    let [one, other] = [one, other].map(|event| describe_event(trace.record(event)));
     one == other || other_name(trace, &one, &other).is_some()
 }
 
@@ -84,10 +84,10 @@ pub fn have_same_values(trace: &Trace, one: u32, other: u32) -> bool {
 /// and names the nodes of the others. Returns `None` if they have no other nodes.
 pub fn described_together(trace: &Trace, events: &[u32]) -> Option<String> {
     let (last, earlier) = events.split_last()?;
-    let text = described(trace.record(*last));
+    let text = describe_event(trace.record(*last));
     let mut names = Vec::new();
     for event in earlier {
-        let name = other_name(trace, &text, &described(trace.record(*event)));
+        let name = other_name(trace, &text, &describe_event(trace.record(*event)));
         names.extend(name.filter(|name| !names.contains(name)));
     }
     (!names.is_empty()).then(|| format!("{text} (The same goes for {}.)", list(&names)))

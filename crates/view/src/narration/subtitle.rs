@@ -73,14 +73,16 @@ impl Row {
         let drawn = change.drawn;
         let is_visible = match trace.record(event).kind {
             RecordKind::Fault => !is_scheduled_crash(trace, event),
-            RecordKind::Lost | RecordKind::MessageFault => change.changes_items || drawn.message,
-            _ => change.is_step(),
+            RecordKind::Lost | RecordKind::MessageFault => {
+                change.changes_items || drawn.incoming_message
+            }
+            _ => change.is_significant(),
         };
         let is_drawn = |placeholder: &str| match placeholder {
             "from" => drawn.sender,
             "to" => drawn.receiver,
-            "message" => drawn.message,
-            "sent" => drawn.sent,
+            "message" => drawn.incoming_message,
+            "sent" => drawn.outgoing_message,
             _ => drawn.node,
         };
         is_visible && placeholders(self.one).all(is_drawn)

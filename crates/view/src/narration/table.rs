@@ -10,7 +10,7 @@ const SHARED: &str = include_str!("shared.txt");
 
 /// The importance of an event for the lesson.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
+pub enum Importance {
     /// Routine, or without an effect that matters. It has no subtitle.
     Quiet,
     /// Supporting action.
@@ -24,7 +24,7 @@ pub enum Weight {
 pub struct Row {
     /// The row as it is written, which also identifies it.
     pub source: &'static str,
-    pub weight: Weight,
+    pub importance: Importance,
     pub conditions: Vec<Condition>,
     /// The subtitle for one event.
     pub(super) one: &'static str,
@@ -43,7 +43,7 @@ pub struct Table {
 impl Table {
     /// Reads the table for `trace`. Leaves out any row that [`errors`](Self::errors) reports.
     pub fn of(trace: &Trace) -> Table {
-        let own = rows_in(trace.stage().narration_rows());
+        let own = rows_in(trace.state_queries().narration_rows());
         let mut rows: Vec<Row> = own.filter_map(|source| Row::parse(source, trace).ok()).collect();
         for row in rows_in(SHARED).filter_map(|source| Row::parse(source, trace).ok()) {
             rows.push(Row { is_shared: true, ..row });
@@ -80,10 +80,10 @@ fn rows_in(text: &'static str) -> impl Iterator<Item = &'static str> {
 impl Row {
     fn parse(source: &'static str, trace: &Trace) -> Result<Row, &'static str> {
         let mut cells = source.split('|').map(str::trim);
-        let weight = match cells.next() {
-            Some("key") => Weight::Key,
-            Some("plain") => Weight::Plain,
-            Some("quiet") => Weight::Quiet,
+        let importance = match cells.next() {
+            Some("key") => Importance::Key,
+            Some("plain") => Importance::Plain,
+            Some("quiet") => Importance::Quiet,
             _ => return Err("the weight must be key, plain or quiet"),
         };
         let mut conditions = Vec::new();
@@ -95,13 +95,13 @@ impl Row {
         if cells.next().is_some() {
             return Err("a row has at most four cells");
         }
-        if one.is_empty() != (weight == Weight::Quiet) {
+        if one.is_empty() != (importance == Importance::Quiet) {
             return Err("a row needs a subtitle, unless it is quiet");
         }
         if !super::subtitle::is_valid(one) || !super::subtitle::is_valid(several) {
             return Err("a placeholder is unknown");
         }
-        Ok(Row { source, weight, conditions, one, several, is_shared: false })
+        Ok(Row { source, importance, conditions, one, several, is_shared: false })
     }
 
     /// Whether `later` only repeats `earlier`. Both events have this row. A shared row stands for

@@ -18,12 +18,12 @@
 //! draws log entries in a compact form, and `cells.rs` draws plain cells. [`pictures`] draws the
 //! cards that have an illustration.
 
-use super::Stage;
-use super::cells::{CELL_WIDTH_MAX, LABEL_SIZE, VALUE_SIZE, Widths, cells, visible_cells};
+use super::RingContext;
+use super::cells::{CELL_WIDTH_MAX, CellWidths, LABEL_SIZE, VALUE_SIZE, cells, visible_cells};
 use super::layout::{CARD_HEIGHT, CELLS_HEIGHT, COMPACT_CARD_HEIGHT, STRIP_CARD_HEIGHT};
 use super::log_strip;
 use super::pictures;
-use crate::labels::{self, Face, SMALL, fit, text_width};
+use crate::labels::{self, FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Point, Shape};
 use crate::symbols;
 use lesson::inspect::has_groups;
@@ -34,7 +34,7 @@ use sim::world::Status;
 
 pub const NAME_SIZE: f64 = 13.0;
 pub const BADGE_SIZE: f64 = 12.0;
-const LINE_SIZE: f64 = SMALL;
+const LINE_SIZE: f64 = FONT_SIZE_MIN;
 /// Padding between a card's edge and its text.
 pub(super) const PAD: f64 = 12.0;
 /// Maximum width of a tag (the small form of a card) that has a log strip.
@@ -48,7 +48,7 @@ const GAUGE_RADIUS: f64 = 13.0;
 #[derive(Copy, Clone, Debug, PartialEq)]
 pub enum Row {
     /// Cells with a label and a value.
-    Cells(Widths),
+    Cells(CellWidths),
     /// A log strip, with the width of one entry.
     Strip(f64),
     /// An illustration of the node's state.
@@ -63,7 +63,7 @@ impl Row {
             // A strip needs no minimum width, because entries that do not fit are merged into one
             // cell.
             Row::Strip(_) => Point::new(0.0, STRIP_CARD_HEIGHT),
-            Row::Picture => pictures::CARD,
+            Row::Picture => pictures::CARD_SIZE,
         }
     }
 
@@ -72,7 +72,7 @@ impl Row {
         match self {
             Row::Cells(_) => None,
             Row::Strip(_) => Some(Point::new(0.0, COMPACT_CARD_HEIGHT)),
-            Row::Picture => Some(pictures::COMPACT_CARD),
+            Row::Picture => Some(pictures::COMPACT_CARD_SIZE),
         }
     }
 
@@ -84,7 +84,7 @@ impl Row {
             Row::Strip(entry) => {
                 Point::new((log_strip::folded_width(*entry, 3) + 12.0).min(TAG_WIDTH_MAX), 0.0)
             }
-            Row::Picture => pictures::TAG,
+            Row::Picture => pictures::TAG_SIZE,
         }
     }
 
@@ -93,7 +93,7 @@ impl Row {
         match self {
             Row::Cells(_) => false,
             Row::Strip(_) => true,
-            Row::Picture => height >= pictures::TAG.y,
+            Row::Picture => height >= pictures::TAG_SIZE.y,
         }
     }
 }
@@ -134,7 +134,7 @@ pub fn row(trace: &Trace) -> Option<Row> {
     let value =
         widest(|cell| text_width(&cell.value, VALUE_SIZE, Face::Mono)).min(CELL_WIDTH_MAX / 2.0);
     let max = cards().map(|card| card.cells.len()).max().unwrap_or(0);
-    (max > 0).then_some(Row::Cells(Widths { label, value, cell_count: max }))
+    (max > 0).then_some(Row::Cells(CellWidths { label, value, cell_count: max }))
 }
 
 pub fn badge_class(card: &Card) -> String {
@@ -145,18 +145,18 @@ pub fn badge_class(card: &Card) -> String {
 /// shows `since`, the time at which it stopped, instead of its summary. `old` is the card before
 /// the current event.
 pub fn card(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     id: NodeId,
     (card, old): (&Card, &Card),
     status: Status,
     since: Time,
 ) -> Vec<Shape> {
-    if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
+    if let (Some(Row::Picture), Some(picture)) = (stage.card_body, &card.picture) {
         return pictures::card(stage, id, (card, picture), status, since);
     }
     let half_width = stage.ring.width / 2.0 - PAD;
     let inner_width = 2.0 * half_width;
-    let badge = fit(&card.badge, inner_width * 0.55, BADGE_SIZE, Face::Mono);
+    let badge = truncate_to_width(&card.badge, inner_width * 0.55, BADGE_SIZE, Face::Mono);
     let dial = dial_width(stage.trace, id);
     let taken = dial
         + match status {
@@ -171,7 +171,7 @@ pub fn card(
         Status::Down => format!("crashed at {}", labels::rounded(since)),
     };
     // The baselines of the name and of the summary line. The cells follow below.
-    let (name_y, summary_y) = match stage.row {
+    let (name_y, summary_y) = match stage.card_body {
         None | Some(Row::Picture) => (-7.0, 14.0),
         Some(Row::Cells(_)) => (-7.0 - CELLS_HEIGHT / 2.0, 14.0 - CELLS_HEIGHT / 2.0),
         Some(Row::Strip(_)) if card.cells.is_empty() && card.marks.is_empty() => (-7.0, 14.0),
@@ -182,24 +182,24 @@ pub fn card(
     let name_width = inner_width - taken - 8.0;
     let is_badge_below = status == Status::Up
         && !badge.is_empty()
-        && summary_y - name_y > SMALL
+        && summary_y - name_y > FONT_SIZE_MIN
         && text_width(name, NAME_SIZE, Face::Sans) > name_width;
     let (name_width, line_width) = if is_badge_below {
         (inner_width - dial - 8.0, inner_width - badge_width - 8.0)
     } else {
         (name_width, inner_width)
     };
-    let name = fit(name, name_width, NAME_SIZE, Face::Sans);
+    let name = truncate_to_width(name, name_width, NAME_SIZE, Face::Sans);
     let line = if is_badge_below && text_width(&line, LINE_SIZE, Face::Sans) > line_width {
         String::new()
     } else {
-        fit(&line, line_width, LINE_SIZE, Face::Sans)
+        truncate_to_width(&line, line_width, LINE_SIZE, Face::Sans)
     };
     let icon_position = Point::new(half_width - dial - 5.0, name_y - 4.5);
     let mut shapes =
         vec![Shape::text(Point::new(-half_width, name_y), Anchor::Start, name, "node-name")];
     let no_line = line.is_empty();
-    if summary_y - name_y > SMALL {
+    if summary_y - name_y > FONT_SIZE_MIN {
         shapes.push(Shape::text(
             Point::new(-half_width, summary_y),
             Anchor::Start,
@@ -207,7 +207,7 @@ pub fn card(
             "node-line",
         ));
     }
-    match stage.row {
+    match stage.card_body {
         None | Some(Row::Picture) => {}
         Some(Row::Cells(widths)) => {
             let left = Point::new(-half_width, summary_y + 8.0);
@@ -220,7 +220,7 @@ pub fn card(
             let taken = gauge.map_or(0.0, |_| 2.0 * GAUGE_RADIUS + 6.0);
             // On a compact card, omit the marks for peers, such as a follower's match index. They
             // would overlap the name.
-            let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| with_own_marks(card));
+            let own = (stage.ring.height < STRIP_CARD_HEIGHT).then(|| without_peer_marks(card));
             let card = own.as_ref().unwrap_or(card);
             shapes.extend(strip_of(card, old, status, (entry, inner_width - taken), left));
             let middle =
@@ -256,7 +256,7 @@ pub fn card(
 
 /// Returns a card with only the cells of `card` and the node's own marks, such as its commit index.
 /// The marks for its peers are dropped.
-pub fn with_own_marks(card: &Card) -> Card {
+pub fn without_peer_marks(card: &Card) -> Card {
     let marks = card.marks.iter().filter(|mark| mark.whose.is_empty()).cloned().collect();
     Card { marks, cells: card.cells.clone(), ..Card::default() }
 }
@@ -272,7 +272,7 @@ pub fn strip_of(
     let mut all = log_strip::content(card, old);
     if status == Status::Down {
         all.cells.retain(|one| one.is.is_some_and(|cell| cell.keep == Durability::Durable));
-        (all.marks, all.old) = (&[], &[]);
+        (all.marks, all.previous_marks) = (&[], &[]);
     }
     log_strip::strip(&all, entry_width, max_width, top_left)
 }

@@ -3,15 +3,15 @@
 //! node shows only its durable cells.
 
 use super::cards::PAD;
-use crate::labels::{self, Face, SMALL, fit, text_width};
+use crate::labels::{self, FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::inspect::{CellDiff, diff_cells};
 use lesson::{Card, Cell, Durability, Tone};
 use sim::world::Status;
 
-pub(super) const LABEL_SIZE: f64 = SMALL;
-pub(super) const VALUE_SIZE: f64 = SMALL;
+pub(super) const LABEL_SIZE: f64 = FONT_SIZE_MIN;
+pub(super) const VALUE_SIZE: f64 = FONT_SIZE_MIN;
 const CELL_HEIGHT: f64 = 20.0;
 const CELL_PAD: f64 = 5.0;
 const CELL_GAP: f64 = 3.0;
@@ -20,14 +20,14 @@ pub(super) const CELL_WIDTH_MAX: f64 = 112.0;
 
 /// The widths of the widest cell label and the widest cell value in a run.
 #[derive(Copy, Clone, Debug, PartialEq)]
-pub struct Widths {
+pub struct CellWidths {
     pub(super) label: f64,
     pub(super) value: f64,
     /// The largest number of cells on one card.
     pub(super) cell_count: usize,
 }
 
-impl Widths {
+impl CellWidths {
     fn width(&self) -> f64 {
         let label = if self.label > 0.0 { self.label + 4.0 } else { 0.0 };
         2.0 * CELL_PAD + label + self.value
@@ -47,14 +47,14 @@ impl Widths {
     /// labels if they fit. If the cells do not fit even without labels, the result is `max`, and
     /// some cells are hidden.
     pub(super) fn card_width(&self, max: f64) -> f64 {
-        let widths = [self.row_width(), Widths { label: 0.0, ..*self }.row_width()];
+        let widths = [self.row_width(), CellWidths { label: 0.0, ..*self }.row_width()];
         let mut widths = widths.into_iter().map(|width| width + 2.0 * PAD + 1.0);
         widths.find(|width| *width <= max).unwrap_or(max)
     }
 
     /// Drops the labels if the cells fit into `max_width` only without them.
-    pub(super) fn fit_to(self, max_width: f64) -> Widths {
-        let bare = Widths { label: 0.0, ..self };
+    pub(super) fn fit_to(self, max_width: f64) -> CellWidths {
+        let bare = CellWidths { label: 0.0, ..self };
         if self.fitting_count(max_width) < self.cell_count
             && bare.fitting_count(max_width) >= self.cell_count
         {
@@ -76,7 +76,7 @@ pub fn visible_cells<'c>(card: &'c Card, old: &'c [Cell], status: Status) -> Vec
 
 /// Draws a row of cells. If there are too many, only the last ones are drawn.
 pub(super) fn cells(
-    row: Widths,
+    row: CellWidths,
     max_width: f64,
     top_left: Point,
     all: &[CellDiff<'_>],
@@ -103,7 +103,7 @@ pub(super) fn cells(
 }
 
 /// Returns the number of cells to hide, allowing for the width of the "+N" label.
-fn hidden(row: Widths, max_width: f64, count: usize) -> usize {
+fn hidden(row: CellWidths, max_width: f64, count: usize) -> usize {
     let fitting = |max_width: f64| row.fitting_count(max_width).max(1);
     if count <= fitting(max_width) {
         return 0;
@@ -119,7 +119,7 @@ fn more_width(hidden: usize) -> f64 {
     text_width(&more(hidden), VALUE_SIZE, Face::Mono) + 4.0
 }
 
-fn cell(row: Widths, at: Point, cell: &Cell, diff: &CellDiff<'_>) -> Group {
+fn cell(row: CellWidths, at: Point, cell: &Cell, diff: &CellDiff<'_>) -> Group {
     let cell_width = row.width();
     let mut class = match cell.keep {
         Durability::Durable => format!("cell durable {}", labels::tone_class(cell.tone)),
@@ -142,10 +142,10 @@ fn cell(row: Widths, at: Point, cell: &Cell, diff: &CellDiff<'_>) -> Group {
     }
     let base = CELL_HEIGHT / 2.0 + 4.0;
     if row.label > 0.0 {
-        let text = fit(&cell.label, row.label + 0.01, LABEL_SIZE, Face::Sans);
+        let text = truncate_to_width(&cell.label, row.label + 0.01, LABEL_SIZE, Face::Sans);
         shapes.push(Shape::text(Point::new(CELL_PAD, base), Anchor::Start, text, "cell-label"));
     }
-    let value = fit(&cell.value, row.value + 0.01, VALUE_SIZE, Face::Mono);
+    let value = truncate_to_width(&cell.value, row.value + 0.01, VALUE_SIZE, Face::Mono);
     let end = Point::new(cell_width - CELL_PAD, base);
     if !value.is_empty() {
         shapes.push(Shape::text(end, Anchor::End, value, "cell-value"));

@@ -5,8 +5,8 @@
 //! card of the current event's node. A line leads from the card toward that node's disc.
 
 use super::cards;
-use super::layout::{CARD_HEIGHT, CARD_WIDTHS, Form, Ring};
-use super::{Stage, border};
+use super::layout::{CARD_HEIGHT, CARD_WIDTHS, NodeForm, Ring};
+use super::{RingContext, border};
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{self, Face, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
@@ -19,10 +19,10 @@ use sim::world::Status;
 const LABELED_DISCS_MAX: usize = 24;
 const NAME_SIZE: f64 = 13.0;
 
-impl Stage<'_> {
+impl RingContext<'_> {
     /// Whether the ring has so many discs that they are too small for labels.
     pub fn is_large_cluster(&self) -> bool {
-        self.ring.form == Form::Disc && self.ring.centers.len() > LABELED_DISCS_MAX
+        self.ring.form == NodeForm::Disc && self.ring.centers.len() > LABELED_DISCS_MAX
     }
 
     /// Returns the node in focus: the selected one, or else the node of the current event.
@@ -64,16 +64,18 @@ pub fn layer(shapes: Vec<Shape>) -> Shape {
 /// versions of it: after the current event, and before it. Returns `None` if the card would cover a
 /// disc.
 pub fn focused_card(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     node: NodeId,
     card: (&Card, &Card),
     status: Status,
 ) -> Option<Shape> {
-    let row = cards::row(stage.trace);
-    let (card_width, card_height) =
-        (CARD_WIDTHS.1, row.map_or(CARD_HEIGHT, |row| row.card_size(CARD_WIDTHS.1).y));
+    let card_body = cards::row(stage.trace);
+    let (card_width, card_height) = (
+        CARD_WIDTHS.1,
+        card_body.map_or(CARD_HEIGHT, |card_body| card_body.card_size(CARD_WIDTHS.1).y),
+    );
     let ring =
-        Ring { form: Form::Card, width: card_width, height: card_height, ..stage.ring.clone() };
+        Ring { form: NodeForm::Card, width: card_width, height: card_height, ..stage.ring.clone() };
     let clearance = BoundingBox::around(
         ring.center,
         card_width + stage.ring.width,
@@ -85,7 +87,7 @@ pub fn focused_card(
     }
     let since = labels::stopped_at(stage.trace, node, stage.cursor).unwrap_or_default();
     let disc_center = stage.ring.center.toward(ring.centers[node.index()], 1.0);
-    let inner = Stage { ring, row, line: Vec::new(), ..*stage };
+    let inner = RingContext { ring, card_body, nodes_in_row: Vec::new(), ..*stage };
     let mut shapes = vec![border(&inner.ring, 0.0, "node-box")];
     shapes.extend(cards::card(&inner, node, card, status, since));
     let mut class = format!("node focused {}", labels::tone_class(card.0.tone));
@@ -104,7 +106,7 @@ pub fn focused_card(
 }
 
 /// Draws a name label beside each of the `named_nodes`. Draws nothing unless the cluster is large.
-pub fn name_labels(stage: &Stage<'_>, placer: &mut Placer) -> Vec<Shape> {
+pub fn name_labels(stage: &RingContext<'_>, placer: &mut Placer) -> Vec<Shape> {
     let mut shapes = Vec::new();
     if !stage.is_large_cluster() {
         return shapes;

@@ -15,7 +15,7 @@ const LOW_HEIGHT: f64 = 360.0;
 
 /// The form in which a node is drawn, from small to large.
 #[derive(Copy, Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Form {
+pub enum NodeForm {
     /// A disc, with the node's code (its short name) when there is room.
     Disc,
     /// Code and badge.
@@ -30,7 +30,7 @@ pub struct Ring {
     /// The center of each node, in order of id.
     pub centers: Vec<Point>,
     /// The form of all nodes.
-    pub form: Form,
+    pub form: NodeForm,
     /// The width of each node. A disc's width equals its height.
     pub width: f64,
     /// The height of each node.
@@ -46,22 +46,22 @@ pub struct Ring {
 
 /// The space requirements of a layout.
 #[derive(Copy, Clone, Debug)]
-pub struct Requirements<'n> {
+pub struct SpaceRequirements<'n> {
     /// The largest form allowed.
-    pub largest: Form,
+    pub largest_form: NodeForm,
     /// Whether any node sends a message to itself.
-    pub loops: bool,
+    pub has_self_messages: bool,
     /// The card size needed for the row of cells, if there is one.
-    pub cells: Option<Point>,
+    pub card_size_for_cells: Option<Point>,
     /// The compact card size, if the row has a compact form.
-    pub compact_card: Option<Point>,
+    pub compact_card_size: Option<Point>,
     /// The width of each node's widest badge. Empty if no node has a badge.
-    pub badges: &'n [f64],
+    pub badge_widths: &'n [f64],
     /// The width of each node's countdown dial, which is beside the badge. Empty if no node has a
     /// dial.
-    pub dials: &'n [f64],
+    pub dial_widths: &'n [f64],
     /// The tag size needed for a row of log entries or a picture. Zero if the nodes have neither.
-    pub tag: Point,
+    pub tag_size: Point,
 }
 
 /// The minimum and maximum width of a card.
@@ -112,28 +112,32 @@ impl Ring {
     /// Lays out `cast` on a stage of this size, in the largest form that fits. Cards shrink to tags
     /// only as a last resort. Before that, the layout tries to drop the gaps between kinds of
     /// nodes, then to use compact cards, and then to drop the row of cells.
-    pub fn new(cast: &[NodeInfo], stage: Point, requirements: Requirements<'_>) -> Ring {
-        let margin = Point::new(MARGIN, if requirements.loops { LOOP_MARGIN } else { MARGIN });
-        let (card, tag) = (card_width(cast, &requirements), tag_width(cast, requirements.badges));
+    pub fn new(cast: &[NodeInfo], stage: Point, requirements: SpaceRequirements<'_>) -> Ring {
+        let margin =
+            Point::new(MARGIN, if requirements.has_self_messages { LOOP_MARGIN } else { MARGIN });
+        let (card, tag) =
+            (card_width(cast, &requirements), tag_width(cast, requirements.badge_widths));
         let Point { x: full_width, y: full_height } =
-            requirements.cells.unwrap_or(Point::new(card, CARD_HEIGHT));
+            requirements.card_size_for_cells.unwrap_or(Point::new(card, CARD_HEIGHT));
         let full_width = card.max(full_width).min(CARD_WIDTHS.1);
-        let compact = requirements.compact_card.unwrap_or(Point::new(full_width, full_height));
+        let compact = requirements.compact_card_size.unwrap_or(Point::new(full_width, full_height));
         let compact = Point::new(card.max(compact.x).min(CARD_WIDTHS.1), compact.y);
         for (form, cells, w, h, spacing) in [
-            (Form::Card, true, full_width, full_height, NODE_GAP),
-            (Form::Card, true, compact.x, compact.y, NODE_GAP),
-            (Form::Card, false, card, CARD_HEIGHT, CARD_GAP),
+            (NodeForm::Card, true, full_width, full_height, NODE_GAP),
+            (NodeForm::Card, true, compact.x, compact.y, NODE_GAP),
+            (NodeForm::Card, false, card, CARD_HEIGHT, CARD_GAP),
             (
-                Form::Tag,
+                NodeForm::Tag,
                 false,
-                tag.max(requirements.tag.x),
-                requirements.tag.y.max(TAG_HEIGHT),
+                tag.max(requirements.tag_size.x),
+                requirements.tag_size.y.max(TAG_HEIGHT),
                 NODE_GAP,
             ),
-            (Form::Tag, false, tag, TAG_HEIGHT, NODE_GAP),
+            (NodeForm::Tag, false, tag, TAG_HEIGHT, NODE_GAP),
         ] {
-            if form > requirements.largest || (cells && requirements.cells.is_none()) {
+            if form > requirements.largest_form
+                || (cells && requirements.card_size_for_cells.is_none())
+            {
                 continue;
             }
             let mut ring = Ring { has_cells: cells, ..Ring::of(cast, stage, margin, form, (w, h)) };
@@ -149,7 +153,7 @@ impl Ring {
                 }
             }
         }
-        let mut ring = Ring::of(cast, stage, margin, Form::Disc, (22.0, 22.0));
+        let mut ring = Ring::of(cast, stage, margin, NodeForm::Disc, (22.0, 22.0));
         if cast.len() >= STAGGER_MIN {
             ring.spread(&angles(cast, KIND_GAP), Curve::Ellipse, 0.0);
             ring.stagger();
@@ -160,7 +164,13 @@ impl Ring {
         ring
     }
 
-    fn of(cast: &[NodeInfo], stage: Point, margin: Point, form: Form, (w, h): (f64, f64)) -> Ring {
+    fn of(
+        cast: &[NodeInfo],
+        stage: Point,
+        margin: Point,
+        form: NodeForm,
+        (w, h): (f64, f64),
+    ) -> Ring {
         let middle = Point::new(stage.x / 2.0, stage.y / 2.0);
         let rx = (stage.x / 2.0 - w / 2.0 - margin.x).max(0.0);
         let ry = (stage.y / 2.0 - h / 2.0 - margin.y).max(0.0);
@@ -248,7 +258,7 @@ impl Ring {
         // that the two do not swap.
         let reach = reach.min(length * 0.45);
         let aside = match self.form {
-            Form::Disc => (self.width * 0.15).min(2.0),
+            NodeForm::Disc => (self.width * 0.15).min(2.0),
             _ => 5.0,
         };
         let at = |along: f64| {
@@ -261,7 +271,7 @@ impl Ring {
     /// Returns the distance from a node's center to its border, widened by `pad`, in this
     /// direction.
     fn distance_to_border(&self, dx: f64, dy: f64, pad: f64) -> f64 {
-        if self.form == Form::Disc {
+        if self.form == NodeForm::Disc {
             return self.width / 2.0 + pad;
         }
         let across = |half: f64, part: f64| {
@@ -338,10 +348,10 @@ fn angles(cast: &[NodeInfo], gap: f64) -> Vec<f64> {
     angles
 }
 
-fn card_width(cast: &[NodeInfo], requirements: &Requirements<'_>) -> f64 {
+fn card_width(cast: &[NodeInfo], requirements: &SpaceRequirements<'_>) -> f64 {
     let badge_and_dial = |at: usize| {
         let width_in = |all: &[f64]| all.get(at).copied().unwrap_or(0.0);
-        width_in(requirements.badges).max(32.0) + width_in(requirements.dials)
+        width_in(requirements.badge_widths).max(32.0) + width_in(requirements.dial_widths)
     };
     let name = |info: &NodeInfo| text_width(&info.name, 13.0, Face::Sans);
     let widths = cast.iter().enumerate().map(|(at, info)| name(info) + badge_and_dial(at));
@@ -358,24 +368,25 @@ fn tag_width(cast: &[NodeInfo], badges: &[f64]) -> f64 {
 /// Lays out the nodes of `trace` for these options.
 pub(super) fn ring(trace: &Trace, options: &TopologyOptions) -> Ring {
     let stage = Point::new(options.width, options.height);
-    let largest = if options.compact { Form::Tag } else { Form::Card };
-    let loops = trace.messages.iter().any(|message| message.name.from == message.name.to);
+    let largest_form = if options.compact { NodeForm::Tag } else { NodeForm::Card };
+    let has_self_messages =
+        trace.messages.iter().any(|message| message.name.from == message.name.to);
     let row = cards::row(trace);
     let compact = row.and_then(|row| row.compact_card_size());
     // A stage with little height uses compact cards, to leave room beside them.
     let full = row.map(|row| row.card_size(CARD_WIDTHS.1));
-    let cells = if options.height < LOW_HEIGHT { compact.or(full) } else { full };
+    let card_size_for_cells = if options.height < LOW_HEIGHT { compact.or(full) } else { full };
     Ring::new(
         &trace.cast,
         stage,
-        Requirements {
-            largest,
-            loops,
-            cells,
-            compact_card: compact,
-            badges: &cards::badge_widths(trace),
-            dials: &cards::dial_widths(trace),
-            tag: row.map_or(Point::default(), |row| row.tag_size()),
+        SpaceRequirements {
+            largest_form,
+            has_self_messages,
+            card_size_for_cells,
+            compact_card_size: compact,
+            badge_widths: &cards::badge_widths(trace),
+            dial_widths: &cards::dial_widths(trace),
+            tag_size: row.map_or(Point::default(), |row| row.tag_size()),
         },
     )
 }

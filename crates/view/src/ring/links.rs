@@ -1,8 +1,8 @@
 //! The network links between the nodes of the ring view. A link that a partition cuts is crossed
 //! out. The number of links drawn is limited.
 
-use super::Stage;
-use super::layout::Form;
+use super::RingContext;
+use super::layout::NodeForm;
 use crate::shapes::{Group, Shape};
 use crate::svg::path::PathData;
 use crate::symbols;
@@ -16,7 +16,7 @@ const LINKS_MAX: usize = 1_500;
 const CUTS_MAX: usize = 300;
 
 /// Draws thin lines between the nodes that communicate, and marks the links that are cut.
-pub(super) fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
+pub(super) fn links(stage: &RingContext<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Vec<Shape> {
     let pairs = &stage.trace.links;
     let cut = |a: NodeId, b: NodeId| (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
     let mut intact = PathData::default();
@@ -42,7 +42,7 @@ pub(super) fn links(stage: &Stage<'_>, cuts: &SortedSet<(NodeId, NodeId)>) -> Ve
     shapes
 }
 
-fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
+fn cut_link(stage: &RingContext<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     let (from, to) = (stage.ring.centers[a.index()], stage.ring.centers[b.index()]);
     let (name, other) = (stage.trace.name(a), stage.trace.name(b));
     // The cross of a one-way cut is nearer to the node that cannot receive.
@@ -51,7 +51,7 @@ fn cut_link(stage: &Stage<'_>, a: NodeId, b: NodeId, one_way: bool) -> Shape {
     } else {
         ("link cut", 0.5, format!("cut: nothing gets between {name} and {other}"))
     };
-    let r = if stage.ring.form == Form::Disc { 2.5 } else { 5.0 };
+    let r = if stage.ring.form == NodeForm::Disc { 2.5 } else { 5.0 };
     Shape::Group(Group {
         class: class.into(),
         label: Some(label),

@@ -16,7 +16,7 @@
 //! entry to send to peer D (nextIndex).
 
 use super::cells::cell_label;
-use crate::labels::{Face, SMALL, fit, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::svg::path::PathData;
 use lesson::inspect::{CellDiff, diff_cells, mark_names};
@@ -27,7 +27,7 @@ use sim::sorted::sort_by_key;
 pub const HEIGHT: f64 = 15.0;
 /// The height of the peers' marks, above the entries.
 pub const PEER_MARKS_HEIGHT: f64 = 12.0;
-const TEXT_SIZE: f64 = SMALL;
+const TEXT_SIZE: f64 = FONT_SIZE_MIN;
 const PAD: f64 = 3.0;
 const CORNER: f64 = 2.0;
 const GAP: f64 = 1.5;
@@ -43,7 +43,7 @@ pub struct StripContent<'c> {
     /// The log positions of the node and its peers.
     pub marks: &'c [Mark],
     /// The marks before this step.
-    pub old: &'c [Mark],
+    pub previous_marks: &'c [Mark],
 }
 
 /// Returns the strip of a running node. Entries that this step truncated are shown one last time.
@@ -56,7 +56,7 @@ pub fn content<'c>(card: &'c Card, old: &'c Card) -> StripContent<'c> {
     let count = card.cells.len();
     let gone = cells.len() - count;
     cells.drain(count..count + gone - truncated.min(gone));
-    StripContent { cells, marks: &card.marks, old: &old.marks }
+    StripContent { cells, marks: &card.marks, previous_marks: &old.marks }
 }
 
 /// A horizontal extent: left and right edge.
@@ -205,7 +205,7 @@ fn cell_box(width: f64, r: f64) -> Shape {
 }
 
 fn centered_text(width: f64, text: String) -> Shape {
-    let text = fit(&text, width, TEXT_SIZE, Face::Mono);
+    let text = truncate_to_width(&text, width, TEXT_SIZE, Face::Mono);
     Shape::text(Point::new(width / 2.0, HEIGHT - 3.4), Anchor::Middle, text, "cell-group")
 }
 
@@ -243,7 +243,7 @@ impl MarkLayout<'_> {
             }
             let y = self.left.y + HEIGHT + 2.5 + 3.0 * kind as f64;
             let (from, to) = (Point::new(self.left.x, y), Point::new(self.left.x + to, y));
-            let changed = if mark.moved(strip.old) { " changed" } else { "" };
+            let changed = if mark.moved(strip.previous_marks) { " changed" } else { "" };
             shapes.push(Shape::Group(Group {
                 class: format!("strip-mark {class}{changed}").into(),
                 label: Some(format!("{} {}", mark.title(), mark.value)),
@@ -323,7 +323,7 @@ impl Tag<'_> {
     }
 
     fn shape(&self, at: Point, text: String, strip: &StripContent<'_>) -> Shape {
-        let changed = self.marks.iter().any(|mark| mark.moved(strip.old));
+        let changed = self.marks.iter().any(|mark| mark.moved(strip.previous_marks));
         let titles: Vec<String> =
             self.marks.iter().map(|mark| format!("{} {}", mark.title(), mark.value)).collect();
         let class = if self.kind == 0 { "strip-mark other-0" } else { "strip-mark other-1" };

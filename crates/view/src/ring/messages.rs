@@ -4,15 +4,15 @@
 //! The drawing does not reveal the future. A message that will be lost looks like any other message
 //! until the moment of the loss. Its animation simply ends at that point.
 
-use super::Stage;
-use super::layout::{Form, LOOP_MARGIN, Ring};
+use super::RingContext;
+use super::layout::{LOOP_MARGIN, NodeForm, Ring};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{self, Face, SMALL, fit, text_width};
+use crate::labels::{self, FONT_SIZE_MIN, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Motion, Point, Shape, Target};
 use crate::svg::path::PathData;
 use crate::symbols;
-use lesson::run::trace::{Ending, Message};
-use sim::simulation::Loss;
+use lesson::run::trace::{Message, MessageOutcome};
+use sim::simulation::LossReason;
 use sim::sorted::{SortedMap, sort_by_key};
 use sim::time::{Span, Time};
 
@@ -20,7 +20,7 @@ use sim::time::{Span, Time};
 const MESSAGES_MAX: usize = 400;
 /// With more messages than this, none gets a label, because the labels would hide the movement.
 const LABELS_MAX: usize = 24;
-const LABEL_SIZE: f64 = SMALL;
+const LABEL_SIZE: f64 = FONT_SIZE_MIN;
 const LABEL_WIDTH_MAX: f64 = 166.0;
 /// Half the width of the loop for a message that a node sends to itself.
 const LOOP_HALF_WIDTH: f64 = 20.0;
@@ -55,7 +55,7 @@ pub struct MessageLayers {
 
 /// Draws the messages in flight at the cursor, and those that arrived or were lost in that event.
 /// `mean_latency` is assumed for a message that has no end time.
-pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> MessageLayers {
+pub fn draw(stage: &RingContext<'_>, mean_latency: Span, placer: &mut Placer) -> MessageLayers {
     let trace = stage.trace;
     let mut markers: Vec<Marker<'_>> = trace
         .in_flight(stage.cursor)
@@ -66,9 +66,9 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
     // Scan all messages instead of using the event's `message`, because an intervention can end a
     // message that the event does not refer to.
     for (id, message) in (0..).zip(&trace.messages) {
-        let state = match message.ending {
-            Ending::Arrived(event) if event == stage.cursor => State::Arrived,
-            Ending::Lost(event, _) if event == stage.cursor => State::Lost,
+        let state = match message.outcome {
+            MessageOutcome::Arrived(event) if event == stage.cursor => State::Arrived,
+            MessageOutcome::Lost(event, _) if event == stage.cursor => State::Lost,
             _ => continue,
         };
         if !stage.shows_message(message.name) {
@@ -98,13 +98,18 @@ pub fn draw(stage: &Stage<'_>, mean_latency: Span, placer: &mut Placer) -> Messa
     layers
 }
 
-fn place<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Span) -> Marker<'t> {
+fn place<'t>(
+    stage: &RingContext<'_>,
+    id: u32,
+    message: &'t Message,
+    mean_latency: Span,
+) -> Marker<'t> {
     let (start, end) = endpoints(stage, message);
     let now = stage.now();
     let motion =
-        |to: Point, until: Time| Motion { from: start, to, start: message.sent, end: until };
-    let end_time = stage.trace.end_time(message);
-    let (motion, state) = match (message.held, end_time) {
+        |to: Point, until: Time| Motion { from: start, to, start: message.sent_at, end: until };
+    let end_time = stage.trace.message_end_time(message);
+    let (motion, state) = match (message.held_at, end_time) {
         (Some(held), _) => {
             let motion = motion(start.toward(end, 0.4), held);
             let state = if held <= now { State::Held } else { State::InFlight };
@@ -112,7 +117,7 @@ fn place<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Spa
         }
         (None, Some(time)) => (motion(end_point(stage, message), time), State::InFlight),
         (None, None) => {
-            let motion = motion(end, message.sent.after(mean_latency));
+            let motion = motion(end, message.sent_at.after(mean_latency));
             let state = if motion.end <= now { State::Waiting } else { State::InFlight };
             (motion, state)
         }
@@ -121,7 +126,7 @@ fn place<'t>(stage: &Stage<'_>, id: u32, message: &'t Message, mean_latency: Spa
 }
 
 /// Returns the endpoints of a message's full path, from the sender's border to the receiver's.
-fn endpoints(stage: &Stage<'_>, message: &Message) -> (Point, Point) {
+fn endpoints(stage: &RingContext<'_>, message: &Message) -> (Point, Point) {
     let (from, to) = (message.name.from.index(), message.name.to.index());
     let ring = &stage.ring;
     if from != to {
@@ -134,13 +139,15 @@ fn endpoints(stage: &Stage<'_>, message: &Message) -> (Point, Point) {
 }
 
 /// Returns the point where a message ends: at the receiver's border, or where it is lost.
-fn end_point(stage: &Stage<'_>, message: &Message) -> Point {
+fn end_point(stage: &RingContext<'_>, message: &Message) -> Point {
     let (start, end) = endpoints(stage, message);
-    match message.ending {
-        Ending::Lost(_, Loss::Weather | Loss::Cut | Loss::Dropped) => match message.held {
-            Some(_) => start.toward(end, 0.4),
-            None => start.toward(end, 0.5),
-        },
+    match message.outcome {
+        MessageOutcome::Lost(_, LossReason::Random | LossReason::Cut | LossReason::Dropped) => {
+            match message.held_at {
+                Some(_) => start.toward(end, 0.4),
+                None => start.toward(end, 0.5),
+            }
+        }
         _ => end,
     }
 }
@@ -162,13 +169,13 @@ fn loop_path(ring: &Ring, node: usize) -> Shape {
 
 fn mark_radius(ring: &Ring) -> f64 {
     match ring.form {
-        Form::Card => 7.0,
-        Form::Tag => 6.0,
-        Form::Disc => (ring.width * 0.35).clamp(1.5, 5.0),
+        NodeForm::Card => 7.0,
+        NodeForm::Tag => 6.0,
+        NodeForm::Disc => (ring.width * 0.35).clamp(1.5, 5.0),
     }
 }
 
-fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group {
+fn group(stage: &RingContext<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group {
     let message = marker.message;
     let role_class = labels::role_class(message.role);
     let mut class = match marker.state {
@@ -185,7 +192,7 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
         class.push_str(" routine");
     }
     let target = Target::Message(marker.id);
-    stage.mark(&mut class, target);
+    stage.push_selection_classes(&mut class, target);
     let r = mark_radius(&stage.ring);
     let mut shapes = Vec::new();
     if message.name.from != message.name.to {
@@ -198,7 +205,7 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
         shapes.push(symbols::cross(Point::default(), r * 1.3, "cross"));
     }
     shapes.extend(label);
-    if marker.state == State::Held && stage.ring.form != Form::Disc {
+    if marker.state == State::Held && stage.ring.form != NodeForm::Disc {
         let at = Point::new(0.0, r + 12.0);
         shapes.push(Shape::text(at, Anchor::Middle, "held", "held-label"));
     }
@@ -224,9 +231,13 @@ fn group(stage: &Stage<'_>, marker: &Marker<'_>, label: Option<Shape>) -> Group 
 
 /// Labels each message where there is room, except routine messages. Identical labels at the same
 /// position are merged into one, with "×2".
-fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec<Option<Shape>> {
+fn labels(
+    stage: &RingContext<'_>,
+    markers: &[Marker<'_>],
+    placer: &mut Placer,
+) -> Vec<Option<Shape>> {
     let mut labels = vec![None; markers.len()];
-    if stage.ring.form == Form::Disc || markers.len() > LABELS_MAX {
+    if stage.ring.form == NodeForm::Disc || markers.len() > LABELS_MAX {
         return labels;
     }
     let r = mark_radius(&stage.ring);
@@ -253,7 +264,7 @@ fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec
     for group in groups {
         let last = group[group.len() - 1];
         let title = stage.trace.message_title(markers[last].message);
-        let text = fit(title, LABEL_WIDTH_MAX, LABEL_SIZE, Face::Mono);
+        let text = truncate_to_width(title, LABEL_WIDTH_MAX, LABEL_SIZE, Face::Mono);
         let text = match group.len() {
             1 => text,
             many => format!("{text} ×{many}"),
@@ -269,7 +280,7 @@ fn labels(stage: &Stage<'_>, markers: &[Marker<'_>], placer: &mut Placer) -> Vec
 /// The label moves with the message, so a card may cover it at the previous or the next event.
 /// Positions where that would happen are tried last.
 fn label(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     marker: &Marker<'_>,
     text: String,
     placer: &mut Placer,
@@ -315,7 +326,7 @@ fn label(
     };
     let positions = adjacent_positions(stage, marker);
     let clear = |candidate: &(Point, Anchor)| {
-        positions.iter().all(|spot| !stage.covers(&bounds_at(*spot, candidate)))
+        positions.iter().all(|spot| !stage.overlaps_any_card(&bounds_at(*spot, candidate)))
     };
     let candidates = order.into_iter().filter(|candidate| inside(&bounds(candidate)));
     let (mut ranked, rest): (Vec<_>, Vec<_>) = candidates.partition(clear);
@@ -325,7 +336,7 @@ fn label(
 }
 
 /// Returns a message's positions at the previous and the next event.
-fn adjacent_positions(stage: &Stage<'_>, marker: &Marker<'_>) -> Vec<Point> {
+fn adjacent_positions(stage: &RingContext<'_>, marker: &Marker<'_>) -> Vec<Point> {
     if matches!(marker.state, State::Held | State::Waiting) {
         return Vec::new();
     }

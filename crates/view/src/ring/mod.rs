@@ -21,11 +21,11 @@ pub mod thumbnail;
 mod zoom;
 
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::mark_target;
+use crate::labels::push_selection_classes;
 use crate::shapes::{Drawing, Point, Shape, Target};
 use crate::stage::description::faults;
 use cards::Row;
-use layout::{Form, Ring, ring};
+use layout::{NodeForm, Ring, ring};
 use lesson::run::trace::Trace;
 use links::links;
 use node_frame::node;
@@ -53,7 +53,7 @@ pub struct TopologyOptions {
     /// discs.
     pub compact: bool,
     /// Whether to include the nodes that the story does not need yet.
-    pub whole: bool,
+    pub shows_all_nodes: bool,
 }
 
 impl Default for TopologyOptions {
@@ -65,13 +65,13 @@ impl Default for TopologyOptions {
             hovered: None,
             compared: None,
             compact: false,
-            whole: true,
+            shows_all_nodes: true,
         }
     }
 }
 
 /// The context for drawing the ring at one event.
-pub struct Stage<'t> {
+pub struct RingContext<'t> {
     /// The run.
     pub trace: &'t Trace,
     /// The current event.
@@ -81,33 +81,34 @@ pub struct Stage<'t> {
     /// The layout of the nodes.
     pub ring: Ring,
     /// The kind of extra content on the cards, such as cells or a picture, if there is room for it.
-    pub row: Option<Row>,
+    pub card_body: Option<Row>,
     /// The nodes from left to right, if they are drawn in a row, as in a thumbnail. Empty for a
     /// ring.
-    pub line: Vec<NodeId>,
+    pub nodes_in_row: Vec<NodeId>,
 }
 
-impl Stage<'_> {
+impl RingContext<'_> {
     /// Returns the time of the current event.
     pub fn now(&self) -> Time {
         self.trace.record(self.cursor).time
     }
 
-    /// Whether this node is drawn. Unless `options.whole` is set, it is hidden until the story
-    /// needs it.
+    /// Whether this node is drawn. Unless `options.shows_all_nodes` is set, it is hidden until the
+    /// story needs it.
     pub fn shows_node(&self, node: NodeId) -> bool {
-        self.options.whole || self.trace.is_needed(node, self.cursor)
+        self.options.shows_all_nodes || self.trace.is_needed(node, self.cursor)
     }
 
     /// Whether this message is drawn. If the nodes are in a row, only messages between neighbors
     /// are.
     pub fn shows_message(&self, name: MessageName) -> bool {
-        let mut two = self.line.windows(2);
-        self.line.is_empty() || two.any(|two| two.contains(&name.from) && two.contains(&name.to))
+        let mut two = self.nodes_in_row.windows(2);
+        self.nodes_in_row.is_empty()
+            || two.any(|two| two.contains(&name.from) && two.contains(&name.to))
     }
 
     /// Whether any card overlaps `bounds`.
-    pub fn covers(&self, bounds: &BoundingBox) -> bool {
+    pub fn overlaps_any_card(&self, bounds: &BoundingBox) -> bool {
         let (width, height) = (self.ring.width, self.ring.height);
         let mut cards = self.ring.centers.iter();
         cards.any(|center| BoundingBox::around(*center, width, height).overlaps(bounds))
@@ -116,7 +117,7 @@ impl Stage<'_> {
     /// Appends the classes `selected` and `hovered` if they apply to `target`. The ring draws no
     /// events, so an event that is selected or hovered in another view highlights its node and its
     /// message here.
-    pub fn mark(&self, class: &mut String, target: Target) {
+    pub fn push_selection_classes(&self, class: &mut String, target: Target) {
         let shows = |picked: Option<Target>| match picked {
             Some(Target::Event(at)) if at <= self.trace.last() => {
                 let record = self.trace.record(at);
@@ -127,7 +128,12 @@ impl Stage<'_> {
             }
             other => other,
         };
-        mark_target(class, target, shows(self.options.selected), shows(self.options.hovered));
+        push_selection_classes(
+            class,
+            target,
+            shows(self.options.selected),
+            shows(self.options.hovered),
+        );
     }
 }
 
@@ -138,9 +144,10 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Drawin
     let ring = ring(trace, options);
     let full_row = cards::row(trace);
     let row = full_row
-        .filter(|row| ring.has_cells || ring.form == Form::Tag && row.fits_tags(ring.height));
-    let stage = Stage { trace, cursor, options, ring, row, line: Vec::new() };
-    let cuts = trace.stage().cuts(cursor);
+        .filter(|row| ring.has_cells || ring.form == NodeForm::Tag && row.fits_tags(ring.height));
+    let stage =
+        RingContext { trace, cursor, options, ring, card_body: row, nodes_in_row: Vec::new() };
+    let cuts = trace.state_queries().cuts(cursor);
     let mut links = links(&stage, &cuts);
     let mut placer = Placer::default();
     for center in &stage.ring.centers {
@@ -149,14 +156,14 @@ pub fn topology(trace: &Trace, cursor: u32, options: &TopologyOptions) -> Drawin
     let mean_latency = trace.mean_latency();
     let outlines = outlines::outlines(&stage, &mut placer);
     let layers = messages::draw(&stage, mean_latency, &mut placer);
-    let cards = trace.stage().glances(cursor);
+    let cards = trace.state_queries().brief_cards(cursor);
     // Compare with the previous event's cards to mark the changed cells. If there are no cells or
     // no previous event, compare the current cards with themselves, which marks nothing.
     let before = cursor.checked_sub(1);
     let before = before.filter(|_| full_row.is_some_and(|row| row != cards::Row::Picture));
-    let before = before.map(|at| trace.stage().glances(at));
+    let before = before.map(|at| trace.state_queries().brief_cards(at));
     let before = before.as_ref().unwrap_or(&cards);
-    let statuses = trace.stage().statuses(cursor);
+    let statuses = trace.state_queries().statuses(cursor);
     let focus = stage.focus().filter(|_| stage.is_large_cluster()).and_then(|node| {
         let card = (&cards[node.index()], &before[node.index()]);
         large_cluster::focused_card(&stage, node, card, statuses[node.index()])

@@ -2,8 +2,8 @@
 //! event, the CSS classes for its state, and whether screen readers announce it. The content comes
 //! from `cards.rs` or `tags_and_discs.rs`.
 
-use super::layout::{Form, Ring};
-use super::{Stage, cards, tags_and_discs};
+use super::layout::{NodeForm, Ring};
+use super::{RingContext, cards, tags_and_discs};
 use crate::labels;
 use crate::shapes::{Group, Point, Shape, Target};
 use crate::symbols;
@@ -13,7 +13,7 @@ use sim::world::Status;
 
 /// Draws a node at its position.
 pub(super) fn node(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     id: NodeId,
     (card, old): (&Card, &Card),
     status: Status,
@@ -30,15 +30,15 @@ pub(super) fn node(
     let mut shapes = Vec::new();
     if is_current {
         class.push_str(" now");
-        let grow = if ring.form == Form::Disc { 2.0 } else { 4.0 };
+        let grow = if ring.form == NodeForm::Disc { 2.0 } else { 4.0 };
         shapes.push(border(ring, grow, "node-now"));
     }
     shapes.push(border(ring, 0.0, "node-box"));
     let since = labels::stopped_at(trace, id, stage.cursor).unwrap_or_default();
     match ring.form {
-        Form::Card => shapes.extend(cards::card(stage, id, (card, old), status, since)),
-        Form::Tag => shapes.extend(tags_and_discs::tag(stage, id, (card, old), status)),
-        Form::Disc => shapes.extend(tags_and_discs::disc(stage, id, status)),
+        NodeForm::Card => shapes.extend(cards::card(stage, id, (card, old), status, since)),
+        NodeForm::Tag => shapes.extend(tags_and_discs::tag(stage, id, (card, old), status)),
+        NodeForm::Disc => shapes.extend(tags_and_discs::disc(stage, id, status)),
     }
     if stage.options.compared == Some(id) {
         class.push_str(" compared");
@@ -51,7 +51,7 @@ pub(super) fn node(
         class.push_str(" small");
     }
     let target = Target::Node(id);
-    stage.mark(&mut class, target);
+    stage.push_selection_classes(&mut class, target);
     Group {
         at: ring.centers[id.index()],
         class: class.into(),
@@ -64,11 +64,11 @@ pub(super) fn node(
 
 /// Draws a node's border, enlarged by `grow`.
 pub fn border(ring: &Ring, grow: f64, class: &'static str) -> Shape {
-    if ring.form == Form::Disc {
+    if ring.form == NodeForm::Disc {
         return symbols::disc(ring.width / 2.0 + grow, class);
     }
     let (half_width, half_height) = (ring.width / 2.0 + grow, ring.height / 2.0 + grow);
-    let r = if ring.form == Form::Card { 12.0 } else { 9.0 };
+    let r = if ring.form == NodeForm::Card { 12.0 } else { 9.0 };
     Shape::Rect {
         at: Point::new(-half_width, -half_height),
         width: 2.0 * half_width,

@@ -14,8 +14,8 @@
 //!             3 answered
 //! ```
 
-use super::Stage;
-use super::layout::Form;
+use super::RingContext;
+use super::layout::NodeForm;
 use crate::label_placement::{BoundingBox, Placer};
 use crate::labels::{Face, role_class, text_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
@@ -49,10 +49,10 @@ pub struct Outlines {
 }
 
 /// Draws the groups at the current event. Only the first two get an outline.
-pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
+pub fn outlines(stage: &RingContext<'_>, placer: &mut Placer) -> Outlines {
     let all = stage.trace.outlines(stage.cursor);
     let mut drawn = Outlines::default();
-    if all.is_empty() || stage.ring.form == Form::Disc && stage.trace.cast.len() > DISCS_MAX {
+    if all.is_empty() || stage.ring.form == NodeForm::Disc && stage.trace.cast.len() > DISCS_MAX {
         return drawn;
     }
     let hulls: Vec<Vec<Point>> =
@@ -66,21 +66,21 @@ pub fn outlines(stage: &Stage<'_>, placer: &mut Placer) -> Outlines {
     }
     for (group, hull) in all.iter().zip(&hulls) {
         let role = role_class(group.role);
-        drawn.description.push_str(&format!(" {}.", group.words));
+        drawn.description.push_str(&format!(" {}.", group.label));
         drawn.areas.push(Shape::Group(Group {
             class: format!("outline {role}").into(),
-            label: Some(group.words.clone()),
+            label: Some(group.label.clone()),
             shapes: vec![Shape::path(PathData::through(hull).closed(), "outline-area")],
             ..Group::default()
         }));
         let class = format!("outline-words {role}");
-        drawn.captions.extend(caption_beside(stage, hull, placer, &group.words, class));
+        drawn.captions.extend(caption_beside(stage, hull, placer, &group.label, class));
     }
     drawn
 }
 
 /// Returns the caption for the intersection, such as "A and C are in both groups", and its nodes.
-fn intersection(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
+fn intersection(stage: &RingContext<'_>, one: &Outline, other: &Outline) -> (String, Vec<NodeId>) {
     let both: Vec<NodeId> =
         one.nodes.iter().filter(|node| other.nodes.contains(node)).copied().collect();
     let codes: Vec<&str> =
@@ -97,7 +97,7 @@ fn intersection(stage: &Stage<'_>, one: &Outline, other: &Outline) -> (String, V
 }
 
 /// Returns the outline of `nodes`: the convex hull of their rounded boxes.
-fn hull_around(stage: &Stage<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
+fn hull_around(stage: &RingContext<'_>, nodes: &[NodeId], pad: f64) -> Vec<Point> {
     const STEPS: u32 = 4;
     let (half_width, half_height) =
         (stage.ring.width / 2.0 + pad - CORNER, stage.ring.height / 2.0 + pad - CORNER);
@@ -145,7 +145,7 @@ fn hull(mut points: Vec<Point>) -> Vec<Point> {
 
 /// Places a caption at one of an outline's long edges: outside if there is room, or else inside.
 fn caption_beside(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     hull: &[Point],
     placer: &mut Placer,
     text: &str,
@@ -182,7 +182,7 @@ fn caption_beside(
 
 /// Places a caption near the centroid of `nodes`, or else near the center of the stage.
 fn caption_between(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     nodes: &[NodeId],
     placer: &mut Placer,
     text: &str,
@@ -202,7 +202,7 @@ fn caption_between(
 
 /// Places `text` at the first of `candidates` that is free and inside the stage.
 fn place_caption(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     candidates: &[Point],
     placer: &mut Placer,
     text: &str,

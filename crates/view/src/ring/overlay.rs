@@ -10,7 +10,7 @@ use sim::time::NodeId;
 
 /// A position for a panel.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Side {
+pub enum PanelPosition {
     /// The upper left corner.
     TopLeft,
     /// The upper right corner.
@@ -27,59 +27,63 @@ pub enum Side {
     Middle,
 }
 
-impl Side {
+impl PanelPosition {
     /// All positions, in order of preference.
-    pub const ALL: [Side; 7] = [
-        Side::TopLeft,
-        Side::TopRight,
-        Side::BottomLeft,
-        Side::BottomRight,
-        Side::Bottom,
-        Side::Top,
-        Side::Middle,
+    pub const ALL: [PanelPosition; 7] = [
+        PanelPosition::TopLeft,
+        PanelPosition::TopRight,
+        PanelPosition::BottomLeft,
+        PanelPosition::BottomRight,
+        PanelPosition::Bottom,
+        PanelPosition::Top,
+        PanelPosition::Middle,
     ];
 
     /// Returns its name in style sheets.
     pub fn word(self) -> &'static str {
         match self {
-            Side::TopLeft => "top-left",
-            Side::TopRight => "top-right",
-            Side::BottomLeft => "bottom-left",
-            Side::BottomRight => "bottom-right",
-            Side::Bottom => "bottom",
-            Side::Top => "top",
-            Side::Middle => "middle",
+            PanelPosition::TopLeft => "top-left",
+            PanelPosition::TopRight => "top-right",
+            PanelPosition::BottomLeft => "bottom-left",
+            PanelPosition::BottomRight => "bottom-right",
+            PanelPosition::Bottom => "bottom",
+            PanelPosition::Top => "top",
+            PanelPosition::Middle => "middle",
         }
     }
 
     /// Returns the bounding box of a panel of this size at this position.
-    pub fn space(self, stage: Point, (width, height): (f64, f64)) -> BoundingBox {
+    pub fn panel_bounds(self, stage: Point, (width, height): (f64, f64)) -> BoundingBox {
         const EDGE: Point = Point { x: 12.0, y: 10.0 };
         let left = EDGE.x + width / 2.0;
         let right = stage.x - left;
         let top = EDGE.y + height / 2.0;
         let (low, middle) = (stage.y - top, stage.x / 2.0);
         let at = match self {
-            Side::TopLeft => Point::new(left, top),
-            Side::TopRight => Point::new(right, top),
-            Side::BottomLeft => Point::new(left, low),
-            Side::BottomRight => Point::new(right, low),
-            Side::Bottom => Point::new(middle, low),
-            Side::Top => Point::new(middle, top),
-            Side::Middle => Point::new(middle, stage.y / 2.0),
+            PanelPosition::TopLeft => Point::new(left, top),
+            PanelPosition::TopRight => Point::new(right, top),
+            PanelPosition::BottomLeft => Point::new(left, low),
+            PanelPosition::BottomRight => Point::new(right, low),
+            PanelPosition::Bottom => Point::new(middle, low),
+            PanelPosition::Top => Point::new(middle, top),
+            PanelPosition::Middle => Point::new(middle, stage.y / 2.0),
         };
         BoundingBox::around(at, width, height)
     }
 }
 
 /// Returns the position at which a panel of this size covers the nodes least.
-pub fn best_side(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) -> Side {
+pub fn best_panel_position(
+    trace: &Trace,
+    options: &TopologyOptions,
+    panel: (f64, f64),
+) -> PanelPosition {
     let options = &with_valid_size(options);
     let stage = Point::new(options.width, options.height);
     let ring = ring(trace, options);
-    let mut best = (Side::TopLeft, f64::INFINITY);
-    for side in Side::ALL {
-        let covered = covered_area(&ring, &side.space(stage, panel));
+    let mut best = (PanelPosition::TopLeft, f64::INFINITY);
+    for side in PanelPosition::ALL {
+        let covered = covered_area(&ring, &side.panel_bounds(stage, panel));
         if covered < best.1 {
             best = (side, covered);
         }
@@ -89,7 +93,12 @@ pub fn best_side(trace: &Trace, options: &TopologyOptions, panel: (f64, f64)) ->
 
 /// Returns the top left corner for a panel of this size that is near `node` and covers the nodes as
 /// little as possible.
-pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f64, f64)) -> Point {
+pub fn panel_corner_near(
+    trace: &Trace,
+    options: &TopologyOptions,
+    node: NodeId,
+    panel: (f64, f64),
+) -> Point {
     const GAP: f64 = 10.0;
     /// The weight of distance in the cost: being one unit farther from the node is as bad as
     /// covering this much node area.
@@ -102,8 +111,8 @@ pub fn beside(trace: &Trace, options: &TopologyOptions, node: NodeId, panel: (f6
     let offsets = [(0.0, above), (0.0, -above), (aside, 0.0), (-aside, 0.0)];
     let near = offsets.map(|(x, y)| Point::new(at.x + x, at.y + y));
     let stage = Point::new(options.width, options.height);
-    let fixed_positions = Side::ALL.map(|side| {
-        let space = side.space(stage, panel);
+    let fixed_positions = PanelPosition::ALL.map(|side| {
+        let space = side.panel_bounds(stage, panel);
         Point::new((space.left + space.right) / 2.0, (space.top + space.bottom) / 2.0)
     });
     let clamp_to_stage = |half: f64, most: f64, x: f64| x.min(most - half - 4.0).max(half + 4.0);

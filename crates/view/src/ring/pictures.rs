@@ -5,9 +5,9 @@
 
 mod illustrations;
 
-use super::Stage;
+use super::RingContext;
 use super::cards::{BADGE_SIZE, DIAL_RADIUS, NAME_SIZE, badge_class, dial_width};
-use crate::labels::{self, Face, fit, text_width};
+use crate::labels::{self, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Point, Shape};
 use crate::symbols;
 use illustrations::Area;
@@ -18,9 +18,9 @@ use sim::world::Status;
 pub use illustrations::gauge;
 
 /// The sizes of a card, a compact card and a tag with a picture.
-pub const CARD: Point = Point::new(158.0, 90.0);
-pub const COMPACT_CARD: Point = Point::new(150.0, 68.0);
-pub const TAG: Point = Point::new(86.0, 58.0);
+pub const CARD_SIZE: Point = Point::new(158.0, 90.0);
+pub const COMPACT_CARD_SIZE: Point = Point::new(150.0, 68.0);
+pub const TAG_SIZE: Point = Point::new(86.0, 58.0);
 /// Padding between a card's edge and its content.
 const PAD: f64 = 10.0;
 
@@ -33,7 +33,7 @@ pub fn fills_card(card: &Card) -> bool {
 /// Draws a card with name, badge and picture. A crashed or paused node shows when it stopped
 /// instead of the picture.
 pub fn card(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     id: NodeId,
     (card, picture): (&Card, &Picture),
     status: Status,
@@ -43,7 +43,7 @@ pub fn card(
     let has_countdown_bar = matches!(picture, Picture::Price { .. });
     // A price has its own countdown bar, so it needs no dial.
     let dial = if has_countdown_bar { 0.0 } else { dial_width(stage.trace, id) };
-    let roomy = stage.ring.height >= CARD.y;
+    let roomy = stage.ring.height >= CARD_SIZE.y;
     let (name_offset, bottom_pad) = if roomy { (27.0, PAD) } else { (21.0, 8.0) };
     let is_chart = matches!(picture, Picture::Chart { .. });
     let name_left = if is_chart { 24.0 } else { 0.0 };
@@ -54,13 +54,14 @@ pub fn card(
     // Omit a badge that would repeat the picture.
     let badge = match picture {
         Picture::Money { amount, .. } if *amount == card.badge => String::new(),
-        _ => fit(&card.badge, spare, BADGE_SIZE, Face::Mono),
+        _ => truncate_to_width(&card.badge, spare, BADGE_SIZE, Face::Mono),
     };
     let taken = text_width(&badge, BADGE_SIZE, Face::Mono).max(14.0) + 6.0;
-    let name = fit(stage.trace.name(id), end - taken - name_at.x, NAME_SIZE, Face::Sans);
+    let name =
+        truncate_to_width(stage.trace.name(id), end - taken - name_at.x, NAME_SIZE, Face::Sans);
     let mut shapes = Vec::new();
     if is_chart {
-        shapes.extend(illustrations::clip(top, 17.0));
+        shapes.extend(illustrations::clipboard_clip(top, 17.0));
         shapes.extend(illustrations::person(Point::new(9.0 - half, top + name_offset - 9.0)));
     }
     shapes.push(Shape::text(name_at, Anchor::Start, name, "node-name"));
@@ -99,17 +100,17 @@ pub fn card(
 /// Draws a tag, the smallest form of a card: the node's short code (such as "A"), badge and
 /// picture.
 pub fn tag(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     id: NodeId,
     (card, picture): (&Card, &Picture),
     status: Status,
 ) -> Vec<Shape> {
     let (half, top) = (stage.ring.width / 2.0 - 7.0, -stage.ring.height / 2.0);
     let baseline = top + 19.0;
-    let code = fit(&stage.trace.cast[id.index()].code, half, NAME_SIZE, Face::Sans);
+    let code = truncate_to_width(&stage.trace.cast[id.index()].code, half, NAME_SIZE, Face::Sans);
     let mut shapes = Vec::new();
     if matches!(picture, Picture::Chart { .. }) {
-        shapes.extend(illustrations::clip(top, 12.0));
+        shapes.extend(illustrations::clipboard_clip(top, 12.0));
     }
     let max_badge_width = 2.0 * half - text_width(&code, NAME_SIZE, Face::Sans) - 6.0;
     shapes.push(Shape::text(Point::new(-half, baseline), Anchor::Start, code, "node-name"));

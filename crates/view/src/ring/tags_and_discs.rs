@@ -17,12 +17,12 @@
 //! ╰──────╯   ╰──────────╯
 //! ```
 
-use super::Stage;
-use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, with_own_marks};
+use super::RingContext;
+use super::cards::{BADGE_SIZE, NAME_SIZE, Row, badge_class, strip_of, without_peer_marks};
 use super::cells::visible_cells;
 use super::log_strip::HEIGHT;
 use super::pictures;
-use crate::labels::{self, Face, fit, text_width};
+use crate::labels::{self, Face, text_width, truncate_to_width};
 use crate::shapes::{Anchor, Group, Point, Shape};
 use crate::symbols;
 use lesson::{Card, Cell, Durability};
@@ -35,17 +35,18 @@ const DIAL_RADIUS: f64 = 4.0;
 /// Draws a tag: the node's code above its badge. With `options.compact`, miniature cells without
 /// text follow below. If the node has a log strip, code and badge share one line above the strip.
 pub fn tag(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     id: NodeId,
     (card, old): (&Card, &Card),
     status: Status,
 ) -> Vec<Shape> {
-    if let (Some(Row::Picture), Some(picture)) = (stage.row, &card.picture) {
+    if let (Some(Row::Picture), Some(picture)) = (stage.card_body, &card.picture) {
         return pictures::tag(stage, id, (card, picture), status);
     }
     let inner_width = stage.ring.width - 12.0;
-    let code = fit(&stage.trace.cast[id.index()].code, inner_width, NAME_SIZE, Face::Sans);
-    if let Some(Row::Strip(entry)) = stage.row
+    let code =
+        truncate_to_width(&stage.trace.cast[id.index()].code, inner_width, NAME_SIZE, Face::Sans);
+    if let Some(Row::Strip(entry)) = stage.card_body
         && !(card.cells.is_empty() && card.marks.is_empty())
     {
         let left = Point::new(-inner_width / 2.0, -2.0);
@@ -73,7 +74,7 @@ pub fn tag(
         // Mark only the node's own log positions, such as its commit index. Marks for its peers'
         // positions would overlap the badge.
         shapes.extend(strip_of(
-            &with_own_marks(card),
+            &without_peer_marks(card),
             old,
             status,
             (entry, inner_width - below),
@@ -106,7 +107,7 @@ fn badge_or_status(
         Status::Down => symbols::cross(icon_position, 4.5, "cross"),
         Status::Paused => symbols::pause(icon_position, 4.5, "pause"),
         Status::Up => {
-            let badge = fit(&card.badge, max_width, BADGE_SIZE, Face::Mono);
+            let badge = truncate_to_width(&card.badge, max_width, BADGE_SIZE, Face::Mono);
             Shape::text(at, anchor, badge, badge_class(card))
         }
     }
@@ -144,7 +145,7 @@ fn mini_cells(card: &Card, status: Status, max_width: f64) -> Vec<Shape> {
 }
 
 /// Draws a disc's content: the node's code if it fits, and a countdown dial around a waiting node.
-pub fn disc(stage: &Stage<'_>, id: NodeId, status: Status) -> Vec<Shape> {
+pub fn disc(stage: &RingContext<'_>, id: NodeId, status: Status) -> Vec<Shape> {
     let r = stage.ring.width / 2.0;
     let here = Point::default();
     let inner = match status {

@@ -12,12 +12,12 @@
 //! ```
 
 use super::cards;
-use super::layout::{CARD_WIDTHS, Form, Ring};
+use super::layout::{CARD_WIDTHS, NodeForm, Ring};
 use super::messages;
 use super::pictures;
-use super::{Stage, TopologyOptions};
+use super::{RingContext, TopologyOptions};
 use crate::label_placement::{BoundingBox, Placer};
-use crate::labels::{Face, fit, role_class, text_width};
+use crate::labels::{Face, role_class, text_width, truncate_to_width};
 use crate::ring;
 use crate::shapes::{Anchor, Drawing, Group, Point, Shape};
 use crate::svg::path::PathData;
@@ -26,7 +26,7 @@ use lesson::run::trace::Trace;
 use sim::time::NodeId;
 
 /// Maximum number of nodes in a thumbnail.
-pub const MOST: usize = 5;
+pub const NODES_MAX: usize = 5;
 const GAP: f64 = 10.0;
 const MARGIN: f64 = 12.0;
 /// Minimum gap between two nodes for messages to be drawn.
@@ -46,18 +46,19 @@ pub fn thumbnail(
     let cursor = cursor.min(trace.last());
     let line: Vec<NodeId> = match codes {
         [] => stateful_nodes(trace, cursor),
-        _ => codes.iter().filter_map(|code| trace.node(code)).take(MOST).collect(),
+        _ => codes.iter().filter_map(|code| trace.node_by_code(code)).take(NODES_MAX).collect(),
     };
     let options = &TopologyOptions { width, height, ..TopologyOptions::default() };
     let ring = side_by_side(trace, &line, Point::new(width, height));
-    let row = cards::row(trace).filter(|row| ring.has_cells || row.fits_tags(ring.height));
+    let card_body =
+        cards::row(trace).filter(|card_body| ring.has_cells || card_body.fits_tags(ring.height));
     let gap = match line.as_slice() {
         [one, other, ..] => {
             ring.centers[other.index()].x - ring.centers[one.index()].x - ring.width
         }
         _ => 0.0,
     };
-    let stage = Stage { trace, cursor, options, ring, row, line: line.clone() };
+    let stage = RingContext { trace, cursor, options, ring, card_body, nodes_in_row: line.clone() };
     let mut placer = Placer::default();
     for node in &line {
         let center = stage.ring.centers[node.index()];
@@ -72,9 +73,9 @@ pub fn thumbnail(
     for ((group, pad), is_above) in groups.iter().zip(PADS).zip([true, false]) {
         shapes.extend(outline(&stage, group, pad, is_above));
     }
-    let now = trace.stage().glances(cursor);
-    let old = trace.stage().glances(cursor.saturating_sub(1));
-    let statuses = trace.stage().statuses(cursor);
+    let now = trace.state_queries().brief_cards(cursor);
+    let old = trace.state_queries().brief_cards(cursor.saturating_sub(1));
+    let statuses = trace.state_queries().statuses(cursor);
     for node in &line {
         let at = node.index();
         let group = ring::node(&stage, *node, (&now[at], &old[at]), statuses[at]);
@@ -83,15 +84,15 @@ pub fn thumbnail(
     Drawing { width, height, label: trace.record(cursor).text.clone(), shapes }
 }
 
-/// Picks up to `MOST` of the nodes that the story has introduced, in order of id. If at least two
-/// of them have a picture or cells, only such nodes are picked.
+/// Picks up to `NODES_MAX` of the nodes that the story has introduced, in order of id. If at least
+/// two of them have a picture or cells, only such nodes are picked.
 fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
-    let cards = trace.stage().glances(cursor);
+    let cards = trace.state_queries().brief_cards(cursor);
     let all = || (0..).map(NodeId).zip(&cards).filter(|(node, _)| trace.is_needed(*node, cursor));
     let with_state = all().filter(|(_, card)| card.picture.is_some() || !card.cells.is_empty());
-    let stateful_nodes: Vec<NodeId> = with_state.map(|(node, _)| node).take(MOST).collect();
+    let stateful_nodes: Vec<NodeId> = with_state.map(|(node, _)| node).take(NODES_MAX).collect();
     match stateful_nodes.len() {
-        0 | 1 => all().map(|(node, _)| node).take(MOST).collect(),
+        0 | 1 => all().map(|(node, _)| node).take(NODES_MAX).collect(),
         _ => stateful_nodes,
     }
 }
@@ -100,9 +101,12 @@ fn stateful_nodes(trace: &Trace, cursor: u32) -> Vec<NodeId> {
 fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
     let count = line.len().max(1) as f64;
     let max_width = (size.x - 2.0 * MARGIN - GAP * (count - 1.0)) / count;
-    let is_card = max_width >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD.y + 2.0 * GAP;
-    let (form, largest) =
-        if is_card { (Form::Card, pictures::COMPACT_CARD) } else { (Form::Tag, pictures::TAG) };
+    let is_card = max_width >= CARD_WIDTHS.0 && size.y >= pictures::COMPACT_CARD_SIZE.y + 2.0 * GAP;
+    let (form, largest) = if is_card {
+        (NodeForm::Card, pictures::COMPACT_CARD_SIZE)
+    } else {
+        (NodeForm::Tag, pictures::TAG_SIZE)
+    };
     let width = max_width.min(largest.x);
     // Spare width goes between the nodes, so that messages are visible there.
     let spare_width = size.x - 2.0 * MARGIN - width * count;
@@ -127,9 +131,9 @@ fn side_by_side(trace: &Trace, line: &[NodeId], size: Point) -> Ring {
 }
 
 /// Draws thin lines between neighbors.
-fn links(stage: &Stage<'_>) -> Shape {
+fn links(stage: &RingContext<'_>) -> Shape {
     let mut stroke = PathData::default();
-    for two in stage.line.windows(2) {
+    for two in stage.nodes_in_row.windows(2) {
         let [from, to] = [two[0], two[1]].map(|node| stage.ring.centers[node.index()]);
         stroke = stroke.move_to(from.x, from.y).line_to(to.x, to.y);
     }
@@ -137,11 +141,11 @@ fn links(stage: &Stage<'_>) -> Shape {
 }
 
 /// Draws a box around each sequence of adjacent group members, with the caption at the first box.
-fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
+fn outline(stage: &RingContext<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<Shape> {
     let (half_width, half_height) = (stage.ring.width / 2.0 + pad, stage.ring.height / 2.0 + pad);
     let role = role_class(group.role);
     let is_in = |node: &NodeId| group.nodes.contains(node);
-    let runs = stage.line.chunk_by(|one, other| is_in(one) == is_in(other));
+    let runs = stage.nodes_in_row.chunk_by(|one, other| is_in(one) == is_in(other));
     let ends = runs.filter(|run| is_in(&run[0])).map(|run| {
         let [first, last] = [run[0], run[run.len() - 1]].map(|it| stage.ring.centers[it.index()]);
         (first, last)
@@ -156,13 +160,13 @@ fn outline(stage: &Stage<'_>, group: &Outline, pad: f64, is_above: bool) -> Vec<
     };
     let mut shapes = vec![Shape::Group(Group {
         class: format!("outline {role}").into(),
-        label: Some(group.words.clone()),
+        label: Some(group.label.clone()),
         shapes: ends.iter().map(boxed).collect(),
         ..Group::default()
     })];
     let Some((first, _)) = ends.first() else { return shapes };
     let max_width = stage.options.width - 8.0;
-    let text = fit(&group.words, max_width, CAPTION_SIZE, Face::Sans);
+    let text = truncate_to_width(&group.label, max_width, CAPTION_SIZE, Face::Sans);
     let caption_width = text_width(&text, CAPTION_SIZE, Face::Sans);
     let x = (first.x - half_width).clamp(4.0, (max_width - caption_width).max(4.0));
     let y = if is_above { first.y - half_height - 5.0 } else { first.y + half_height + 13.0 };
@@ -177,8 +181,8 @@ mod tests {
     use crate::patterns::catalog;
     use lesson::link::Link;
 
-    /// Up to event 300 of every pattern's story, the thumbnail has 2 to `MOST` nodes, and their
-    /// centers are well inside it.
+    /// Up to event 300 of every pattern's story, the thumbnail has 2 to `NODES_MAX` nodes, and
+    /// their centers are well inside it.
     #[test]
     fn every_moment_of_every_story_fits_into_a_small_picture() {
         let catalog = catalog();
@@ -192,7 +196,7 @@ mod tests {
                         _ => None,
                     });
                     let centers: Vec<Point> = nodes.collect();
-                    assert!((2..=MOST).contains(&centers.len()), "{} at {at}", trace.pattern);
+                    assert!((2..=NODES_MAX).contains(&centers.len()), "{} at {at}", trace.pattern);
                     let is_inside = |center: &Point| center.x > 20.0 && center.x < size.0 - 20.0;
                     assert!(
                         centers.iter().all(is_inside),

@@ -1,6 +1,6 @@
 //! Computes how far the ring view (the nodes as a ring of cards) may be enlarged on a large screen.
 
-use super::layout::{Form, ring};
+use super::layout::{NodeForm, ring};
 use super::{TopologyOptions, with_valid_size};
 use lesson::run::trace::Trace;
 
@@ -21,7 +21,7 @@ pub fn max_zoom(trace: &Trace, (width, height): (f64, f64), max: f64) -> f64 {
     let fits = |zoom: &f64| {
         let ring = at(*zoom);
         let card_area = ring.width * ring.height * ring.centers.len() as f64 * zoom * zoom;
-        (ring.form, ring.has_cells) == (Form::Card, unzoomed.has_cells)
+        (ring.form, ring.has_cells) == (NodeForm::Card, unzoomed.has_cells)
             && card_area <= MAX_COVERAGE * width * height
     };
     let steps = ((max - 1.0) / STEP).clamp(0.0, 40.0) as u32;

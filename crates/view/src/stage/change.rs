@@ -5,8 +5,10 @@
 //! drawn again at the event's time, and then compared with the state after it.
 
 use crate::narration::has_no_effect;
-use lesson::Direction;
-use lesson::draw::{Capsule, Form, Item, Point, Progress, Rect, Room, Scene, Shape, Text};
+use lesson::SceneOptions;
+use lesson::draw::{
+    Capsule, CapsuleDetail, DeliveryProgress, Item, Point, Rect, Room, Scene, Shape, Text,
+};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{Record, RecordKind};
@@ -29,18 +31,18 @@ pub struct Change {
     pub moves_label: bool,
     /// Whether a dot or an item moves with the time since the previous event.
     pub follows_time: bool,
-    pub drawn: Drawn,
+    pub drawn: DrawnParticipants,
 }
 
 /// The things in an event that the scene draws. A node that the event lacks counts as drawn.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Drawn {
+pub struct DrawnParticipants {
     pub node: bool,
     /// The message that arrives, is lost or meets a fault, and its sender.
-    pub message: bool,
+    pub incoming_message: bool,
     pub sender: bool,
     /// The first message that the event sends, and its receiver.
-    pub sent: bool,
+    pub outgoing_message: bool,
     pub receiver: bool,
 }
 
@@ -50,11 +52,17 @@ impl Change {
         changes_items: true,
         moves_label: false,
         follows_time: false,
-        drawn: Drawn { node: true, message: true, sender: true, sent: true, receiver: true },
+        drawn: DrawnParticipants {
+            node: true,
+            incoming_message: true,
+            sender: true,
+            outgoing_message: true,
+            receiver: true,
+        },
     };
 
     /// Whether the event is more than routine.
-    pub fn is_step(self) -> bool {
+    pub fn is_significant(self) -> bool {
         self.changes_items || self.moves_label
     }
 }
@@ -79,29 +87,32 @@ pub type Painter = Rc<dyn Fn(u32) -> Option<Scene>>;
 
 /// Draws a run in one room and under one direction, without placing its messages.
 #[derive(Copy, Clone)]
-pub struct Camera<'c> {
+pub struct SceneRenderer<'c> {
     pub trace: &'c Trace,
     pub room: Room,
-    pub direction: &'c Direction,
+    pub direction: &'c SceneOptions,
     pub painter: Option<&'c Painter>,
 }
 
-impl Camera<'_> {
+impl SceneRenderer<'_> {
     /// Returns the state after `event` as it looks at the time `now`.
     pub(super) fn at(self, event: u32, now: Time) -> Option<Scene> {
         match self.painter {
             Some(paint) => paint(event),
-            None => {
-                self.trace.stage().scene_at(self.trace, (event, now), self.room, self.direction)
-            }
+            None => self.trace.state_queries().scene_at(
+                self.trace,
+                (event, now),
+                self.room,
+                self.direction,
+            ),
         }
     }
 
     /// Returns the scene right after `event`.
-    pub fn after(self, event: u32) -> Option<Scene> {
+    pub fn scene_after(self, event: u32) -> Option<Scene> {
         match self.painter {
             Some(paint) => paint(event),
-            None => self.trace.stage().scene(self.trace, event, self.room, self.direction),
+            None => self.trace.state_queries().scene(self.trace, event, self.room, self.direction),
         }
     }
 
@@ -109,8 +120,9 @@ impl Camera<'_> {
         self.at(event.checked_sub(1)?, self.trace.record(event).time)
     }
 
-    /// Classifies `event`. The scenes are those [after](Self::after) its predecessor and itself.
-    /// A time between the two that exceeds `long` counts only if something moves all through it.
+    /// Classifies `event`. The scenes are those [after](Self::scene_after) its predecessor and
+    /// itself. A time between the two that exceeds `long` counts only if something moves all
+    /// through it.
     pub fn change(self, event: u32, [previous, after]: [&Scene; 2], long: Span) -> Change {
         let record = self.trace.record(event);
         let start = self.trace.record(event - 1).time;
@@ -131,22 +143,22 @@ impl Camera<'_> {
         }
     }
 
-    fn drawn(self, event: u32, scenes: [&Scene; 2]) -> Drawn {
+    fn drawn(self, event: u32, scenes: [&Scene; 2]) -> DrawnParticipants {
         let record = self.trace.record(event);
         let has_node = |node: Option<NodeId>| {
             node.is_none_or(|node| scenes.iter().any(|scene| self.shows_node(scene, event, node)))
         };
         let has_message = |id: Option<u32>| {
             let mut capsules = scenes.iter().flat_map(|scene| &scene.capsules);
-            capsules.any(|capsule| Some(capsule.flight.id) == id)
+            capsules.any(|capsule| Some(capsule.message.id) == id)
         };
         let name = |id: u32| self.trace.messages[id as usize].name;
         let sent = record.sent.first().copied();
-        Drawn {
+        DrawnParticipants {
             node: has_node(record.node),
-            message: has_message(record.message),
+            incoming_message: has_message(record.message),
             sender: has_node(record.message.map(|id| name(id).from)),
-            sent: has_message(sent),
+            outgoing_message: has_message(sent),
             receiver: has_node(sent.map(|id| name(id).to)),
         }
     }
@@ -156,7 +168,7 @@ impl Camera<'_> {
         if scene.node(node).is_some() {
             return true;
         }
-        let title = self.trace.stage().node_name(self.trace, event, node);
+        let title = self.trace.state_queries().node_name(self.trace, event, node);
         let names = [Some(self.trace.name(node)), title.as_deref()];
         let mut texts = scene.items.iter().flat_map(Item::texts);
         texts.any(|text| names.iter().flatten().any(|name| text.content.contains(name)))
@@ -164,11 +176,12 @@ impl Camera<'_> {
 
     /// Returns the place at which `event` acts.
     pub fn effect(self, event: u32) -> Option<Effect> {
-        let (before, after) = (self.before(event)?, self.after(event)?);
+        let (before, after) = (self.before(event)?, self.scene_after(event)?);
         let record = self.trace.record(event);
         let actor = actor(record, &before, &after);
         let values = actor.map(|new| changed_values(before.item(&new.key), new));
-        let arrival = after.capsules.iter().find(|it| it.flight.progress == Progress::Arrived);
+        let arrival =
+            after.capsules.iter().find(|it| it.message.progress == DeliveryProgress::Arrived);
         Some(Effect {
             actor: actor.map(|item| item.key.clone()),
             concerned: self.concerned(event, &after),
@@ -250,13 +263,13 @@ fn can_act(item: &Item) -> bool {
 /// Returns the item at the end of the track on which the event's message arrives.
 fn receiver<'s>(record: &Record, before: &Scene, after: &'s Scene) -> Option<&'s Item> {
     let id = record.message.filter(|_| record.kind == RecordKind::Deliver)?;
-    let capsule = after.capsules.iter().chain(&before.capsules).find(|it| it.flight.id == id)?;
+    let capsule = after.capsules.iter().chain(&before.capsules).find(|it| it.message.id == id)?;
     item_at(after, capsule.track.at(1.0))
 }
 
 /// Returns the item at the start of the track on which the event's first message leaves.
 fn sender<'s>(record: &Record, after: &'s Scene) -> Option<&'s Item> {
-    let capsule = after.capsules.iter().find(|it| record.sent.contains(&it.flight.id))?;
+    let capsule = after.capsules.iter().find(|it| record.sent.contains(&it.message.id))?;
     item_at(after, capsule.track.at(0.0))
 }
 
@@ -266,16 +279,17 @@ fn item_at(scene: &Scene, point: Point) -> Option<&Item> {
 }
 
 pub(super) fn is_moving_dot(capsule: &Capsule) -> bool {
-    capsule.form == Form::Dot && matches!(capsule.flight.progress, Progress::Moving(_))
+    capsule.detail == CapsuleDetail::Dot
+        && matches!(capsule.message.progress, DeliveryProgress::Moving(_))
 }
 
 /// Whether the event sends, delivers, holds or loses a labeled message.
 fn moves_label(record: &Record, before: &Scene, after: &Scene) -> bool {
     let all = before.capsules.iter().chain(&after.capsules);
-    all.filter(|capsule| capsule.form != Form::Dot).any(|Capsule { flight, .. }| {
+    all.filter(|capsule| capsule.detail != CapsuleDetail::Dot).any(|Capsule { message, .. }| {
         let is_only_delayed = record.kind == RecordKind::MessageFault
-            && matches!(flight.progress, Progress::Moving(_));
-        record.sent.contains(&flight.id) || record.message == Some(flight.id) && !is_only_delayed
+            && matches!(message.progress, DeliveryProgress::Moving(_));
+        record.sent.contains(&message.id) || record.message == Some(message.id) && !is_only_delayed
     })
 }
 

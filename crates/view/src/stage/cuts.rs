@@ -2,11 +2,11 @@
 //! cross, or as lost if there is no room for it. Once lost, it lies as near to the cross as it can.
 
 use super::obstacles::Obstacles;
-use lesson::draw::cross::cross_position;
-use lesson::draw::{Capsule, Item, Progress, Rect, Scene};
+use lesson::draw::cross::cut_cross_fraction;
+use lesson::draw::{Capsule, DeliveryProgress, Item, Rect, Scene};
 use lesson::run::Trace;
-use lesson::run::trace::Ending;
-use sim::simulation::Loss;
+use lesson::run::trace::MessageOutcome;
+use sim::simulation::LossReason;
 
 /// The preferred position of a stopped message, as a fraction of the way to the cross.
 const IN_FRONT: f64 = 0.5;
@@ -21,11 +21,14 @@ pub(super) fn remove_repeated_losses(scene: &mut Scene, trace: &Trace, event: u3
     for index in (0..scene.capsules.len()).rev() {
         let old = &scene.capsules[index];
         let repeats = |new: &Capsule| {
-            new.flight.id > old.flight.id && new.content == old.content && new.track == old.track
+            new.message.id > old.message.id && new.content == old.content && new.track == old.track
         };
-        let is_news = trace.record(event).message == Some(old.flight.id)
+        let is_news = trace.record(event).message == Some(old.message.id)
             && stopping_cross(old, &scene.items, trace).is_none();
-        if old.flight.progress == Progress::Lost && !is_news && scene.capsules.iter().any(repeats) {
+        if old.message.progress == DeliveryProgress::Lost
+            && !is_news
+            && scene.capsules.iter().any(repeats)
+        {
             scene.capsules.remove(index);
         }
     }
@@ -45,8 +48,8 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
     for capsule in &mut scene.capsules {
         let Some(cross) = stopping_cross(capsule, &scene.items, trace) else { continue };
         let spot = Rect::around(capsule.track.at(cross), 1.0, 1.0);
-        if capsule.fraction >= cross || capsule.body().contains(spot) {
-            capsule.flight.progress = Progress::Lost;
+        if capsule.fraction >= cross || capsule.body_bounds().contains(spot) {
+            capsule.message.progress = DeliveryProgress::Lost;
         }
     }
 }
@@ -56,17 +59,17 @@ pub(super) fn mark_overshoots(scene: &mut Scene, trace: &Trace) {
 pub(super) fn advance_losses(scene: &mut Scene, trace: &Trace) {
     for index in 0..scene.capsules.len() {
         let mut lost = scene.capsules[index].clone();
-        if lost.flight.progress != Progress::Lost {
+        if lost.message.progress != DeliveryProgress::Lost {
             continue;
         }
         let Some(cross) = stopping_cross(&lost, &scene.items, trace) else { continue };
-        let others = scene.visible_capsules().filter(|it| it.flight.id != lost.flight.id);
+        let others = scene.visible_capsules().filter(|it| it.message.id != lost.message.id);
         let mut taken = Obstacles::of(scene).boxes;
         taken.extend(others.map(Capsule::bounds));
         let (spot, step) = (lost.track.at(cross), STEP / lost.track.length());
         let has_reached = |it: &Capsule| {
-            it.tip_bounds().unwrap_or(it.body()).center().distance(spot) <= NEAR
-                || it.body().grown(STEP).contains(Rect::around(spot, 1.0, 1.0))
+            it.tip_bounds().unwrap_or(it.body_bounds()).center().distance(spot) <= NEAR
+                || it.body_bounds().grown(STEP).contains(Rect::around(spot, 1.0, 1.0))
         };
         while !has_reached(&scene.capsules[index]) && lost.fraction <= cross + 3.0 * step {
             lost.fraction += step;
@@ -80,13 +83,15 @@ pub(super) fn advance_losses(scene: &mut Scene, trace: &Trace) {
 }
 
 pub(super) fn stopping_cross(capsule: &Capsule, items: &[Item], trace: &Trace) -> Option<f64> {
-    let message = trace.messages.get(capsule.flight.id as usize)?;
-    let cross = cross_position(&capsule.track, items)?;
+    let message = trace.messages.get(capsule.message.id as usize)?;
+    let cross = cut_cross_fraction(&capsule.track, items)?;
     let connection = (message.name.from, message.name.to);
-    let is_stopped = match message.ending {
-        Ending::Arrived(_) | Ending::Open(None) => false,
-        Ending::Lost(_, loss) => loss == Loss::Cut,
-        Ending::Open(Some(_)) => trace.stage().cuts(trace.last()).contains(&connection),
+    let is_stopped = match message.outcome {
+        MessageOutcome::Arrived(_) | MessageOutcome::InFlight(None) => false,
+        MessageOutcome::Lost(_, loss) => loss == LossReason::Cut,
+        MessageOutcome::InFlight(Some(_)) => {
+            trace.state_queries().cuts(trace.last()).contains(&connection)
+        }
     };
     is_stopped.then_some(cross)
 }

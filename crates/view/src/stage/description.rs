@@ -21,7 +21,7 @@ pub fn with_faults(mut scene: Scene, trace: &Trace, event: u32) -> Scene {
 /// node's name, because such a sentence would become that node's label.
 pub(crate) fn faults(trace: &Trace, event: u32) -> String {
     let mut text = network(trace, &cut_groups(trace, event));
-    let statuses = trace.stage().statuses(event);
+    let statuses = trace.state_queries().statuses(event);
     for (status, word) in [(Status::Down, "Crashed"), (Status::Paused, "Paused")] {
         let all = (0..).map(NodeId).take(statuses.len());
         let stopped: Vec<NodeId> = all.filter(|it| statuses[it.index()] == status).collect();

@@ -23,7 +23,7 @@ impl Fate {
 
     /// Returns the fate of a message's item in a transition to `target`.
     pub fn of_message(capsule: &Capsule, target: &Scene) -> Fate {
-        let stays = target.visible_capsules().any(|it| it.flight.id == capsule.flight.id);
+        let stays = target.visible_capsules().any(|it| it.message.id == capsule.message.id);
         if stays { Fate::Stays(Vec::new()) } else { Fate::Leaves }
     }
 

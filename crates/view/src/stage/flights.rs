@@ -4,7 +4,7 @@
 //! it or on another track, it fades over to that place. It keeps its label until it has landed.
 
 use super::motion::{counterpart, ease, lerp};
-use lesson::draw::{Capsule, Form, Progress, Room, Scene};
+use lesson::draw::{Capsule, CapsuleDetail, DeliveryProgress, Room, Scene};
 use std::mem::discriminant;
 
 /// The shortest flight of a labeled message, and that of a dot.
@@ -84,7 +84,8 @@ pub(super) fn capsules(from: &Scene, to: &Scene, phases: Phases) -> Vec<Capsule>
     let present: Vec<Capsule> = paths(from, to).map(|path| path.at(phases)).collect();
     let mut all = Vec::new();
     for old in from.visible_capsules().filter(|old| counterpart(to, old).is_none()) {
-        let covers = |new: &Capsule| !new.is_hidden() && new.body().overlaps(old.body());
+        let covers =
+            |new: &Capsule| !new.is_hidden() && new.body_bounds().overlaps(old.body_bounds());
         if !present.iter().any(covers) {
             all.push(faded(old, 1.0 - phases.opening));
         }
@@ -105,11 +106,11 @@ fn paths<'s>(from: &'s Scene, to: &'s Scene) -> impl Iterator<Item = Path<'s>> {
 impl<'s> Path<'s> {
     /// Returns `None` for a message that cannot be seen at any time of the transition.
     fn new(known: Option<&'s Capsule>, new: &'s Capsule) -> Option<Path<'s>> {
-        let has_arrived = new.flight.progress == Progress::Arrived;
-        let leg = match known.map(|old| old.flight.progress) {
+        let has_arrived = new.message.progress == DeliveryProgress::Arrived;
+        let leg = match known.map(|old| old.message.progress) {
             None if has_arrived => Leg::Arrival,
             None => Leg::Departure,
-            Some(was) if discriminant(&was) == discriminant(&new.flight.progress) => Leg::Drift,
+            Some(was) if discriminant(&was) == discriminant(&new.message.progress) => Leg::Drift,
             Some(_) => Leg::Arrival,
         };
         let old = known.filter(|old| !old.is_hidden());
@@ -128,7 +129,8 @@ impl<'s> Path<'s> {
     }
 
     fn is_labeled(&self) -> bool {
-        self.new.form != Form::Dot || self.old.is_some_and(|old| old.form != Form::Dot)
+        self.new.detail != CapsuleDetail::Dot
+            || self.old.is_some_and(|old| old.detail != CapsuleDetail::Dot)
     }
 
     fn ms(&self, room: Room) -> f64 {
@@ -153,7 +155,8 @@ impl<'s> Path<'s> {
             Leg::Departure => phases.departure,
             Leg::Drift => phases.drift,
         };
-        let disappears = self.new.is_hidden() && self.new.flight.progress == Progress::Arrived;
+        let disappears =
+            self.new.is_hidden() && self.new.message.progress == DeliveryProgress::Arrived;
         let before = self.old.map_or(1.0, |old| old.opacity);
         let opacity = match self.old {
             _ if disappears => before * (1.0 - phases.landing),
@@ -177,11 +180,11 @@ impl<'s> Path<'s> {
     /// Gives `capsule` the look that it had in flight, so that it shows its end only at its end.
     fn keep_appearance(&self, capsule: &mut Capsule) {
         if self.leg != Leg::Drift {
-            capsule.flight.progress = Progress::Moving(0.0);
+            capsule.message.progress = DeliveryProgress::Moving(0.0);
         }
-        if let Some(old) = self.old.filter(|old| old.form != Form::Dot) {
+        if let Some(old) = self.old.filter(|old| old.detail != CapsuleDetail::Dot) {
             capsule.content.clone_from(&old.content);
-            capsule.form = old.form;
+            capsule.detail = old.detail;
         }
     }
 }

@@ -5,7 +5,7 @@
 //! acts twice in a row.
 
 use super::change::Effect;
-use lesson::draw::{Capsule, Color, Form, Item, Progress, Rect, Scene, Shape};
+use lesson::draw::{Capsule, CapsuleDetail, Color, DeliveryProgress, Item, Rect, Scene, Shape};
 use std::rc::Rc;
 
 /// The starts of the keys of a halo and of a mark.
@@ -48,8 +48,9 @@ pub fn actors(effects: &[Rc<Effect>]) -> Vec<String> {
 /// events concern get one.
 pub fn show_action(scene: &mut Scene, effects: &[Rc<Effect>]) {
     let victim = |effect: &Effect| {
-        let mut labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
-        labeled.find(|capsule| Some(capsule.flight.id) == effect.victim).map(ring)
+        let mut labeled =
+            scene.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
+        labeled.find(|capsule| Some(capsule.message.id) == effect.victim).map(ring)
     };
     let rings: Vec<Item> = effects.iter().filter_map(|effect| victim(effect)).collect();
     let mut actors = actors(effects);
@@ -91,11 +92,11 @@ fn solid_key(scene: &Scene, key: &str) -> String {
 
 /// Returns the halo of a message.
 fn ring(message: &Capsule) -> Item {
-    let bounds = message.body().grown(RING_GAP);
-    let is_lost = message.flight.progress == Progress::Lost;
+    let bounds = message.body_bounds().grown(RING_GAP);
+    let is_lost = message.message.progress == DeliveryProgress::Lost;
     let color = if is_lost { Color::Bad } else { Color::Warn };
     let ring = Shape::rect(bounds, bounds.height / 2.0).tinted(color).stroke(color, 2.0);
-    Item::new(format!("{HALO}message-{}", message.flight.id), bounds).shape(ring).backdrop()
+    Item::new(format!("{HALO}message-{}", message.message.id), bounds).shape(ring).backdrop()
 }
 
 fn mark(text: Rect) -> Item {

@@ -11,7 +11,7 @@ use super::motion::{
 };
 use super::signs::ARRIVED;
 use super::transition::LANDING_MS;
-use lesson::draw::{Capsule, Item, Progress, Scene};
+use lesson::draw::{Capsule, DeliveryProgress, Item, Scene};
 use lesson::telling::KeyMoment;
 
 /// Time for one group.
@@ -179,7 +179,7 @@ impl Sequence {
 }
 
 fn is_moving(capsule: &Capsule) -> bool {
-    matches!(capsule.flight.progress, Progress::Moving(_))
+    matches!(capsule.message.progress, DeliveryProgress::Moving(_))
 }
 
 /// Pairs the children of the item with this path and turn, back to front.

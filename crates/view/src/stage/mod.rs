@@ -26,9 +26,9 @@ mod wait;
 
 pub use description::with_faults;
 pub use fate::Fate;
-use lesson::draw::{Form, Item, Room, Scene};
+use lesson::draw::{CapsuleDetail, Item, Room, Scene};
 use lesson::run::Trace;
-use lesson::{AnyLesson, Direction};
+use lesson::{AnyLesson, SceneOptions};
 pub use markup::to_svg;
 pub use markup::{code_attributes, element, group_element, opacity_attribute};
 pub use motion::frame;
@@ -37,32 +37,33 @@ pub use paused::label_messages;
 pub use placement::{menu_position, sides_of_line};
 use sim::sorted::sort_by_key;
 pub use {
-    change::{Camera, Change, Effect, Painter},
+    change::{Change, Effect, Painter, SceneRenderer},
     halo::{actors, remove_halos, show_action},
     key_moment::Sequence,
-    setting_line::line_in,
-    transition::{MoveContext, Transition, rearranged},
-    wait::{add_landings, with_arrivals, with_past},
+    setting_line::foot_and_opacity,
+    transition::{MoveContext, Transition, rearrangement_frame},
+    wait::{add_landings, with_arrivals, with_earlier_messages},
 };
 
 /// Returns the scene after `event`, or `None` if the pattern draws no scene. The items in
 /// `direction.focus` are highlighted. If the scene has none of those items, the node of the event
 /// is highlighted instead.
-pub fn scene(trace: &Trace, event: u32, room: Room, direction: &Direction) -> Option<Scene> {
+pub fn scene(trace: &Trace, event: u32, room: Room, direction: &SceneOptions) -> Option<Scene> {
     let event = event.min(trace.last());
-    let camera = Camera { trace, room, direction, painter: None };
-    let mut scene = camera.placed(event)?;
+    let camera = SceneRenderer { trace, room, direction, painter: None };
+    let mut scene = camera.scene_with_messages(event)?;
     camera.show_focus(&mut scene, event);
     Some(scene)
 }
 
-impl Camera<'_> {
+impl SceneRenderer<'_> {
     /// Like [`scene`], but without any highlight.
-    pub fn placed(self, event: u32) -> Option<Scene> {
+    pub fn scene_with_messages(self, event: u32) -> Option<Scene> {
         if let Some(paint) = self.painter {
             return paint(event);
         }
-        let scene = with_placed_messages(self.after(event)?, self.trace, event, self.direction);
+        let scene =
+            with_placed_messages(self.scene_after(event)?, self.trace, event, self.direction);
         Some(with_faults(scene, self.trace, event))
     }
 
@@ -80,8 +81,8 @@ impl Camera<'_> {
     }
 
     /// Returns the picture of `event` in a fast-forward.
-    pub fn glimpse(self, event: u32) -> Option<Scene> {
-        let mut scene = self.after(event)?;
+    pub fn fast_forward_scene(self, event: u32) -> Option<Scene> {
+        let mut scene = self.scene_after(event)?;
         remove_labels(&mut scene);
         cuts::hold_back(&mut scene, self.trace);
         spacing::hide_stray_dots(&mut scene);
@@ -93,7 +94,7 @@ fn with_placed_messages(
     mut scene: Scene,
     trace: &Trace,
     event: u32,
-    direction: &Direction,
+    direction: &SceneOptions,
 ) -> Scene {
     // Only a story leaves things out. Elsewhere, the reader may want to click any message.
     let is_story = direction.losses_after.is_some();
@@ -110,7 +111,7 @@ fn with_placed_messages(
         spacing::remove_covered_crosses(&mut scene);
     }
     // Dots pass under the labels.
-    sort_by_key(&mut scene.capsules, |capsule| capsule.form != Form::Dot);
+    sort_by_key(&mut scene.capsules, |capsule| capsule.detail != CapsuleDetail::Dot);
     signs::add(&mut scene, trace, event, direction);
     scene
 }
@@ -119,9 +120,9 @@ fn with_placed_messages(
 /// quickly to be read.
 pub fn remove_labels(scene: &mut Scene) {
     scene.items.retain(|item| !item.key.starts_with(signs::ARRIVED));
-    scene.capsules.retain(|capsule| capsule.flight.is_in_transit());
+    scene.capsules.retain(|capsule| capsule.message.is_in_transit());
     for capsule in &mut scene.capsules {
-        capsule.form = Form::Dot;
+        capsule.detail = CapsuleDetail::Dot;
     }
 }
 
@@ -133,5 +134,5 @@ pub fn poster(lesson: &dyn AnyLesson) -> Vec<Item> {
         return Vec::new();
     };
     let trace = lesson.run(&chapter.link(lesson.about().name));
-    trace.stage().poster(&trace, part.event)
+    trace.state_queries().poster(&trace, part.event)
 }

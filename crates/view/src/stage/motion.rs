@@ -52,7 +52,8 @@ pub fn frame(from: &Scene, to: &Scene, time: f64) -> Scene {
         capsule
     });
     let present: Vec<Capsule> = present.filter(|capsule| !capsule.is_hidden()).collect();
-    let is_replaced = |old: &Capsule| present.iter().any(|new| new.body().overlaps(old.body()));
+    let is_replaced =
+        |old: &Capsule| present.iter().any(|new| new.body_bounds().overlaps(old.body_bounds()));
     let gone = from.capsules.iter().filter(|it| counterpart(to, it).is_none() && !is_replaced(it));
     let fade = 1.0 - phase(time, 0.0, 0.3);
     let gone = gone.map(|old| Capsule { opacity: old.opacity * fade, ..old.clone() });
@@ -70,7 +71,7 @@ pub(super) fn with_legible_texts(
     mut items: Vec<Item>,
     capsules: Vec<Capsule>,
 ) -> Scene {
-    let mut taken: Vec<Rect> = capsules.iter().map(Capsule::body).collect();
+    let mut taken: Vec<Rect> = capsules.iter().map(Capsule::body_bounds).collect();
     for text in fading_texts(&mut items, &from.items, &to.items, &mut taken) {
         let bounds = text.bounds();
         if taken.iter().any(|it| it.overlaps(bounds)) {
@@ -131,11 +132,11 @@ pub(super) fn lerp(from: f64, to: f64, fraction: f64) -> f64 {
 }
 
 fn has_ended(capsule: &Capsule) -> bool {
-    !capsule.flight.is_in_transit()
+    !capsule.message.is_in_transit()
 }
 
 pub(super) fn counterpart<'s>(scene: &'s Scene, capsule: &Capsule) -> Option<&'s Capsule> {
-    scene.capsules.iter().find(|other| other.flight.id == capsule.flight.id)
+    scene.capsules.iter().find(|other| other.message.id == capsule.message.id)
 }
 
 fn interpolate_capsule(old: Option<&Capsule>, new: &Capsule, fraction: f64) -> Capsule {
@@ -248,7 +249,7 @@ fn interpolate_shape(from: &Shape, to: &Shape, fraction: f64) -> Shape {
             text.at = a.at.toward(b.at, fraction);
             text.size = lerp(a.size, b.size, fraction);
             if let Some(content) =
-                interpolate_number(&a.content, &b.content, fraction).filter(|_| b.counts)
+                interpolate_number(&a.content, &b.content, fraction).filter(|_| b.animates_number)
             {
                 text.content = content;
             }
@@ -283,7 +284,7 @@ pub(super) fn lifted(item: &Item, by: f64) -> Item {
 fn shifted(shape: &Shape, dx: f64, dy: f64) -> Shape {
     let mut shape = shape.clone();
     match &mut shape.geometry {
-        Geometry::Rect(rect, _) => *rect = rect.part(dx, dy, rect.width, rect.height),
+        Geometry::Rect(rect, _) => *rect = rect.sub_rect(dx, dy, rect.width, rect.height),
         Geometry::Path { at, .. } | Geometry::Arc { center: at, .. } => *at = at.offset(dx, dy),
         Geometry::Text(text) => text.at = text.at.offset(dx, dy),
     }
@@ -317,18 +318,18 @@ fn number_in(text: &str) -> Option<(&str, u64, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use lesson::draw::{CapsuleContent, Flight, Progress, Rect, Room, Track};
+    use lesson::draw::{CapsuleContent, DeliveryProgress, Rect, Room, SceneMessage, Track};
 
     /// Returns a scene with a balance and the given messages.
-    fn scene(balance: &str, messages: &[(u32, Progress)]) -> Scene {
+    fn scene(balance: &str, messages: &[(u32, DeliveryProgress)]) -> Scene {
         let mut scene = Scene::new(Room::Wide);
-        let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0).counting();
+        let text = Shape::text(Point::new(10.0, 300.0), balance, 20.0).animate_number();
         scene.add(Item::of_text("balance", text));
         for &(id, progress) in messages {
             let y = 50.0 + 50.0 * f64::from(id);
             let track = Track::from(Point::new(100.0, y)).line_to(Point::new(900.0, y));
             scene.send(
-                Flight { id, is_reply: false, progress },
+                SceneMessage { id, is_reply: false, progress },
                 track,
                 CapsuleContent::new("PAY", "PAY"),
             );
@@ -343,12 +344,14 @@ mod tests {
 
     #[test]
     fn a_message_arrives_before_the_state_changes_and_the_reply_leaves() {
-        let from = scene("$2,500", &[(0, Progress::Moving(0.0))]);
-        let to = scene("$1,500", &[(0, Progress::Arrived), (1, Progress::Moving(0.0))]);
+        let from = scene("$2,500", &[(0, DeliveryProgress::Moving(0.0))]);
+        let to =
+            scene("$1,500", &[(0, DeliveryProgress::Arrived), (1, DeliveryProgress::Moving(0.0))]);
         let first = |holds: &dyn Fn(&Scene) -> bool| {
             (0..=100).find(|step| holds(&frame(&from, &to, f64::from(*step) / 100.0)))
         };
-        let arrived = first(&|scene| scene.capsules[0].flight.progress == Progress::Arrived);
+        let arrived =
+            first(&|scene| scene.capsules[0].message.progress == DeliveryProgress::Arrived);
         let changed = first(&|scene| balance(scene) != "$2,500");
         let replied = first(&|scene| scene.capsules.len() == 2);
         assert!(arrived.is_some() && arrived <= changed && changed < replied);
@@ -357,9 +360,9 @@ mod tests {
 
     #[test]
     fn an_interrupted_transition_goes_on_from_where_it_was() {
-        let from = scene("$0", &[(0, Progress::Moving(0.0))]);
-        let halfway = frame(&from, &scene("$100", &[(0, Progress::Moving(1.0))]), 0.5);
-        let next = frame(&halfway, &scene("$100", &[(0, Progress::Arrived)]), 0.001);
+        let from = scene("$0", &[(0, DeliveryProgress::Moving(0.0))]);
+        let halfway = frame(&from, &scene("$100", &[(0, DeliveryProgress::Moving(1.0))]), 0.5);
+        let next = frame(&halfway, &scene("$100", &[(0, DeliveryProgress::Arrived)]), 0.001);
         assert!((next.capsules[0].fraction - halfway.capsules[0].fraction).abs() < 0.01);
         assert_eq!(balance(&next), balance(&halfway));
     }
@@ -381,11 +384,11 @@ mod tests {
     #[test]
     fn a_text_is_never_shown_together_with_the_one_that_replaces_it() {
         let message = |id| {
-            let mut scene = scene("$0", &[(0, Progress::Arrived)]);
-            scene.capsules[0].flight.id = id;
+            let mut scene = scene("$0", &[(0, DeliveryProgress::Arrived)]);
+            scene.capsules[0].message.id = id;
             scene
         };
-        let place = message(0).capsules[0].body().center();
+        let place = message(0).capsules[0].body_bounds().center();
         let word = |key: &str, at| Item::of_text(key, Shape::label(at, key, 14.0));
         let of = |item: Item| Scene { items: vec![item], ..Scene::new(Room::Wide) };
         let card = |child| Item::new("card", Room::Wide.area()).child(child);

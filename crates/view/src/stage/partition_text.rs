@@ -1,6 +1,6 @@
 //! Describes the cut connections for the caption of a scene, with the names in the picture.
 
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::Trace;
 use sim::NodeId;
 
@@ -41,11 +41,12 @@ fn phrase(trace: &Trace, group: &CutGroup) -> String {
 
 /// Lists up to `most` of `nodes`, and counts the rest.
 pub(super) fn names(trace: &Trace, nodes: &[NodeId], most: usize) -> String {
-    let mut names: Vec<String> = nodes.iter().take(most).map(|it| trace.machine(*it)).collect();
+    let mut names: Vec<String> =
+        nodes.iter().take(most).map(|it| trace.machine_name(*it)).collect();
     if nodes.len() > most {
         names.push(format!("{} more", nodes.len() - most));
     }
-    listed(&names)
+    english_list(&names)
 }
 
 /// Nodes that cannot reach the same receivers.
@@ -65,7 +66,7 @@ impl CutGroup {
 
 /// Returns the cut connections after `event` in groups, the mutual ones first.
 pub(super) fn cut_groups(trace: &Trace, event: u32) -> Vec<CutGroup> {
-    let cuts = trace.stage().cuts(event);
+    let cuts = trace.state_queries().cuts(event);
     let mut all: Vec<CutGroup> = Vec::new();
     for is_mutual in [true, false] {
         let mut groups: Vec<CutGroup> = Vec::new();

@@ -2,8 +2,8 @@
 //! label has no room. In a pause, it slides along its track to where it has, but not past a cut.
 
 use super::spacing::spread_messages;
-use lesson::draw::cross::cross_position;
-use lesson::draw::{Capsule, Form, Progress, Scene};
+use lesson::draw::cross::cut_cross_fraction;
+use lesson::draw::{Capsule, CapsuleDetail, DeliveryProgress, Scene};
 use lesson::run::Trace;
 use sim::sorted::sort_by_key;
 
@@ -21,8 +21,8 @@ pub fn label_messages(scene: &mut Scene, trace: &Trace, event: u32) {
         }
         let earlier = scene.capsules.clone();
         for capsule in scene.capsules.iter_mut().filter(|it| !it.content.label.is_empty()) {
-            capsule.form = Form::Full;
-            if capsule.flight.is_in_transit() {
+            capsule.detail = CapsuleDetail::Full;
+            if capsule.message.is_in_transit() {
                 capsule.fraction = start(capsule);
             }
         }
@@ -34,25 +34,25 @@ pub fn label_messages(scene: &mut Scene, trace: &Trace, event: u32) {
         }
     }
     // Dots pass under the labels.
-    sort_by_key(&mut scene.capsules, |capsule| capsule.form != Form::Dot);
+    sort_by_key(&mut scene.capsules, |capsule| capsule.detail != CapsuleDetail::Dot);
 }
 
 fn missing_labels(scene: &Scene) -> usize {
-    let dots = scene.visible_capsules().filter(|capsule| capsule.form == Form::Dot);
+    let dots = scene.visible_capsules().filter(|capsule| capsule.detail == CapsuleDetail::Dot);
     dots.filter(|dot| !dot.content.label.is_empty()).count()
 }
 
 /// Returns each message that has slid past a cut to its place in `earlier`, as a dot.
 fn keep_before_cuts(scene: &mut Scene, earlier: &[Capsule], trace: &Trace, event: u32) {
-    let cuts = trace.stage().cuts(event);
+    let cuts = trace.state_queries().cuts(event);
     for capsule in &mut scene.capsules {
-        let Some(old) = earlier.iter().find(|it| it.flight == capsule.flight) else { continue };
-        let name = trace.messages[capsule.flight.id as usize].name;
-        let is_blocked =
-            cuts.contains(&(name.from, name.to)) || capsule.flight.progress == Progress::Lost;
-        let cross = cross_position(&old.track, &scene.items).unwrap_or(MIDDLE);
+        let Some(old) = earlier.iter().find(|it| it.message == capsule.message) else { continue };
+        let name = trace.messages[capsule.message.id as usize].name;
+        let is_blocked = cuts.contains(&(name.from, name.to))
+            || capsule.message.progress == DeliveryProgress::Lost;
+        let cross = cut_cross_fraction(&old.track, &scene.items).unwrap_or(MIDDLE);
         if is_blocked && capsule.fraction > old.fraction.max(cross) {
-            capsule.form = Form::Dot;
+            capsule.detail = CapsuleDetail::Dot;
             capsule.fraction = old.fraction;
         }
     }

@@ -67,15 +67,15 @@ pub fn menu_position(
 /// Returns the penalty for placing a menu at `menu`. Covering an ordinary item, such as a panel,
 /// costs 1 per unit of area. The other weights are relative to that.
 fn cost(scene: &Scene, messages: &[Rect], subject: Rect, menu: Rect) -> f64 {
-    let covered = |item: &Item| match (item.bounds.overlap(menu), item.subject) {
+    let covered = |item: &Item| match (item.bounds.overlap_area(menu), item.subject) {
         // With the constant 40,000, even a thin strip of a node costs more than a whole panel.
         (area, Some(Subject::Node(_))) if area > 0.0 => 40_000.0 + 10.0 * area,
         _ if item.is_backdrop => 0.0,
         (area, _) => area,
     };
-    1_000.0 * subject.overlap(menu)
+    1_000.0 * subject.overlap_area(menu)
         + scene.items.iter().map(covered).sum::<f64>()
-        + 5.0 * messages.iter().map(|message| message.overlap(menu)).sum::<f64>()
+        + 5.0 * messages.iter().map(|message| message.overlap_area(menu)).sum::<f64>()
         + 200.0 * distance(menu, subject)
         + 8.0 * menu.center().distance(subject.center())
         + 100.0 * menu.height

@@ -5,7 +5,7 @@ use super::obstacles::vertices;
 use lesson::draw::{Dash, Item, Point, Scene, SettingLine};
 
 /// Returns the foot and the opacity of `line` in `picture`, if that draws it.
-pub fn line_in(picture: &Scene, line: &SettingLine) -> Option<(Point, f64)> {
+pub fn foot_and_opacity(picture: &Scene, line: &SettingLine) -> Option<(Point, f64)> {
     find(&picture.items, line.key)
 }
 

@@ -3,9 +3,11 @@
 //! icon, or is left out.
 
 use super::obstacles::{Obstacles, crosses, vertices};
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::text::{self, MIN_SIZE};
-use lesson::draw::{Color, Form, Item, Point, Progress, Rect, Scene, Shape, Subject, things};
+use lesson::draw::{
+    CapsuleDetail, Color, DeliveryProgress, Item, Point, Rect, Scene, Shape, Subject, things,
+};
 use lesson::run::Trace;
 use lesson::run::trace::FaultIntervalKind;
 use sim::{NodeId, Status};
@@ -20,7 +22,7 @@ const ICON: f64 = 18.0;
 const CIRCULAR_ARROW: &str = "M5 2A5.5 5.5 0 1 1 4.5-3M5.5-7v4.5h-4.5";
 
 /// Adds the signs for `event`.
-pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Direction) {
+pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &SceneOptions) {
     let nodes = restarted(trace, event, direction);
     if !nodes.is_empty() && !says_restarted(scene) {
         for node in nodes {
@@ -34,15 +36,17 @@ pub(super) fn add(scene: &mut Scene, trace: &Trace, event: u32, direction: &Dire
 
 /// Returns the running nodes that have restarted since the previous story part. Outside a chapter,
 /// only a restart at `event` counts.
-fn restarted(trace: &Trace, event: u32, direction: &Direction) -> Vec<NodeId> {
+fn restarted(trace: &Trace, event: u32, direction: &SceneOptions) -> Vec<NodeId> {
     let recent = direction.losses_after.unwrap_or(event.saturating_sub(1)) + 1..=event;
     let mut nodes = Vec::new();
-    for interval in
-        trace.fault_intervals.iter().filter(|it| it.to.is_some_and(|to| recent.contains(&to)))
+    for interval in trace
+        .fault_intervals
+        .iter()
+        .filter(|it| it.end_event.is_some_and(|to| recent.contains(&to)))
     {
         if let FaultIntervalKind::Down(node) = interval.kind
             && !nodes.contains(&node)
-            && trace.stage().statuses(event)[node.index()] == Status::Up
+            && trace.state_queries().statuses(event)[node.index()] == Status::Up
         {
             nodes.push(node);
         }
@@ -70,18 +74,22 @@ fn add_restart(scene: &mut Scene, node: NodeId) {
         let (right, bottom) = (frame.width - ICON, frame.height - ICON);
         let corners = [(right, 0.0), (0.0, 0.0), (right, bottom), (0.0, bottom)];
         let is_blank = |place: &Rect| !item.texts().iter().any(|it| it.bounds().overlaps(*place));
-        let place = corners.into_iter().map(|(x, y)| frame.part(x, y, ICON, ICON)).find(is_blank);
+        let place =
+            corners.into_iter().map(|(x, y)| frame.sub_rect(x, y, ICON, ICON)).find(is_blank);
         item.children.extend(place.map(|place| restart_icon(&key, place, color).backdrop()));
     }
 }
 
 fn add_arrival(scene: &mut Scene, id: u32) {
     const LABEL: &str = "arrived";
-    let capsule = scene.visible_capsules().find(|it| it.flight.id == id && it.form != Form::Dot);
-    let Some(capsule) = capsule.filter(|it| it.flight.progress == Progress::Arrived) else {
+    let capsule =
+        scene.visible_capsules().find(|it| it.message.id == id && it.detail != CapsuleDetail::Dot);
+    let Some(capsule) = capsule.filter(|it| it.message.progress == DeliveryProgress::Arrived)
+    else {
         return;
     };
-    let places = places_around(capsule.body(), text::width(LABEL, MIN_SIZE) + 2.0 * GAP, MIN_SIZE);
+    let places =
+        places_around(capsule.body_bounds(), text::width(LABEL, MIN_SIZE) + 2.0 * GAP, MIN_SIZE);
     if let Some(place) = FreeSpace::of(scene).first(places) {
         let label = Shape::label(place.center(), LABEL, MIN_SIZE).fill(Color::Soft);
         scene.add(Item::of_text(format!("{ARRIVED}{id}"), label));

@@ -4,7 +4,7 @@
 
 use super::obstacles::{Obstacles, crosses, distance};
 use lesson::draw::cross::cross_bounds;
-use lesson::draw::{Capsule, Form, Geometry, Progress, Rect, Scene};
+use lesson::draw::{Capsule, CapsuleDetail, DeliveryProgress, Geometry, Rect, Scene};
 
 /// The desired gap between a message and a box or another message.
 const GAP: f64 = 8.0;
@@ -33,15 +33,18 @@ pub(super) fn spread_messages(scene: &mut Scene) {
         let others = scene.capsules.iter().enumerate().filter(|(other, _)| *other != index);
         let others = others.filter(|(_, it)| !it.is_hidden()).map(|(_, it)| it.bounds());
         let boxes: Vec<Rect> = others.chain(obstacles.boxes.iter().copied()).collect();
-        let arrived = scene.visible_capsules().filter(|it| it.flight.progress == Progress::Arrived);
+        let arrived =
+            scene.visible_capsules().filter(|it| it.message.progress == DeliveryProgress::Arrived);
         let arrowheads: Vec<Rect> = arrived.filter_map(Capsule::tip_bounds).collect();
         let surroundings = Surroundings { area, boxes, arrowheads, obstacles: &obstacles };
 
         let (cost, mut best) = surroundings.best_position(capsule.clone());
         // A lost message has to end before the cut, which may leave room only for its short label.
-        if cost >= COVERS_MARK && (best.form, best.flight.progress) == (Form::Full, Progress::Lost)
+        if cost >= COVERS_MARK
+            && (best.detail, best.message.progress) == (CapsuleDetail::Full, DeliveryProgress::Lost)
         {
-            let short = surroundings.best_position(Capsule { form: Form::Short, ..best.clone() });
+            let short = surroundings
+                .best_position(Capsule { detail: CapsuleDetail::Short, ..best.clone() });
             best = if short.0 < COVERS_MARK { short.1 } else { best };
         }
         scene.capsules[index] = best;
@@ -51,13 +54,15 @@ pub(super) fn spread_messages(scene: &mut Scene) {
 /// Hides each dot that lies on a box or on another message.
 pub(super) fn hide_stray_dots(scene: &mut Scene) {
     let mut taken = Obstacles::of(scene).boxes;
-    let labeled = scene.visible_capsules().filter(|it| it.form != Form::Dot);
-    taken.extend(labeled.flat_map(|it| it.tip_bounds().into_iter().chain([it.body()])));
-    for dot in scene.capsules.iter_mut().filter(|it| it.form == Form::Dot && !it.is_hidden()) {
-        if taken.iter().any(|it| it.overlaps(dot.body())) {
+    let labeled = scene.visible_capsules().filter(|it| it.detail != CapsuleDetail::Dot);
+    taken.extend(labeled.flat_map(|it| it.tip_bounds().into_iter().chain([it.body_bounds()])));
+    for dot in
+        scene.capsules.iter_mut().filter(|it| it.detail == CapsuleDetail::Dot && !it.is_hidden())
+    {
+        if taken.iter().any(|it| it.overlaps(dot.body_bounds())) {
             dot.opacity = 0.0;
         } else {
-            taken.push(dot.body());
+            taken.push(dot.body_bounds());
         }
     }
 }
@@ -106,13 +111,13 @@ impl Surroundings<'_> {
     }
 
     fn cost(&self, capsule: &Capsule) -> f64 {
-        let (bounds, body) = (capsule.bounds(), capsule.body());
+        let (bounds, body) = (capsule.bounds(), capsule.body_bounds());
         if !self.area.contains(bounds) || self.boxes.iter().any(|it| it.overlaps(bounds)) {
             return COVERS_BOX;
         }
         let covered = self.obstacles.marks.iter().chain(&self.arrowheads);
         let cost = COVERS_MARK * covered.filter(|it| it.overlaps(bounds)).count() as f64;
-        if capsule.form == Form::Dot {
+        if capsule.detail == CapsuleDetail::Dot {
             return cost;
         }
         let near = self.boxes.iter().chain(&self.arrowheads).chain(&self.obstacles.marks);

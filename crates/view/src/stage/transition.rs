@@ -221,7 +221,7 @@ impl MoveContext<'_> {
 
 /// Returns the picture at `time`, from 0 to 1, of a change of the layout or of the run. The items
 /// move together. The messages fade, because their tracks and even their ids may differ.
-pub fn rearranged(from: &Scene, to: &Scene, time: f64) -> Scene {
+pub fn rearrangement_frame(from: &Scene, to: &Scene, time: f64) -> Scene {
     let old = from.capsules.iter().map(|it| faded(it, 1.0 - 3.0 * time));
     let new = to.capsules.iter().map(|it| faded(it, 3.0 * time - 2.0));
     let capsules = old.chain(new).filter(|it| !it.is_hidden()).collect();

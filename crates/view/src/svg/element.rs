@@ -58,9 +58,9 @@ fn encode_target(target: Target) -> String {
 /// Encodes a handle for the `data-grip` attribute.
 fn encode_grip(grip: Grip) -> String {
     match grip {
-        Grip::Head(message) => format!("h{message}"),
-        Grip::Cut(node) => format!("c{}", node.0),
-        Grip::Line => "c".to_string(),
+        Grip::Arrowhead(message) => format!("h{message}"),
+        Grip::CutPoint(node) => format!("c{}", node.0),
+        Grip::WholeCut => "c".to_string(),
         Grip::Playhead => "p".to_string(),
     }
 }

@@ -36,25 +36,25 @@ pub use element::{Escaped, anchor_word};
 
 /// The kind of drawing, which selects its top-level class in `static/drawing.css`.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Sheet {
+pub enum DrawingKind {
     /// The ring of nodes, or a thumbnail of it.
     Stage,
     /// The space-time diagram.
     Diagram,
 }
 
-impl Sheet {
+impl DrawingKind {
     /// Returns its name, which is also its CSS class.
     pub fn word(self) -> &'static str {
         match self {
-            Sheet::Stage => "stage",
-            Sheet::Diagram => "diagram",
+            DrawingKind::Stage => "stage",
+            DrawingKind::Diagram => "diagram",
         }
     }
 }
 
 /// Returns `scene` as an SVG file, styled by `css`, which is the text of `static/drawing.css`.
-pub fn svg(scene: &Drawing, sheet: Sheet, css: &str) -> String {
+pub fn svg(scene: &Drawing, sheet: DrawingKind, css: &str) -> String {
     let size = [("width", scene.width), ("height", scene.height)];
     let view_box = format!("0 0 {} {}", number(scene.width), number(scene.height));
     let css = simplify_selectors(&resolve_variables(css));
@@ -101,7 +101,7 @@ mod tests {
             ..Group::default()
         };
         let scene = Drawing { shapes: vec![Shape::Group(lost)], ..Drawing::default() };
-        let text = svg(&scene, Sheet::Diagram, CSS);
+        let text = svg(&scene, DrawingKind::Diagram, CSS);
         for unknown in ["<style", "currentColor", "paint-order", "var(", "px"] {
             assert!(!text.contains(unknown), "{unknown}: {text}");
         }
@@ -121,7 +121,7 @@ mod tests {
             Shape::text(Point::new(-0.04, 1.26), Anchor::Middle, "</text>", "a\"b"),
             Shape::path("M0 0", "hit"),
         ];
-        let text = svg(&scene, Sheet::Stage, "");
+        let text = svg(&scene, DrawingKind::Stage, "");
         assert!(text.contains("<title>&lt;&amp;&quot;&gt;\u{fffd}</title>"), "{text}");
         let shown = "<text x=\"0\" y=\"1.3\" text-anchor=\"middle\" class=\"a&quot;b\">\
                      &lt;/text&gt;</text>";

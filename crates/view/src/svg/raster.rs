@@ -16,7 +16,7 @@ pub struct Pixels {
     /// The height in pixels.
     pub height: u32,
     /// Whether the resolution was reduced to fit the canvas limits.
-    pub fewer: bool,
+    pub is_downscaled: bool,
 }
 
 impl Pixels {
@@ -25,15 +25,15 @@ impl Pixels {
         let (width, height) = (width.max(1.0), height.max(1.0));
         let max_scale =
             (AREA_MAX / width / height).sqrt().min(SIDE_MAX / width).min(SIDE_MAX / height);
-        let fewer = max_scale < SCALE;
+        let is_downscaled = max_scale < SCALE;
         let side = |length: f64| {
-            if fewer {
+            if is_downscaled {
                 (length * max_scale).floor().max(1.0) as u32
             } else {
                 ((length * SCALE).ceil()).min(SIDE_MAX) as u32
             }
         };
-        Pixels { width: side(width), height: side(height), fewer }
+        Pixels { width: side(width), height: side(height), is_downscaled }
     }
 }
 
@@ -43,7 +43,10 @@ mod tests {
 
     #[test]
     fn a_picture_is_as_large_as_a_canvas_can_hold() {
-        assert_eq!(Pixels::of(800.0, 265.3), Pixels { width: 1600, height: 531, fewer: false });
+        assert_eq!(
+            Pixels::of(800.0, 265.3),
+            Pixels { width: 1600, height: 531, is_downscaled: false }
+        );
         for (width, height) in [
             (3_200.0, 900.0),
             (3_200.0, 1_310.8),
@@ -62,7 +65,7 @@ mod tests {
             assert!(across >= 1.0 && down >= 1.0 && across * down <= AREA_MAX, "{context}");
             assert!(across <= SIDE_MAX && down <= SIDE_MAX, "{context}");
             let whole = across >= width * SCALE && down >= height * SCALE;
-            assert_eq!(pixels.fewer, !whole, "{context}: a reduced resolution is reported");
+            assert_eq!(pixels.is_downscaled, !whole, "{context}: a reduced resolution is reported");
             // A reduced picture is nearly as large as the limits allow. Rounding distorts its
             // aspect ratio by at most about a pixel.
             let full = across * down > 0.98 * AREA_MAX || across.max(down) > SIDE_MAX - 2.0;

@@ -3,12 +3,12 @@
 
 use super::invariants::{check, class_of, groups, texts};
 use super::{runs, short_runs};
-use crate::diagram::viewport::{frontier_at, least_width, share_at, time_at};
-use crate::diagram::{Axis, PreviousRun, SpacetimeOptions, sides, spacetime};
+use crate::diagram::viewport::{axis_fraction_at, frontier_at, min_window_width, time_at};
+use crate::diagram::{Axis, PreviousRun, SpacetimeOptions, spacetime, window_edges};
 use crate::ring::{TopologyOptions, sides_of_line, topology};
 use crate::shapes::{Drawing, Grip, Group, Point, Target};
 use lesson::run::cut::Cut;
-use lesson::run::trace::{Ending, FaultIntervalKind, Relation, Trace};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome, Relation, Trace};
 use sim::time::{NodeId, Time};
 use std::rc::Rc;
 
@@ -57,15 +57,15 @@ fn a_drawing_with_everything_at_once_is_sound() {
                     cut: Some(skewed.clone()),
                     previous_run: other
                         .clone()
-                        .map(|trace| PreviousRun { trace, from: cursor / 2 }),
-                    dragged: Some((cursor / 2, Time(u64::from(cursor) * 3_000))),
-                    differs: Some(cursor / 2),
+                        .map(|trace| PreviousRun { trace, divergence_event: cursor / 2 }),
+                    dragged_arrival: Some((cursor / 2, Time(u64::from(cursor) * 3_000))),
+                    divergence_event: Some(cursor / 2),
                     ..SpacetimeOptions::default()
                 };
                 let scene = spacetime(trace, cursor / 2, &options);
                 check(&scene, &format!("{link} at {cursor}, {axis:?} {from}..{to}"));
                 let limit = crate::diagram::ELEMENTS_MAX;
-                assert!(scene.elements() <= limit, "{link}: {}", scene.elements());
+                assert!(scene.element_count() <= limit, "{link}: {}", scene.element_count());
             }
         }
     }
@@ -89,9 +89,9 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
         assert!(rings(&one, "event-selected") && rings(&two, "event-compared"), "{link}");
         let chained = scene.shapes.iter().any(|shape| class_of(shape) == "chain-path");
         assert_eq!(chained, trace.relation(a, b) == Relation::Before, "{link}: {a}, {b}");
-        let Some(chain) = trace.chain(a, b) else { continue };
+        let Some(chain) = trace.causal_chain(a, b) else { continue };
         for (id, message) in (0..).zip(&trace.messages) {
-            let Ending::Arrived(end) = message.ending else { continue };
+            let MessageOutcome::Arrived(end) = message.outcome else { continue };
             let in_chain = chain.windows(2).any(|pair| pair == [message.sent_by, end]);
             let group = group_of(&scene, "letter", Target::Message(id)).expect("drawn");
             assert_eq!(has(&group, "chain"), in_chain, "{link}: {chain:?} and {message:?}");
@@ -103,7 +103,7 @@ fn compared_events_are_marked_and_joined_by_their_chain() {
 fn a_cut_separates_the_events_inside_from_those_outside() {
     for (link, trace) in short_runs() {
         let cut = Cut::at(&trace, trace.last() / 2).with(NodeId(1), trace.last() / 3);
-        let verdict = cut.judge(&trace);
+        let verdict = cut.check_consistency(&trace);
         let options = SpacetimeOptions {
             axis: Axis::Steps,
             cut: Some(cut.clone()),
@@ -114,10 +114,10 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
         assert_eq!(has(group, "consistent"), verdict.consistent, "{link}");
         assert_eq!(group.label, Some(verdict.sentence(&trace)), "{link}");
         assert!(texts(group).len() == 1, "{link}: the verdict is written");
-        assert_eq!(find(&scene, "cut-whole").expect("drawn").grip, Some(Grip::Line));
+        assert_eq!(find(&scene, "cut-whole").expect("drawn").grip, Some(Grip::WholeCut));
         for node in (0..trace.cast.len() as u16).map(NodeId) {
             let all = groups(&scene.shapes);
-            let handle = all.iter().find(|group| group.grip == Some(Grip::Cut(node)));
+            let handle = all.iter().find(|group| group.grip == Some(Grip::CutPoint(node)));
             let x = handle.unwrap_or_else(|| panic!("{link}: no handle for {node:?}")).at.x;
             for (at, record) in (0..).zip(&trace.records) {
                 if record.node != Some(node) {
@@ -128,7 +128,8 @@ fn a_cut_separates_the_events_inside_from_those_outside() {
                 assert_eq!(left, cut.contains(&trace, at), "{link}: event {at} of {node:?}");
             }
             // Grabbing the handle without moving it does not change the cut.
-            let again = cut.with(node, frontier_at(&trace, &options, node, x)).judge(&trace);
+            let again =
+                cut.with(node, frontier_at(&trace, &options, node, x)).check_consistency(&trace);
             assert_eq!(again.orphans, verdict.orphans, "{link}: {node:?}");
         }
         for (id, message) in (0..).zip(&trace.messages) {
@@ -149,7 +150,7 @@ fn a_previous_run_shows_only_the_differences() {
     let lesson = lessons.iter().next().expect("a pattern");
     let run = |link: &str| Rc::new(lesson.run(&lesson::link::Link::parse(link)));
     let previous_run_of = |trace: Rc<Trace>, axis| {
-        let previous_run = Some(PreviousRun { trace, from: 0 });
+        let previous_run = Some(PreviousRun { trace, divergence_event: 0 });
         let options = SpacetimeOptions { axis, previous_run, ..SpacetimeOptions::default() };
         find(&spacetime(first, 3, &options), "ghost").cloned()
     };
@@ -172,8 +173,8 @@ fn every_delivered_message_has_a_draggable_head() {
         let scene = spacetime(&trace, trace.last() / 2, &SpacetimeOptions::default());
         let all = groups(&scene.shapes);
         for (id, message) in (0..).zip(&trace.messages) {
-            let arrived = matches!(message.ending, Ending::Arrived(_));
-            let grips = all.iter().filter(|group| group.grip == Some(Grip::Head(id))).count();
+            let arrived = matches!(message.outcome, MessageOutcome::Arrived(_));
+            let grips = all.iter().filter(|group| group.grip == Some(Grip::Arrowhead(id))).count();
             assert_eq!(grips, usize::from(arrived), "{link}: {message:?}");
         }
     }
@@ -183,11 +184,12 @@ fn every_delivered_message_has_a_draggable_head() {
 fn a_dragged_message_is_shown_where_it_would_arrive() {
     for (link, trace) in short_runs() {
         let id = (0..).zip(&trace.messages);
-        let mut arrived = id.filter(|(_, message)| matches!(message.ending, Ending::Arrived(_)));
+        let mut arrived =
+            id.filter(|(_, message)| matches!(message.outcome, MessageOutcome::Arrived(_)));
         let Some((id, message)) = arrived.next() else { continue };
-        let time = message.sent.after(sim::time::Span::ms(3));
-        let dragged = Some((id, time));
-        let options = SpacetimeOptions { dragged, ..SpacetimeOptions::default() };
+        let time = message.sent_at.after(sim::time::Span::ms(3));
+        let dragged_arrival = Some((id, time));
+        let options = SpacetimeOptions { dragged_arrival, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last(), &options);
         let preview = find(&scene, "dragged").expect("drawn");
         let expected = crate::labels::rounded(time).to_string();
@@ -211,7 +213,7 @@ fn hovering_highlights_linked_items() {
         for (id, message) in
             effort::sample(effort::by_level(10, all, all), (0..).zip(&trace.messages))
         {
-            let Ending::Arrived(end) = message.ending else { continue };
+            let MessageOutcome::Arrived(end) = message.outcome else { continue };
             let scene = drawn(Some(Target::Message(id)));
             for event in [message.sent_by, end] {
                 assert!(linked(&scene, "event", Target::Event(event)), "{link}: {message:?}");
@@ -220,8 +222,8 @@ fn hovering_highlights_linked_items() {
             assert!(linked(&scene, "letter", Target::Message(id)), "{link}: {message:?}");
             assert!(linked(&scene, "lane", Target::Node(message.name.to)), "{link}: {message:?}");
         }
-        let differs = Some(trace.last() / 2);
-        let options = SpacetimeOptions { differs, ..SpacetimeOptions::default() };
+        let divergence_event = Some(trace.last() / 2);
+        let options = SpacetimeOptions { divergence_event, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, 0, &options);
         assert_eq!(texts(find(&scene, "differs").expect("drawn")), ["the run changes here"]);
     }
@@ -232,14 +234,14 @@ fn coordinates_times_and_fractions_agree() {
     for (link, trace) in short_runs() {
         for axis in [Axis::Time, Axis::Steps] {
             let options = SpacetimeOptions { axis, ..SpacetimeOptions::default() };
-            let (left, right) = sides(&trace, &options);
+            let (left, right) = window_edges(&trace, &options);
             let end = trace.record(trace.last()).time;
             assert_eq!(time_at(&trace, &options, left), Time(0), "{link}");
             assert_eq!(time_at(&trace, &options, right), end, "{link}");
             assert_eq!(time_at(&trace, &options, f64::NAN), Time(0), "{link}");
             for share in [0.0, 0.25, 0.5, 1.0] {
                 let x = left + (right - left) * share;
-                assert!((share_at(&trace, &options, x) - share).abs() < 1e-9, "{link}");
+                assert!((axis_fraction_at(&trace, &options, x) - share).abs() < 1e-9, "{link}");
                 let (now, later) =
                     (time_at(&trace, &options, x), time_at(&trace, &options, x + 5.0));
                 assert!(now <= later, "{link}");
@@ -250,7 +252,7 @@ fn coordinates_times_and_fractions_agree() {
                     assert!(axis == Axis::Steps || record.time <= now, "{link}: {at}");
                 }
             }
-            let least = least_width(&trace, axis);
+            let least = min_window_width(&trace, axis);
             assert!(0.0 < least && least <= 1.0, "{link}: {least}");
         }
     }
@@ -286,7 +288,8 @@ fn one_way_cuts_are_marked() {
         for interval in &trace.fault_intervals {
             let FaultIntervalKind::Cut(pairs) = &interval.kind else { continue };
             let one_way = pairs.iter().any(|(a, b)| !pairs.contains(&(*b, *a)));
-            let group = group_of(&scene, "split", Target::Event(interval.from)).expect("drawn");
+            let group =
+                group_of(&scene, "split", Target::Event(interval.start_event)).expect("drawn");
             assert_eq!(has(&group, "one-way"), one_way, "{link}: {interval:?}");
             let arrow = group.shapes.iter().any(|shape| class_of(shape) == "cut-arrow");
             assert_eq!(arrow, one_way, "{link}: {interval:?}");
@@ -301,20 +304,20 @@ fn concurrent_versions_fork_the_lane() {
     let link = lesson::link::Link::parse("version-vector?skip=8");
     let trace = catalog.get(&link.pattern).expect("a pattern of the catalog").run(&link);
     let fork =
-        trace.state_intervals.iter().find(|bar| bar.what.strands.len() == 2).expect("a fork");
-    assert_eq!(fork.what.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");
-    let end = fork.to.expect("a later write ends it");
-    for (cursor, paths) in [(fork.from, 2), (end - 1, 4), (end, 2), (trace.last(), 2)] {
+        trace.state_intervals.iter().find(|bar| bar.state.strands.len() == 2).expect("a fork");
+    assert_eq!(fork.state.strands[0], "130 by Warehouse A: A.2 [2, 0, 0]");
+    let end = fork.end_event.expect("a later write ends it");
+    for (cursor, paths) in [(fork.start_event, 2), (end - 1, 4), (end, 2), (trace.last(), 2)] {
         let options = SpacetimeOptions { lane_height: 80.0, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, cursor, &options);
         let all = groups(&scene.shapes);
         let drawn = all.iter().find(|group| {
-            group.class.contains("fork") && group.target == Some(Target::Event(fork.from))
+            group.class.contains("fork") && group.target == Some(Target::Event(fork.start_event))
         });
         let drawn = drawn.expect("it is drawn");
         let label = drawn.label.as_deref().expect("a label");
         assert!(
-            label.contains(&format!("{} ({})", fork.what.words, fork.what.strands.join("; "))),
+            label.contains(&format!("{} ({})", fork.state.words, fork.state.strands.join("; "))),
             "{label}"
         );
         let strands = drawn.shapes.iter().filter(|shape| class_of(shape).contains("strand"));

@@ -2,7 +2,7 @@
 //! overlap, nor do event labels, and each group of shapes has a label or can be selected.
 
 use crate::label_placement::BoundingBox;
-use crate::labels::{Face, SMALL, text_width};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
 use crate::shapes::{Anchor, Drawing, Group, Motion, Point, Shape, Track};
 
 /// Checks all invariants. `case` identifies the drawing in failure messages.
@@ -75,7 +75,7 @@ fn boxes(scene: &Drawing, class: &str) -> Vec<BoundingBox> {
                     found.push(BoundingBox::around(middle, *width, *height));
                 }
                 Shape::Text { at, anchor, text, .. } if class != "node" => {
-                    let width = text_width(text, SMALL, Face::Mono);
+                    let width = text_width(text, FONT_SIZE_MIN, Face::Mono);
                     let shift = match anchor {
                         Anchor::Start => width / 2.0,
                         Anchor::Middle => 0.0,
@@ -83,7 +83,7 @@ fn boxes(scene: &Drawing, class: &str) -> Vec<BoundingBox> {
                     };
                     let x = group.at.x + at.x + shift;
                     let middle = Point::new(x, group.at.y + at.y - 4.2);
-                    found.push(BoundingBox::around(middle, width, SMALL));
+                    found.push(BoundingBox::around(middle, width, FONT_SIZE_MIN));
                 }
                 _ => {}
             }

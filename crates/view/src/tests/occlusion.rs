@@ -4,8 +4,8 @@
 use super::runs;
 use crate::diagram::{SpacetimeOptions, spacetime};
 use crate::label_placement::BoundingBox;
-use crate::labels::{Face, SMALL, text_width};
-use crate::ring::overlay::{beside, best_side};
+use crate::labels::{FONT_SIZE_MIN, Face, text_width};
+use crate::ring::overlay::{best_panel_position, panel_corner_near};
 use crate::ring::{TopologyOptions, topology};
 use crate::shapes::{Anchor, Group, Point, Shape, Target};
 
@@ -34,15 +34,15 @@ fn the_selection_panel_covers_no_node() {
         }
         for (width, height) in [(560.0, 300.0), (680.0, 340.0), (760.0, 380.0), (1_000.0, 420.0)] {
             let options = TopologyOptions { width, height, ..TopologyOptions::default() };
-            let side = best_side(&trace, &options, PANEL);
-            let panel = side.space(Point::new(width, height), PANEL);
+            let side = best_panel_position(&trace, &options, PANEL);
+            let panel = side.panel_bounds(Point::new(width, height), PANEL);
             let scene = topology(&trace, 0, &options);
             let boxes = boxes(&super::invariants::groups(&scene.shapes));
             assert_eq!(boxes.len(), trace.cast.len(), "{link}");
             let covers = boxes.iter().any(|card| card.overlaps(&panel));
             assert!(!covers, "{link} at {width} × {height}: {side:?}");
             for node in (0..trace.cast.len() as u16).map(sim::NodeId) {
-                let at = beside(&trace, &options, node, PANEL);
+                let at = panel_corner_near(&trace, &options, node, PANEL);
                 let middle = Point::new(at.x + PANEL.0 / 2.0, at.y + PANEL.1 / 2.0);
                 let panel = BoundingBox::around(middle, PANEL.0, PANEL.1);
                 assert!(at.x >= 0.0 && panel.right <= width && panel.bottom <= height, "{link}");
@@ -93,13 +93,15 @@ fn strand_labels_are_not_covered() {
             let scene = spacetime(&trace, trace.last(), &options);
             let all = super::invariants::groups(&scene.shapes);
             let tags = all.iter().flat_map(|group| {
-                let of = |class| text_boxes(group.at, &group.shapes, class, SMALL, Face::Mono);
+                let of =
+                    |class| text_boxes(group.at, &group.shapes, class, FONT_SIZE_MIN, Face::Mono);
                 of("chip-text").into_iter().chain(of("flag-text"))
             });
             let tags: Vec<BoundingBox> = tags.collect();
             let forks = all.iter().filter(|group| group.class.starts_with("bar fork"));
-            let label =
-                |fork: &&Group| text_boxes(fork.at, &fork.shapes, "bar-text", SMALL, Face::Sans);
+            let label = |fork: &&Group| {
+                text_boxes(fork.at, &fork.shapes, "bar-text", FONT_SIZE_MIN, Face::Sans)
+            };
             for label in forks.flat_map(label) {
                 checked += 1;
                 let covered = tags.iter().any(|tag| tag.overlaps(&label));

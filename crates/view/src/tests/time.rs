@@ -42,7 +42,7 @@ fn ticks(trace: &Trace, scene: &Drawing, code: &str) -> Vec<(f64, f64)> {
 
 /// Returns the y-coordinate of a lane.
 fn lane(trace: &Trace, scene: &Drawing, code: &str) -> f64 {
-    let node = crate::shapes::Target::Node(trace.node(code).expect("on stage"));
+    let node = crate::shapes::Target::Node(trace.node_by_code(code).expect("on stage"));
     let all = groups(&scene.shapes);
     let lane =
         all.iter().find(|group| group.class.starts_with("lane") && group.target == Some(node));
@@ -74,7 +74,7 @@ fn a_fast_clock_ticks_closer_and_a_slow_one_further_apart() {
         let scene = spacetime(&trace, 0, &wide());
         check(&scene, skew);
         let (a, b) = (ticks(&trace, &scene, "A"), ticks(&trace, &scene, "B"));
-        let (step, width) = scale_of(&trace, &wide()).step();
+        let (step, width) = scale_of(&trace, &wide()).tick_interval();
         assert!(step > 0);
         for (gap, expected) in [(gaps(&b), width / 5.0), (gaps(&a), width / 5.0 / rate)] {
             assert!(gap.len() > 20, "{skew}: {gap:?}");
@@ -104,7 +104,7 @@ fn a_set_clock_jumps_and_a_pause_leaves_a_gap() {
     assert_eq!(jumps.len(), 1, "{jumps:?}");
     assert!(jumps[0].1 == "+2.3\u{a0}s" && (jumps[0].0.x - x(2.1)).abs() < 0.1, "{jumps:?}");
     // After the jump, the long ticks are at round readings of A's clock, which is 2.3 s ahead.
-    let (step, _) = scale.step();
+    let (step, _) = scale.tick_interval();
     let a = ticks(&trace, &scene, "A");
     let after = a.iter().filter(|tick| tick.1 > 6.0 && tick.0 > x(2.11)).map(|tick| tick.0);
     for tick_x in after {
@@ -141,7 +141,7 @@ fn extreme_clocks_are_cheap() {
         let options = SpacetimeOptions { from, to, width, ..SpacetimeOptions::default() };
         let scene = spacetime(&trace, trace.last() / 2, &options);
         check(&scene, &format!("{from} {to} {width}"));
-        assert!(scene.elements() <= ELEMENTS_MAX);
+        assert!(scene.element_count() <= ELEMENTS_MAX);
         let strokes = |shape: &Shape| match shape {
             Shape::Path { d, class } if class.starts_with("local-ticks") => d.matches('M').count(),
             _ => 0,
@@ -180,11 +180,14 @@ fn two_holders_are_shaded_and_one_is_not() {
 #[test]
 fn a_lease_is_drawn_until_its_node_expects_it_to_end() {
     let trace = run("lease?latency=constant&skip=all&do=1s.pause.A~8s.resume.A");
-    let bar =
-        trace.state_intervals.iter().find(|bar| bar.what.words == "holds, token 33").expect("held");
+    let bar = trace
+        .state_intervals
+        .iter()
+        .find(|bar| bar.state.words == "holds, token 33")
+        .expect("held");
     // The lease expires at 3.3 s by A's clock, and A notices when it resumes.
     assert_eq!(bar.end(&trace).map(|end| end.0), Some(3_300_000));
-    assert_eq!(trace.record(bar.to.expect("it wakes")).time.0, 8_000_000);
+    assert_eq!(trace.record(bar.end_event.expect("it wakes")).time.0, 8_000_000);
     // While A holds the lease, both A and the node that granted it show when they expect it to end.
     let holds = trace.event_at(sim::time::Time(40_000));
     let scene = spacetime(&trace, holds, &wide());

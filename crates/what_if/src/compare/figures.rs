@@ -2,7 +2,7 @@
 //! time, so only this comparison may call a result late.
 
 use lesson::live::duration;
-use lesson::telling::{Holdup, Outcome, Row};
+use lesson::telling::{FaultDelay, Outcome, Row};
 use sim::Span;
 
 /// Ranks the outcomes by their figures, shows a wait in both cells, and names its cause.
@@ -19,8 +19,8 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
     now.harm.cost = after;
     if row.measure.is_some_and(|measure| measure.is_wait) {
         let [usual_wait, wait] = [before, after].map(|amount| duration(Span(amount)));
-        usual_row.cell += &format!(" after {usual_wait}");
-        row.cell += &format!(" after {wait}");
+        usual_row.cell_text += &format!(" after {usual_wait}");
+        row.cell_text += &format!(" after {wait}");
         now.result += &format!(" That takes {wait} instead of {usual_wait}.");
     }
     if let Some(holdup) = added_holdup(usual, now).filter(|_| after > before) {
@@ -32,7 +32,7 @@ pub(super) fn compare(usual: &mut Outcome, now: &mut Outcome) {
 fn shown_amounts(usual: &Row, now: &Row) -> Option<[u64; 2]> {
     let (before, after) = usual.measure.zip(now.measure).filter(|(it, _)| !it.is_wait)?;
     // Another result, such as another price, is not better for coming sooner.
-    if after.amount < before.amount && now.value != now.cell {
+    if after.amount < before.amount && now.compared_value != now.cell_text {
         return None;
     }
     let amounts = [before.amount, after.amount];
@@ -40,10 +40,10 @@ fn shown_amounts(usual: &Row, now: &Row) -> Option<[u64; 2]> {
 }
 
 /// Returns the wait that has grown the most. The script's own faults cost time in both runs.
-fn added_holdup<'o>(usual: &Outcome, now: &'o Outcome) -> Option<&'o Holdup> {
-    let growth = |holdup: &&Holdup| {
-        let same = usual.holdups.iter().find(|it| it.obstacle == holdup.obstacle);
+fn added_holdup<'o>(usual: &Outcome, now: &'o Outcome) -> Option<&'o FaultDelay> {
+    let growth = |holdup: &&FaultDelay| {
+        let same = usual.fault_delays.iter().find(|it| it.obstacle == holdup.obstacle);
         holdup.wait.0.saturating_sub(same.map_or(0, |it| it.wait.0))
     };
-    now.holdups.iter().max_by_key(growth).filter(|holdup| growth(holdup) > 0)
+    now.fault_delays.iter().max_by_key(growth).filter(|holdup| growth(holdup) > 0)
 }

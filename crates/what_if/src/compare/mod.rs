@@ -12,61 +12,62 @@ use run_end::{end_of_requests, is_open, postpone_final_state};
 
 pub struct Comparison {
     /// The outcomes of the changed run, in the pattern's order.
-    pub now: Vec<Outcome>,
+    pub edited_outcomes: Vec<Outcome>,
     /// The outcomes without the change.
-    pub usual: Vec<Outcome>,
+    pub baseline_outcomes: Vec<Outcome>,
     /// The event by which every request has ended, if the run has requests and they all end.
     requests_end: Option<u32>,
 }
 
 impl Comparison {
     pub fn new(story: &dyn AnyStory, trace: &Trace, baseline: Option<&Trace>) -> Comparison {
-        let mut now = story.outcomes(trace);
-        let mut usual = baseline.map_or_else(|| now.clone(), |it| story.outcomes(it));
+        let mut edited_outcomes = story.outcomes(trace);
+        let mut baseline_outcomes =
+            baseline.map_or_else(|| edited_outcomes.clone(), |it| story.outcomes(it));
         let baseline = baseline.unwrap_or(trace);
-        drop_open(trace, &mut now, &mut usual);
-        drop_open(baseline, &mut usual, &mut now);
-        postpone_final_state(trace, &mut now);
-        for outcome in &mut now {
+        drop_open(trace, &mut edited_outcomes, &mut baseline_outcomes);
+        drop_open(baseline, &mut baseline_outcomes, &mut edited_outcomes);
+        postpone_final_state(trace, &mut edited_outcomes);
+        for outcome in &mut edited_outcomes {
             let key = key_of(outcome);
-            if let Some(other) = usual.iter_mut().find(|it| key_of(it) == key) {
+            if let Some(other) = baseline_outcomes.iter_mut().find(|it| key_of(it) == key) {
                 figures::compare(other, outcome);
             }
         }
-        let decided = requests(&now).map(|request| request.event).max();
-        let decided = decided.filter(|_| trace.end.is_final());
+        let decided = requests(&edited_outcomes).map(|request| request.event).max();
+        let decided = decided.filter(|_| trace.end_reason.is_final());
         let requests_end = decided.and_then(|event| end_of_requests(trace, baseline, event));
-        Comparison { now, usual, requests_end }
+        Comparison { edited_outcomes, baseline_outcomes, requests_end }
     }
 
     /// Returns the usual outcome with the row of `outcome`.
-    pub fn usual_of(&self, outcome: &Outcome) -> Option<&Outcome> {
-        outcome_in(&self.usual, key_of(outcome)?)
+    pub fn baseline_outcome_of(&self, outcome: &Outcome) -> Option<&Outcome> {
+        outcome_in(&self.baseline_outcomes, key_of(outcome)?)
     }
 
     /// Whether `outcome` differs from the usual one. One without a row cannot be compared.
     pub fn is_changed(&self, outcome: &Outcome) -> bool {
         let Some(row) = &outcome.row else { return false };
-        row_in(&self.usual, &row.key).is_none_or(|usual| row.differs_from(usual))
+        row_in(&self.baseline_outcomes, &row.key).is_none_or(|usual| row.differs_from(usual))
     }
 
     /// Returns the harm of the usual outcome with this row.
-    pub fn usual_harm(&self, key: &str) -> Option<Harm> {
-        Some(outcome_in(&self.usual, key)?.harm)
+    pub fn baseline_harm(&self, key: &str) -> Option<Harm> {
+        Some(outcome_in(&self.baseline_outcomes, key)?.harm)
     }
 
     /// Whether the run has requests, and all of them end as usual before `onset`.
-    pub fn is_late(&self, onset: u32) -> bool {
-        let now = requests(&self.now);
+    pub fn requests_end_before(&self, onset: u32) -> bool {
+        let now = requests(&self.edited_outcomes);
         self.requests_end.is_some_and(|end| end < onset)
             && now.clone().all(|request| !self.is_changed(request))
-            && now.count() == requests(&self.usual).count()
+            && now.count() == requests(&self.baseline_outcomes).count()
     }
 }
 
 /// Drops the outcomes that a run has left open at its limit, and their rows in the `other` run.
 fn drop_open(trace: &Trace, own: &mut Vec<Outcome>, other: &mut Vec<Outcome>) {
-    if !trace.end.is_final() {
+    if !trace.end_reason.is_final() {
         own.retain(|outcome| !is_open(trace, outcome));
         other.retain(|outcome| key_of(outcome).is_none_or(|key| row_in(own, key).is_some()));
     }
@@ -77,7 +78,7 @@ fn key_of(outcome: &Outcome) -> Option<&str> {
 }
 
 fn requests(outcomes: &[Outcome]) -> impl Iterator<Item = &Outcome> + Clone {
-    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_lasting))
+    outcomes.iter().filter(|outcome| outcome.row.as_ref().is_some_and(|row| !row.is_final_state))
 }
 
 pub(crate) fn outcome_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Outcome> {
@@ -90,7 +91,7 @@ pub fn row_in<'o>(outcomes: &'o [Outcome], key: &str) -> Option<&'o Row> {
 
 /// Whether `outcome` is about the state in which the run ends.
 pub fn is_lasting(outcome: &Outcome) -> bool {
-    outcome.row.as_ref().is_some_and(|row| row.is_lasting)
+    outcome.row.as_ref().is_some_and(|row| row.is_final_state)
 }
 
 /// Returns the most important guarantee that `trace` breaks, and `baseline` does not.
@@ -106,7 +107,7 @@ pub fn broken(trace: &Trace) -> impl Iterator<Item = &Verdict> {
 /// Returns the first event at which two runs differ, or `None` if they are identical.
 pub fn first_difference(a: &Trace, b: &Trace) -> Option<u32> {
     let pairs = a.records.iter().zip(&b.records);
-    let same = pairs.take_while(|(a, b)| a.chain == b.chain).count();
+    let same = pairs.take_while(|(a, b)| a.running_digest == b.running_digest).count();
     let all = same == a.records.len() && same == b.records.len();
     (!all).then_some(same as u32)
 }

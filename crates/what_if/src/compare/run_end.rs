@@ -3,12 +3,12 @@
 
 use super::is_lasting;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, RecordKind};
+use lesson::run::trace::{MessageOutcome, RecordKind};
 use lesson::telling::Outcome;
 
 /// Whether `outcome` depends on an end that `trace` has not reached.
 pub(super) fn is_open(trace: &Trace, outcome: &Outcome) -> bool {
-    !trace.end.is_final() && (is_lasting(outcome) || outcome.event >= trace.last())
+    !trace.end_reason.is_final() && (is_lasting(outcome) || outcome.event >= trace.last())
 }
 
 /// Moves the final state behind every request, which could still have changed it.
@@ -32,7 +32,7 @@ pub(super) fn end_of_requests(trace: &Trace, baseline: &Trace, decided: u32) -> 
         let follows = record.cause.is_some_and(|cause| steps.binary_search(&cause).is_ok());
         if record.kind == RecordKind::Command || (follows && record.kind != RecordKind::Timer) {
             let mut sent = record.sent.iter().map(|id| &trace.messages[*id as usize]);
-            if sent.any(|message| matches!(message.ending, Ending::Open(_))) {
+            if sent.any(|message| matches!(message.outcome, MessageOutcome::InFlight(_))) {
                 return None;
             }
             steps.push(event);

@@ -4,57 +4,61 @@ use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use lesson::run::trace::{
-    Ending, FaultInterval, FaultIntervalKind, Message, PlannedIntervention, Source,
+    FaultInterval, FaultIntervalKind, InterventionSource, Message, MessageOutcome,
+    PlannedIntervention,
 };
 use sim::fault::MessageFault;
 use sim::time::{NodeId, TRUE_RATE_PPM};
 
-pub struct Addition {
+pub struct AddedIntervention {
     /// The index in the link's interventions.
     pub index: usize,
     pub intervention: AnyIntervention,
     /// Its entry in the list of interventions.
     pub description: String,
     /// The event that injects it.
-    pub injected: u32,
+    pub injection_event: u32,
     /// The event at which it takes effect. A message fault may wait for its message.
-    pub event: u32,
+    pub effect_event: u32,
     /// The index of its interval in the run's `fault_intervals`.
     interval_index: Option<usize>,
 }
 
-impl Addition {
+impl AddedIntervention {
     pub fn new(
         trace: &Trace,
         index: usize,
         intervention: AnyIntervention,
         planned: &PlannedIntervention,
-    ) -> Addition {
+    ) -> AddedIntervention {
         // A request to a node that stays paused never gets an event.
         let due = trace.event_at(planned.time.unwrap_or_default());
-        let injected = planned.event.unwrap_or(due);
+        let injection_event = planned.event.unwrap_or(due);
         let description = planned.text.clone();
         let interval_index =
-            trace.fault_intervals.iter().position(|it| begins(&intervention, injected, it));
-        let addition = Addition {
+            trace.fault_intervals.iter().position(|it| begins(&intervention, injection_event, it));
+        let addition = AddedIntervention {
             index,
             intervention,
             description,
-            injected,
-            event: injected,
+            injection_event,
+            effect_event: injection_event,
             interval_index,
         };
-        Addition { event: addition.effect(trace).unwrap_or(injected), ..addition }
+        AddedIntervention {
+            effect_event: addition.effect(trace).unwrap_or(injection_event),
+            ..addition
+        }
     }
 
     fn effect(&self, trace: &Trace) -> Option<u32> {
         let AnyIntervention::Message(_, fault) = self.intervention else {
-            return Some(self.fault_interval(trace)?.from);
+            return Some(self.fault_interval(trace)?.start_event);
         };
         let message = self.message(trace)?;
-        match (fault, message.ending) {
-            (MessageFault::Drop, Ending::Lost(event, _)) => Some(event),
-            _ => Some(self.injected.max(message.sent_by)),
+        match (fault, message.outcome) {
+            (MessageFault::Drop, MessageOutcome::Lost(event, _)) => Some(event),
+            _ => Some(self.injection_event.max(message.sent_by)),
         }
     }
 
@@ -72,11 +76,13 @@ impl Addition {
     /// Returns the event that ends a lasting fault.
     pub fn end(&self, trace: &Trace) -> Option<u32> {
         let first_after = |is_wanted: &dyn Fn(u32) -> bool| {
-            (self.injected..=trace.last()).find(|it| is_wanted(*it))
+            (self.injection_event..=trace.last()).find(|it| is_wanted(*it))
         };
         if let AnyIntervention::Message(name, MessageFault::Hold) = self.intervention {
             let is_hit = |id: u32| trace.messages[id as usize].name == name;
-            let (Ending::Arrived(end) | Ending::Lost(end, _)) = self.message(trace)?.ending else {
+            let (MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _)) =
+                self.message(trace)?.outcome
+            else {
                 return None;
             };
             let delivery = first_after(&|event| {
@@ -87,7 +93,7 @@ impl Addition {
         }
         let interval = self.fault_interval(trace)?;
         if !matches!(interval.kind, FaultIntervalKind::Cut(_)) {
-            return interval.to;
+            return interval.end_event;
         }
         // A further cut adds to this one, and only healing the network ends them.
         first_after(&|event| {
@@ -119,7 +125,7 @@ impl Addition {
         trace
             .interventions
             .iter()
-            .find(|intervention| intervention.source == Source::Link(self.index as u32))
+            .find(|intervention| intervention.source == InterventionSource::Link(self.index as u32))
     }
 
     /// Completes "your …".
@@ -163,9 +169,9 @@ impl Addition {
 fn begins(intervention: &AnyIntervention, injected: u32, interval: &FaultInterval) -> bool {
     match intervention {
         AnyIntervention::CrashAfter(Target::Node(node), _) => {
-            interval.from >= injected && interval.kind == FaultIntervalKind::Down(*node)
+            interval.start_event >= injected && interval.kind == FaultIntervalKind::Down(*node)
         }
         AnyIntervention::Command(..) | AnyIntervention::Message(..) => false,
-        _ => interval.from == injected,
+        _ => interval.start_event == injected,
     }
 }

@@ -27,7 +27,7 @@ impl Baselines {
         if kept.len() == KEPT_MAX {
             kept.remove(0);
         }
-        kept.push((link.experiment(), trace.clone()));
+        kept.push((link.run_inputs(), trace.clone()));
         trace
     }
 }

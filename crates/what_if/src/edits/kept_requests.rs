@@ -8,12 +8,12 @@
 //! for each run that can have it. The link then gives that line this time, as in `skip=9.1.1s`.
 
 use super::baselines::Baselines;
-use super::scripts::{Place, script_in};
+use super::scripts::{ScriptLocation, longest_matching_script};
 use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::link::intervention::split_time;
 use lesson::run::Trace;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use sim::sorted::sort_by_key;
 use sim::time::{Span, Time, parse_us};
 
@@ -39,42 +39,44 @@ pub(crate) struct Kept {
 
 /// The conditional lines of a chapter under some settings.
 #[derive(Default)]
-pub struct Requests {
+pub struct ConditionalRequests {
     /// The requests, in order.
     all: Vec<Request>,
     /// The usual time of the script's later fault, if it has one.
     later_fault: Option<Time>,
 }
 
-impl Requests {
+impl ConditionalRequests {
     /// Reads the requests from `scripted`, the run without the reader's interventions.
-    pub(crate) fn read(lesson: &dyn AnyLesson, scripted: &Trace) -> Requests {
+    pub(crate) fn read(lesson: &dyn AnyLesson, scripted: &Trace) -> ConditionalRequests {
         let mut declared = declared_lines(lesson, scripted);
         let later_fault = later_fault(&declared).and_then(|(line, _)| time_of(scripted, line));
         declared.retain(|(_, text)| split_time(text).is_none());
         let timed = |(line, text)| Some(Request { line, text, usual: time_of(scripted, line)? });
         let mut all: Vec<Request> = declared.into_iter().filter_map(timed).collect();
         sort_by_key(&mut all, |request| request.usual);
-        Requests { all, later_fault }
+        ConditionalRequests { all, later_fault }
     }
 
     /// Returns the requests of the chapter at `place`, or none unless `link` adds to its script.
     pub fn of(
         lesson: &dyn AnyLesson,
-        place: Option<Place>,
+        place: Option<ScriptLocation>,
         link: &Link,
         baselines: &Baselines,
-    ) -> Requests {
-        let Some(place) = place else { return Requests::default() };
-        if link.interventions.is_empty() || link.skips.iter().any(|skip| skip == "all") {
-            return Requests::default();
+    ) -> ConditionalRequests {
+        let Some(place) = place else { return ConditionalRequests::default() };
+        if link.interventions.is_empty()
+            || link.skipped_script_lines.iter().any(|skip| skip == "all")
+        {
+            return ConditionalRequests::default();
         }
-        match script_in(lesson, place, link) {
+        match longest_matching_script(lesson, place, link) {
             Some(script) if script.interventions.len() < link.interventions.len() => {
                 let unedited = Link { params: link.params.clone(), ..script };
-                Requests::read(lesson, &baselines.run(lesson, &unedited))
+                ConditionalRequests::read(lesson, &baselines.run(lesson, &unedited))
             }
-            _ => Requests::default(),
+            _ => ConditionalRequests::default(),
         }
     }
 
@@ -83,20 +85,21 @@ impl Requests {
     }
 
     /// Returns `link` with the script's own lines in place of the requests kept after `since`.
-    pub fn release(&self, mut link: Link, since: Time) -> Link {
+    pub fn unpin_requests_after(&self, mut link: Link, since: Time) -> Link {
         for request in self.all.iter().rev() {
             if let Some(kept) = request.kept_in(&link).filter(|kept| kept.time > since) {
                 link.interventions.remove(kept.index);
-                link.skips.retain(|skip| *skip != kept.line.to_string());
+                link.skipped_script_lines.retain(|skip| *skip != kept.line.to_string());
             }
         }
-        link.skips.retain(|skip| self.time_of_kept_fault(skip).is_none_or(|time| time <= since));
+        link.skipped_script_lines
+            .retain(|skip| self.time_of_kept_fault(skip).is_none_or(|time| time <= since));
         link
     }
 
     /// Returns `link` with the requests that it needs to keep. Nothing changes before `since`.
-    pub fn keep(&self, lesson: &dyn AnyLesson, link: Link, since: Time) -> Link {
-        let mut link = self.release(link, since);
+    pub fn pin_requests_after(&self, lesson: &dyn AnyLesson, link: Link, since: Time) -> Link {
+        let mut link = self.unpin_requests_after(link, since);
         // A kept line may trigger the later ones, so they are judged in a new run.
         while let Some(next) = self.keep_next(lesson, &link, since) {
             link = next;
@@ -106,7 +109,8 @@ impl Requests {
 
     /// Returns `link` with the first line that its run displaces, if there is one.
     fn keep_next(&self, lesson: &dyn AnyLesson, link: &Link, since: Time) -> Option<Link> {
-        let is_open = |request: &&Request| !link.skips.contains(&request.line.to_string());
+        let is_open =
+            |request: &&Request| !link.skipped_script_lines.contains(&request.line.to_string());
         let mut open = self.all.iter().filter(is_open).peekable();
         if open.peek().is_none() && self.later_fault.is_none() {
             return None;
@@ -117,14 +121,14 @@ impl Requests {
         if self.later_fault.is_some_and(|usual| displaced.is_none_or(|it| usual < it.usual))
             && let Some(skip) = self.stalled_fault(lesson, link, &trace, since)
         {
-            next.skips.push(skip);
+            next.skipped_script_lines.push(skip);
             return Some(next);
         }
         let request = displaced?;
         let is_overdue = request.usual < since;
         let time = if is_overdue { since.after(OVERDUE_WAIT) } else { request.usual };
         next.interventions.push(format!("{}.{}", time.exact(), request.text));
-        next.skips.push(request.line.to_string());
+        next.skipped_script_lines.push(request.line.to_string());
         Some(next)
     }
 
@@ -140,9 +144,10 @@ impl Requests {
         let planned = trace
             .interventions
             .iter()
-            .find(|intervention| intervention.source == Source::Script(line))?;
+            .find(|intervention| intervention.source == InterventionSource::Script(line))?;
         let is_stalled = planned.time.is_none() && !planned.skipped;
-        let is_kept = link.skips.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
+        let is_kept =
+            link.skipped_script_lines.iter().any(|skip| self.time_of_kept_fault(skip).is_some());
         (is_stalled && !is_kept && time > since).then(|| format!("{line}.{}", time.exact()))
     }
 
@@ -159,7 +164,7 @@ impl Request {
     }
 
     fn kept_in(&self, link: &Link) -> Option<Kept> {
-        if !link.skips.contains(&self.line.to_string()) {
+        if !link.skipped_script_lines.contains(&self.line.to_string()) {
             return None;
         }
         let follows_a_fault = |time: Time| {
@@ -176,7 +181,7 @@ impl Request {
 }
 
 fn declared_lines(lesson: &dyn AnyLesson, trace: &Trace) -> Vec<(u32, String)> {
-    lesson.story().map(|story| story.requests_of(trace)).unwrap_or_default()
+    lesson.story().map(|story| story.conditional_requests(trace)).unwrap_or_default()
 }
 
 /// Returns the line and the time of the later fault among the `declared` lines.
@@ -195,6 +200,8 @@ fn time_of(trace: &Trace, line: u32) -> Option<Time> {
     trace
         .interventions
         .iter()
-        .find(|intervention| intervention.source == Source::Script(line) && !intervention.skipped)?
+        .find(|intervention| {
+            intervention.source == InterventionSource::Script(line) && !intervention.skipped
+        })?
         .time
 }

@@ -7,17 +7,17 @@ pub(crate) mod kept_requests;
 pub mod scripts;
 
 use crate::compare::{Comparison, first_difference, outcome_in};
-use additions::Addition;
+use additions::AddedIntervention;
 use baselines::Baselines;
-use kept_requests::{Kept, Requests};
+use kept_requests::{ConditionalRequests, Kept};
 use lesson::AnyLesson;
 use lesson::algorithm::Rule;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, split_time};
 use lesson::run::Trace;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use lesson::telling::AnyStory;
-use scripts::{Place, script_in, scripted, with_settings_of};
+use scripts::{ScriptLocation, longest_matching_script, script_links, with_settings_of};
 use sim::sorted::sort_by_key;
 use sim::time::Time;
 use std::cell::OnceCell;
@@ -29,15 +29,15 @@ pub const RULE_SEPARATOR: char = '~';
 #[derive(Default)]
 pub struct Edits {
     /// The added faults and repairs, in the order in which they take effect.
-    pub faults: Vec<Addition>,
+    pub faults: Vec<AddedIntervention>,
     /// The added faults and repairs that have no effect, or that the run never reaches.
-    pub idle: Vec<Addition>,
+    pub ineffective_faults: Vec<AddedIntervention>,
     /// The added requests.
-    pub requests: Vec<Addition>,
+    pub requests: Vec<AddedIntervention>,
     /// The rules that the reader has switched off. Beside an addition, they count as settings.
-    pub rules: Vec<&'static Rule>,
+    pub rules_off: Vec<&'static Rule>,
     /// The first event at which the run does not follow the script.
-    pub departure: Option<u32>,
+    pub first_unscripted_event: Option<u32>,
     /// The run to compare with. It lacks the reader's interventions, or else their switched-off
     /// rules, or else their settings from the drawer.
     pub baseline: Option<Rc<Trace>>,
@@ -47,19 +47,21 @@ pub struct Edits {
 impl Edits {
     pub fn find(
         lesson: &dyn AnyLesson,
-        place: Place,
+        place: ScriptLocation,
         link: &Link,
         trace: &Trace,
         baselines: &Baselines,
     ) -> Option<Edits> {
         let values = lesson.params().resolve(&link.params).0;
-        let script = script_in(lesson, place, link);
-        let script = script.or_else(|| scripted(lesson, place, &values).into_iter().next())?;
+        let script = longest_matching_script(lesson, place, link);
+        let script = script.or_else(|| script_links(lesson, place, &values).into_iter().next())?;
         let mut edits = Edits::default();
-        if (&script.interventions, &script.skips) != (&link.interventions, &link.skips) {
+        if (&script.interventions, &script.skipped_script_lines)
+            != (&link.interventions, &link.skipped_script_lines)
+        {
             let unedited = Link { params: link.params.clone(), ..script.clone() };
             let unedited = baselines.run(lesson, &unedited);
-            let kept = Requests::read(lesson, &unedited).kept_in(link);
+            let kept = ConditionalRequests::read(lesson, &unedited).kept_in(link);
             edits.compare_links(lesson, [link, &script], trace, &kept);
             edits.compare_skips(trace, &unedited, &kept);
             edits.baseline = Some(unedited);
@@ -77,21 +79,21 @@ impl Edits {
 
     /// Returns the cause in the row with this key, once the outcomes are compared.
     pub fn cause_in(&self, key: &str) -> Option<&str> {
-        Some(&outcome_in(&self.comparison.get()?.now, key)?.cause)
+        Some(&outcome_in(&self.comparison.get()?.edited_outcomes, key)?.cause)
     }
 
     /// Whether the edits get a **What if** card.
     pub fn has_what_if(&self) -> bool {
-        self.additions().next().is_some() || !self.rules.is_empty()
+        self.additions().next().is_some() || !self.rules_off.is_empty()
     }
 
-    pub fn additions(&self) -> impl Iterator<Item = &Addition> {
+    pub fn additions(&self) -> impl Iterator<Item = &AddedIntervention> {
         self.faults.iter().chain(&self.requests)
     }
 
     /// Returns the event at which the first addition takes effect, or 0 without one.
-    pub fn onset(&self) -> u32 {
-        self.additions().map(|addition| addition.event).min().unwrap_or(0)
+    pub fn first_effect_event(&self) -> u32 {
+        self.additions().map(|addition| addition.effect_event).min().unwrap_or(0)
     }
 
     /// Finds the settings and rules in which `link` differs from `plain`.
@@ -108,7 +110,8 @@ impl Edits {
         let differs = |name: &&str| {
             theirs.get(name) != ours.get(name) && plain.param(name) != link.param(name)
         };
-        let changed: Vec<&str> = params.applying(&ours).map(|it| it.name).filter(differs).collect();
+        let changed: Vec<&str> =
+            params.applicable(&ours).map(|it| it.name).filter(differs).collect();
         // A workload is another script.
         if changed.contains(&"workload") {
             let unedited = self.baseline.as_deref().unwrap_or(trace);
@@ -121,15 +124,16 @@ impl Edits {
         }
         let usual = names_off(plain);
         let lines = names_off(link).into_iter().filter(|id| !usual.contains(id));
-        self.rules = lines.filter_map(|id| trace.algorithm.line(id)?.rule).collect();
+        self.rules_off = lines.filter_map(|id| trace.algorithm.line(id)?.rule).collect();
         // Another setting may have a rule off anyway.
         let restored =
-            lesson.algorithm(&params.resolve(&with_rules_on(link, &self.rules).params).0);
-        self.rules.retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
-        if self.rules.is_empty() {
+            lesson.algorithm(&params.resolve(&with_rules_on(link, &self.rules_off).params).0);
+        self.rules_off
+            .retain(|rule| restored.line(rule.line).is_some_and(|it| !restored.is_off(it)));
+        if self.rules_off.is_empty() {
             self.baseline.get_or_insert_with(|| baselines.run(lesson, plain));
         } else {
-            self.baseline = Some(baselines.run(lesson, &with_rules_on(link, &self.rules)));
+            self.baseline = Some(baselines.run(lesson, &with_rules_on(link, &self.rules_off)));
         }
     }
 
@@ -144,7 +148,7 @@ impl Edits {
         let commands = lesson.commands(&lesson.params().resolve(&link.params).0);
         let mut missing: Vec<&String> = script.interventions.iter().collect();
         for planned in &trace.interventions {
-            let Source::Link(index) = planned.source else { continue };
+            let InterventionSource::Link(index) = planned.source else { continue };
             let index = index as usize;
             let text = &link.interventions[index];
             if let Some(position) = missing.iter().position(|other| *other == text) {
@@ -157,9 +161,9 @@ impl Edits {
             let Ok((_, intervention)) = AnyIntervention::parse(&commands, &trace.cast, text) else {
                 continue;
             };
-            let addition = Addition::new(trace, index, intervention, planned);
+            let addition = AddedIntervention::new(trace, index, intervention, planned);
             if is_request(lesson, &addition.intervention) {
-                self.depart_at(planned.event.unwrap_or(addition.event + 1));
+                self.depart_at(planned.event.unwrap_or(addition.effect_event + 1));
                 self.requests.push(addition);
             } else if planned.event.is_some()
                 && planned.no_effect.is_none()
@@ -167,26 +171,27 @@ impl Edits {
             {
                 self.faults.push(addition);
             } else {
-                self.idle.push(addition);
+                self.ineffective_faults.push(addition);
             }
         }
-        sort_by_key(&mut self.faults, |fault| fault.event);
+        sort_by_key(&mut self.faults, |fault| fault.effect_event);
         for (time, _) in missing.into_iter().filter_map(|text| split_time(text)) {
             self.depart_at_time(trace, time);
         }
     }
 
     /// Whether an earlier fault does the same at the same event, such as dropping one message.
-    fn repeats(&self, addition: &Addition) -> bool {
+    fn repeats(&self, addition: &AddedIntervention) -> bool {
         self.faults.iter().any(|fault| {
-            fault.intervention == addition.intervention && fault.event == addition.event
+            fault.intervention == addition.intervention
+                && fault.effect_event == addition.effect_event
         })
     }
 
     /// Finds the lines of the default script that only one of the runs skips.
     fn compare_skips(&mut self, trace: &Trace, unedited: &Trace, kept: &[Kept]) {
         for ours in &trace.interventions {
-            let Source::Script(line) = ours.source else { continue };
+            let InterventionSource::Script(line) = ours.source else { continue };
             if kept.iter().any(|kept| kept.line == line) {
                 continue;
             }
@@ -210,14 +215,15 @@ impl Edits {
     }
 
     fn depart_at(&mut self, event: u32) {
-        self.departure = Some(self.departure.map_or(event, |earlier| earlier.min(event)));
+        self.first_unscripted_event =
+            Some(self.first_unscripted_event.map_or(event, |earlier| earlier.min(event)));
     }
 }
 
 /// Returns the chapter's link with only those settings of `link` that are shown above the scene.
 fn without_drawer_settings(
     lesson: &dyn AnyLesson,
-    place: Place,
+    place: ScriptLocation,
     link: &Link,
     script: Link,
 ) -> Option<Link> {
@@ -228,13 +234,14 @@ fn without_drawer_settings(
     let mut plain = with_settings_of(lesson, &names, script, link);
     // The script may be that for a setting from the drawer, or one which the chapter hides.
     let first_script = |link: &Link| {
-        scripted(lesson, place, &lesson.params().resolve(&link.params).0).into_iter().next()
+        script_links(lesson, place, &lesson.params().resolve(&link.params).0).into_iter().next()
     };
     let own = first_script(&plain)?;
     if hidden.iter().any(|name| link.param(name) != plain.param(name))
         || own.interventions != first_script(link)?.interventions
     {
-        (plain.interventions, plain.skips) = (own.interventions, own.skips);
+        (plain.interventions, plain.skipped_script_lines) =
+            (own.interventions, own.skipped_script_lines);
     }
     Some(plain)
 }

@@ -5,10 +5,10 @@ use lesson::link::Link;
 use lesson::{AnyLesson, Values, setting_change};
 
 /// The index of a chapter, and that of a part if its further run is meant.
-pub type Place = (usize, Option<usize>);
+pub type ScriptLocation = (usize, Option<usize>);
 
 /// Returns the link of the unchanged run of `place`.
-pub fn own_link(lesson: &dyn AnyLesson, (index, part): Place) -> Option<Link> {
+pub fn unedited_link(lesson: &dyn AnyLesson, (index, part): ScriptLocation) -> Option<Link> {
     let pattern = lesson.about().name;
     let chapter = lesson.storyboard()?.chapters.get(index)?;
     match part {
@@ -19,8 +19,8 @@ pub fn own_link(lesson: &dyn AnyLesson, (index, part): Place) -> Option<Link> {
 
 /// Returns the link of `place` with each script that counts as its own under `values`. The first
 /// is the one that a change of a setting writes.
-pub fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Link> {
-    let mut links = as_written(lesson, place, values);
+pub fn script_links(lesson: &dyn AnyLesson, place: ScriptLocation, values: &Values) -> Vec<Link> {
+    let mut links = unfiltered_script_links(lesson, place, values);
     if let Some(scope) = lesson.scope(values) {
         for link in &mut links {
             scope.retain_valid(link);
@@ -30,29 +30,40 @@ pub fn scripted(lesson: &dyn AnyLesson, place: Place, values: &Values) -> Vec<Li
     links
 }
 
-/// Like [`scripted`], but keeps the interventions that do not apply under `values`.
-pub fn as_written(lesson: &dyn AnyLesson, (index, part): Place, values: &Values) -> Vec<Link> {
-    let Some((own, story)) = own_link(lesson, (index, part)).zip(lesson.story()) else {
+/// Like [`script_links`], but keeps the interventions that do not apply under `values`.
+pub fn unfiltered_script_links(
+    lesson: &dyn AnyLesson,
+    (index, part): ScriptLocation,
+    values: &Values,
+) -> Vec<Link> {
+    let Some((own, story)) = unedited_link(lesson, (index, part)).zip(lesson.story()) else {
         return Vec::new();
     };
     let further = part.map(|part| story.chapters()[index].parts[part].id);
-    let scripts = [story.scripts((index, further), values), vec![None]].concat();
+    let scripts = [story.scripts_for_settings((index, further), values), vec![None]].concat();
     let with_script = |script: Option<String>| {
         let Some(script) = script else { return own.clone() };
-        let Link { interventions, skips, .. } = Link::parse(&format!("{}?{script}", own.pattern));
-        Link { interventions, skips, ..own.clone() }
+        let Link { interventions, skipped_script_lines, .. } =
+            Link::parse(&format!("{}?{script}", own.pattern));
+        Link { interventions, skipped_script_lines, ..own.clone() }
     };
     scripts.into_iter().map(with_script).collect()
 }
 
-/// Returns the longest of the [`scripted`] links whose interventions `link` has all of.
-pub fn script_in(lesson: &dyn AnyLesson, place: Place, link: &Link) -> Option<Link> {
+/// Returns the longest of the [`script_links`] links whose interventions `link` has all of.
+pub fn longest_matching_script(
+    lesson: &dyn AnyLesson,
+    place: ScriptLocation,
+    link: &Link,
+) -> Option<Link> {
     let values = lesson.params().resolve(&link.params).0;
-    let all = scripted(lesson, place, &values).into_iter();
+    let all = script_links(lesson, place, &values).into_iter();
     let contained = all.filter(|script| {
         script.interventions.iter().all(|intervention| link.interventions.contains(intervention))
     });
-    contained.max_by_key(|script| (script.skips == link.skips, script.interventions.len()))
+    contained.max_by_key(|script| {
+        (script.skipped_script_lines == link.skipped_script_lines, script.interventions.len())
+    })
 }
 
 /// Returns `scripted` with the settings `names` as `link` has them, and those that moved with them.

@@ -3,16 +3,16 @@
 
 use super::clock_texts;
 use super::impact::keeps_state;
-use crate::edits::additions::Addition;
-use lesson::kit::words::{capitalize, listed};
+use crate::edits::additions::AddedIntervention;
+use lesson::kit::words::{capitalize, english_list};
 use lesson::link::intervention::AnyIntervention;
 use lesson::link::intervention::Target::{self, Node};
 use lesson::live::duration;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, PlannedIntervention};
+use lesson::run::trace::{Message, MessageOutcome, PlannedIntervention};
 use lesson::telling::{AnyStory, Disturbance};
 use sim::fault::MessageFault;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::time::NodeId;
 
 /// Maximum number of nodes that a text lists.
@@ -25,7 +25,7 @@ pub struct FaultTexts<'t> {
 }
 
 impl FaultTexts<'_> {
-    pub fn title(self, fault: &Addition) -> String {
+    pub fn title(self, fault: &AddedIntervention) -> String {
         let about = |node: NodeId, verb: &str| format!("{} {verb}", capitalize(&self.noun(node)));
         match fault.intervention {
             AnyIntervention::CrashAfter(Node(node), _)
@@ -60,9 +60,10 @@ impl FaultTexts<'_> {
     }
 
     /// Returns the text of the fault's part.
-    pub fn meaning(self, fault: &Addition) -> String {
+    pub fn meaning(self, fault: &AddedIntervention) -> String {
         let disturbance = self.disturbance(fault);
-        let own = disturbance.and_then(|it| self.story.meaning_of(self.trace, &it, fault.event));
+        let own = disturbance
+            .and_then(|it| self.story.fault_meaning(self.trace, &it, fault.effect_event));
         match (own, &fault.intervention) {
             (Some(own), AnyIntervention::Message(..)) => {
                 format!("{} {own}", self.general_meaning(fault))
@@ -72,7 +73,7 @@ impl FaultTexts<'_> {
         }
     }
 
-    fn disturbance(self, fault: &Addition) -> Option<Disturbance> {
+    fn disturbance(self, fault: &AddedIntervention) -> Option<Disturbance> {
         Some(match fault.intervention {
             AnyIntervention::Crash(Node(node)) | AnyIntervention::CrashAfter(Node(node), _) => {
                 fault.fault_interval(self.trace).map(|_| Disturbance::Crash(node))?
@@ -88,7 +89,7 @@ impl FaultTexts<'_> {
         })
     }
 
-    fn general_meaning(self, fault: &Addition) -> String {
+    fn general_meaning(self, fault: &AddedIntervention) -> String {
         let sentence = match &fault.intervention {
             AnyIntervention::CrashAfter(..) if fault.fault_interval(self.trace).is_none() => {
                 "It never sends that many messages in this run, so it stays up."
@@ -112,7 +113,9 @@ impl FaultTexts<'_> {
             AnyIntervention::Heal => {
                 "New messages get through again, but those that were lost stay lost."
             }
-            AnyIntervention::Cut(from, to) => return self.cut_meaning(from, to, fault.event),
+            AnyIntervention::Cut(from, to) => {
+                return self.cut_meaning(from, to, fault.effect_event);
+            }
             AnyIntervention::Clock(_, offset, rate) => return clock_texts::meaning(*offset, *rate),
             AnyIntervention::Disk(_, Some(_)) => {
                 "This matters only where the node waits for a write to reach its disk (fsync). It \
@@ -120,12 +123,12 @@ impl FaultTexts<'_> {
             }
             AnyIntervention::Disk(_, None) => "Its writes take their usual time again.",
             AnyIntervention::Message(_, kind) => return self.message_meaning(fault, *kind),
-            _ => &self.trace.record(fault.injected).text,
+            _ => &self.trace.record(fault.injection_event).text,
         };
         sentence.to_string()
     }
 
-    fn message_meaning(self, fault: &Addition, kind: MessageFault) -> String {
+    fn message_meaning(self, fault: &AddedIntervention, kind: MessageFault) -> String {
         let Some(message) = fault.message(self.trace) else {
             return "That message is never sent in this run.".to_string();
         };
@@ -139,7 +142,7 @@ impl FaultTexts<'_> {
         }
     }
 
-    fn split_title(self, fault: &Addition) -> String {
+    fn split_title(self, fault: &AddedIntervention) -> String {
         let side = fault.smaller_side(self.trace).unwrap_or_default();
         if side.is_empty() || side.len() > NAMED_MAX {
             return "The network splits".to_string();
@@ -163,7 +166,7 @@ impl FaultTexts<'_> {
         let is_way_back = |(sender, receiver): &(NodeId, NodeId)| {
             to.contains(&Node(*sender)) && from.contains(&Node(*receiver))
         };
-        if self.trace.stage().cuts(event).iter().any(is_way_back) {
+        if self.trace.state_queries().cuts(event).iter().any(is_way_back) {
             return lost;
         }
         lost + " The other direction stays open, and neither side is told about the cut."
@@ -172,9 +175,11 @@ impl FaultTexts<'_> {
     pub(super) fn loss(self, message: &Message) -> String {
         let it = self.message(message);
         let receiver = self.noun(message.name.to);
-        match message.ending {
-            Ending::Lost(_, Loss::Down) => format!("{it} is lost, because {receiver} is down."),
-            Ending::Lost(_, Loss::Cut) => {
+        match message.outcome {
+            MessageOutcome::Lost(_, LossReason::Down) => {
+                format!("{it} is lost, because {receiver} is down.")
+            }
+            MessageOutcome::Lost(_, LossReason::Cut) => {
                 format!("{it} is lost at the cut, on its way to {receiver}.")
             }
             _ => format!("{it} is lost on its way to {receiver}."),
@@ -213,13 +218,13 @@ impl FaultTexts<'_> {
     }
 
     pub fn noun(self, node: NodeId) -> String {
-        let own = self.story.noun_of(self.trace.name(node));
-        own.map_or_else(|| self.trace.machine(node), String::from)
+        let own = self.story.noun_for_node(self.trace.name(node));
+        own.map_or_else(|| self.trace.machine_name(node), String::from)
     }
 
     fn nouns(self, targets: &[Target]) -> String {
         let nodes = targets.iter().filter_map(Target::node);
-        listed(&nodes.map(|node| self.noun(node)).collect::<Vec<_>>())
+        english_list(&nodes.map(|node| self.noun(node)).collect::<Vec<_>>())
     }
 }
 

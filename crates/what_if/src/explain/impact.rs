@@ -1,14 +1,14 @@
 //! Measures what a fault of the reader meets: the messages, commands and disk writes that it stops
 //! or holds up.
 
-use crate::edits::additions::Addition;
+use crate::edits::additions::AddedIntervention;
 use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::trace::{
-    Ending, FaultInterval, FaultIntervalKind, Message, PlannedIntervention, RecordKind,
+    FaultInterval, FaultIntervalKind, Message, MessageOutcome, PlannedIntervention, RecordKind,
 };
 use sim::fault::MessageFault;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 use sim::sorted::sort_by_key;
 use sim::time::{NodeId, Time};
 
@@ -31,7 +31,7 @@ pub(crate) enum Hit<'t> {
 
 /// Returns the hits of `fault` in order, each with the event that shows it.
 pub(crate) fn hits<'t>(
-    fault: &Addition,
+    fault: &AddedIntervention,
     trace: &'t Trace,
     baseline: &Trace,
 ) -> Vec<(u32, Hit<'t>)> {
@@ -40,7 +40,7 @@ pub(crate) fn hits<'t>(
     };
     let mut all: Vec<_> =
         trace.messages.iter().filter_map(|it| meets(trace, interval, it)).collect();
-    for event in interval.from + 1..interval.to.unwrap_or(trace.last() + 1) {
+    for event in interval.start_event + 1..interval.end_event.unwrap_or(trace.last() + 1) {
         all.extend(step_hit(trace, interval, event).map(|hit| (event, hit)));
     }
     all.extend(
@@ -55,11 +55,11 @@ pub(crate) fn hits<'t>(
 
 impl Hit<'_> {
     /// Whether the run without the fault loses this message or command too.
-    pub fn is_usual(self, baseline: &Trace) -> bool {
+    pub fn is_lost_in_baseline(self, baseline: &Trace) -> bool {
         match self {
             Hit::Lost(message) | Hit::Queued(message) => baseline.messages.iter().any(|usual| {
-                let is_same = usual.name == message.name && usual.sent == message.sent;
-                is_same && matches!(usual.ending, Ending::Lost(..))
+                let is_same = usual.name == message.name && usual.sent_at == message.sent_at;
+                is_same && matches!(usual.outcome, MessageOutcome::Lost(..))
             }),
             Hit::Refused(_, intervention) => {
                 usual_intervention(baseline, intervention).is_some_and(|it| it.no_effect.is_some())
@@ -70,7 +70,11 @@ impl Hit<'_> {
 }
 
 /// Returns the message that arrives at `event`, if `fault` has stopped its sender meanwhile.
-pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> Option<&'t Message> {
+pub fn sent_just_before<'t>(
+    fault: &AddedIntervention,
+    trace: &'t Trace,
+    event: u32,
+) -> Option<&'t Message> {
     let interval = fault.fault_interval(trace)?;
     let message = trace.messages.iter().find(|it| arrival(it) == Some(event))?;
     let sender = message.name.from;
@@ -78,23 +82,23 @@ pub fn sent_just_before<'t>(fault: &Addition, trace: &'t Trace, event: u32) -> O
         FaultIntervalKind::Down(id) | FaultIntervalKind::Paused(id) => id == sender,
         _ => false,
     };
-    (stops_sender && (message.sent_by..event).contains(&interval.from)).then_some(message)
+    (stops_sender && (message.sent_by..event).contains(&interval.start_event)).then_some(message)
 }
 
 /// Whether `time` is in the interval of a fault.
 pub(crate) fn is_during(trace: &Trace, interval: &FaultInterval, time: Time) -> bool {
-    time >= trace.record(interval.from).time
-        && interval.to.is_none_or(|end| time < trace.record(end).time)
+    time >= trace.record(interval.start_event).time
+        && interval.end_event.is_none_or(|end| time < trace.record(end).time)
 }
 
 pub(crate) fn arrival(message: &Message) -> Option<u32> {
-    let Ending::Arrived(event) = message.ending else { return None };
+    let MessageOutcome::Arrived(event) = message.outcome else { return None };
     Some(event)
 }
 
 /// Whether `node` shows the same state before and after `event`.
 pub(crate) fn keeps_state(trace: &Trace, node: NodeId, event: u32) -> bool {
-    trace.stage().card(event - 1, node) == trace.stage().card(event, node)
+    trace.state_queries().card(event - 1, node) == trace.state_queries().card(event, node)
 }
 
 /// Returns the entry of `baseline` for the same intervention, preferably at the same time.
@@ -109,18 +113,18 @@ pub(super) fn usual_intervention<'b>(
     same.max_by_key(|it| (it.time == intervention.time, it.source == intervention.source))
 }
 
-fn message_hit<'t>(fault: &Addition, trace: &'t Trace) -> Option<(u32, Hit<'t>)> {
+fn message_hit<'t>(fault: &AddedIntervention, trace: &'t Trace) -> Option<(u32, Hit<'t>)> {
     let AnyIntervention::Message(name, kind) = fault.intervention else { return None };
     let message = fault.message(trace)?;
-    match (kind, message.ending) {
+    match (kind, message.outcome) {
         (MessageFault::Duplicate, _) => {
             let arrivals = trace.messages.iter().filter(|it| it.name == name).filter_map(arrival);
             let last = arrivals.clone().max()?;
             (arrivals.count() > 1).then_some((last, Hit::Repeated(message)))
         }
-        (MessageFault::Deliver, _) | (_, Ending::Open(_)) => None,
-        (_, Ending::Lost(event, _)) => Some((event, Hit::Lost(message))),
-        (_, Ending::Arrived(event)) => Some((event, Hit::Delayed(message))),
+        (MessageFault::Deliver, _) | (_, MessageOutcome::InFlight(_)) => None,
+        (_, MessageOutcome::Lost(event, _)) => Some((event, Hit::Lost(message))),
+        (_, MessageOutcome::Arrived(event)) => Some((event, Hit::Delayed(message))),
     }
 }
 
@@ -130,23 +134,25 @@ fn meets<'t>(
     message: &'t Message,
 ) -> Option<(u32, Hit<'t>)> {
     let name = message.name;
-    let end = interval.to.unwrap_or(u32::MAX);
+    let end = interval.end_event.unwrap_or(u32::MAX);
     if message.sent_by >= end {
         return None;
     }
-    match (&interval.kind, message.ending) {
-        (FaultIntervalKind::Down(node), Ending::Lost(event, Loss::Down)) if *node == name.to => {
-            (interval.from..end).contains(&event).then_some((event, Hit::Lost(message)))
+    match (&interval.kind, message.outcome) {
+        (FaultIntervalKind::Down(node), MessageOutcome::Lost(event, LossReason::Down))
+            if *node == name.to =>
+        {
+            (interval.start_event..end).contains(&event).then_some((event, Hit::Lost(message)))
         }
-        (FaultIntervalKind::Cut(pairs), Ending::Lost(event, Loss::Cut))
-            if event > interval.from =>
+        (FaultIntervalKind::Cut(pairs), MessageOutcome::Lost(event, LossReason::Cut))
+            if event > interval.start_event =>
         {
             pairs.contains(&(name.from, name.to)).then_some((event, Hit::Lost(message)))
         }
         (FaultIntervalKind::Paused(node), _)
             if *node == name.to && waits(trace, interval, message) =>
         {
-            Some((message.sent_by.max(interval.from), Hit::Queued(message)))
+            Some((message.sent_by.max(interval.start_event), Hit::Queued(message)))
         }
         _ => None,
     }
@@ -154,11 +160,12 @@ fn meets<'t>(
 
 /// Whether `message` waits for the end of its receiver's `pause`.
 fn waits(trace: &Trace, pause: &FaultInterval, message: &Message) -> bool {
-    match (pause.to, message.ending) {
-        (None, Ending::Open(None)) => message.held.is_none(),
-        (Some(end), Ending::Arrived(event) | Ending::Lost(event, Loss::Down)) => {
-            event > end && trace.record(event).time == trace.record(end).time
-        }
+    match (pause.end_event, message.outcome) {
+        (None, MessageOutcome::InFlight(None)) => message.held_at.is_none(),
+        (
+            Some(end),
+            MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, LossReason::Down),
+        ) => event > end && trace.record(event).time == trace.record(end).time,
         _ => false,
     }
 }
@@ -170,7 +177,7 @@ fn step_hit<'t>(trace: &'t Trace, interval: &FaultInterval, event: u32) -> Optio
         RecordKind::Command if interval.kind == FaultIntervalKind::Down(node) => {
             Some(Hit::Refused(node, &trace.interventions[record.intervention? as usize]))
         }
-        RecordKind::Fsynced if interval.kind == FaultIntervalKind::Slow(node) => {
+        RecordKind::Fsynced if interval.kind == FaultIntervalKind::SlowDisk(node) => {
             Some(Hit::Written(node))
         }
         _ => None,
@@ -189,7 +196,7 @@ fn postponed<'t>(
         .filter(|time| !intervention.skipped && is_during(trace, interval, *time))?;
     let usual = baseline.record(usual_intervention(baseline, intervention)?.event?);
     let node = usual.node.filter(|node| interval.kind == FaultIntervalKind::Paused(*node))?;
-    let waits =
-        usual.kind == RecordKind::Command && intervention.event.is_none_or(|it| it > interval.from);
+    let waits = usual.kind == RecordKind::Command
+        && intervention.event.is_none_or(|it| it > interval.start_event);
     waits.then(|| (trace.event_at(due), Hit::Postponed(node, intervention)))
 }

@@ -6,35 +6,35 @@ use super::impact::{Hit, arrival, hits, is_during};
 use super::substitutes::substitute;
 use crate::compare::{Comparison, is_lasting};
 use crate::edits::Edits;
-use crate::edits::additions::Addition;
-use lesson::kit::words::{capitalize, counted};
+use crate::edits::additions::AddedIntervention;
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::link::intervention::AnyIntervention;
 use lesson::live::duration;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind, Message, RecordKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, Message, MessageOutcome, RecordKind};
 use sim::fault::MessageFault;
 use sim::time::{NodeId, Span};
 
 /// Any fault shifts the random delays of later messages, by about this much.
 const SHORTEST_TOLD_WAIT: Span = Span::ms(1);
 
-pub struct NoChange<'t> {
+pub struct NoChangeExplainer<'t> {
     pub texts: FaultTexts<'t>,
     pub baseline: &'t Trace,
 }
 
 /// Whether a message on these `connections` fails to arrive during `cut`, for any reason.
 fn is_forestalled(trace: &Trace, cut: &FaultInterval, connections: &[(NodeId, NodeId)]) -> bool {
-    let sent = trace.messages.iter().filter(|it| cut.to.is_none_or(|end| it.sent_by < end));
+    let sent = trace.messages.iter().filter(|it| cut.end_event.is_none_or(|end| it.sent_by < end));
     let mut crossing = sent.filter(|it| connections.contains(&(it.name.from, it.name.to)));
-    crossing.any(|message| match message.ending {
-        Ending::Lost(event, _) => event > cut.from,
-        Ending::Open(arrival) => arrival.is_none() && message.sent_by > cut.from,
-        Ending::Arrived(_) => false,
+    crossing.any(|message| match message.outcome {
+        MessageOutcome::Lost(event, _) => event > cut.start_event,
+        MessageOutcome::InFlight(arrival) => arrival.is_none() && message.sent_by > cut.start_event,
+        MessageOutcome::Arrived(_) => false,
     })
 }
 
-impl NoChange<'_> {
+impl NoChangeExplainer<'_> {
     pub fn explain(&self, edits: &Edits, comparison: &Comparison) -> Option<String> {
         let mut sentences = Vec::new();
         let mut may_delay = false;
@@ -42,7 +42,7 @@ impl NoChange<'_> {
         for fault in edits.faults.iter().filter(|fault| !fault.is_repair()) {
             let all = hits(fault, self.texts.trace, self.baseline);
             let mut own = all.clone();
-            own.retain(|(_, hit)| !hit.is_usual(self.baseline));
+            own.retain(|(_, hit)| !hit.is_lost_in_baseline(self.baseline));
             may_delay |= own.iter().any(|(_, hit)| !matches!(hit, Hit::Repeated(_)));
             may_delay |= matches!(fault.intervention, AnyIntervention::Command(..));
             may_delay |=
@@ -61,22 +61,22 @@ impl NoChange<'_> {
         }
         sentences.extend(self.losses(&losses));
         if may_delay {
-            sentences.extend(self.waits(comparison, edits.onset()));
+            sentences.extend(self.waits(comparison, edits.first_effect_event()));
         }
         sentences.dedup();
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// Says so if the run without `fault` has the same crash, only later.
-    fn head_start(&self, fault: &Addition) -> Option<String> {
+    fn head_start(&self, fault: &AddedIntervention) -> Option<String> {
         let trace = self.texts.trace;
         let own = fault
             .fault_interval(trace)
             .filter(|it| matches!(it.kind, FaultIntervalKind::Down(_)))?;
         let same = self.baseline.fault_intervals.iter().filter(|it| it.kind == own.kind);
-        let mut starts = same.map(|it| self.baseline.record(it.from).time);
+        let mut starts = same.map(|it| self.baseline.record(it.start_event).time);
         let usual = starts.find(|time| is_during(trace, own, *time))?;
-        let lead = duration(usual.since(trace.record(own.from).time));
+        let lead = duration(usual.since(trace.record(own.start_event).time));
         Some(format!("Without your crash, the chapter crashes the same node {lead} later."))
     }
 
@@ -85,7 +85,9 @@ impl NoChange<'_> {
         let trace = self.texts.trace;
         let is_kept = |usual: &Message| {
             let own = trace.messages.iter().find(|it| it.name == usual.name);
-            own.is_some_and(|own| trace.end_time(own) == self.baseline.end_time(usual))
+            own.is_some_and(|own| {
+                trace.message_end_time(own) == self.baseline.message_end_time(usual)
+            })
         };
         let Some(first) = self.baseline.messages.iter().find(|it| !is_kept(it)) else {
             return "Your fault neither stops nor delays any message.".to_string();
@@ -100,7 +102,7 @@ impl NoChange<'_> {
         clause.map(|clause| format!(", but {clause}")).unwrap_or_default()
     }
 
-    fn without_hits(&self, fault: &Addition) -> Option<String> {
+    fn without_hits(&self, fault: &AddedIntervention) -> Option<String> {
         let trace = self.texts.trace;
         let Some(interval) = fault.fault_interval(trace) else {
             return self.without_interval(fault);
@@ -108,11 +110,11 @@ impl NoChange<'_> {
         let mut noun = fault.noun().to_string();
         let is_cut = |it: &&FaultInterval| matches!(it.kind, FaultIntervalKind::Cut(_));
         if is_cut(&interval) && trace.fault_intervals.iter().filter(is_cut).count() > 1 {
-            noun = format!("cut at {}", duration(Span(trace.record(interval.from).time.0)));
+            noun = format!("cut at {}", duration(Span(trace.record(interval.start_event).time.0)));
         }
         let (node, subject) = match interval.kind {
-            FaultIntervalKind::Skewed(node) => return Some(self.clock(node)),
-            FaultIntervalKind::Slow(node) => return Some(self.idle_disk(interval, node)),
+            FaultIntervalKind::ClockSkewed(node) => return Some(self.clock(node)),
+            FaultIntervalKind::SlowDisk(node) => return Some(self.idle_disk(interval, node)),
             FaultIntervalKind::Cut(ref pairs) if is_forestalled(trace, interval, pairs) => {
                 return Some(format!(
                     "Each message across your {noun} is stopped by another fault anyway."
@@ -126,7 +128,7 @@ impl NoChange<'_> {
                 (Some(node), format!("message or request reaches {}", self.texts.noun(node)))
             }
         };
-        let first = if interval.to.is_some() {
+        let first = if interval.end_event.is_some() {
             format!("While your {noun} lasts, no {subject}.")
         } else {
             format!("After your {noun}, no {subject}.")
@@ -138,18 +140,18 @@ impl NoChange<'_> {
     fn silence(&self, interval: &FaultInterval, node: NodeId) -> String {
         let count_in = |run: &Trace| {
             let own = run.messages.iter().filter(|it| it.name.from == node);
-            own.filter(|it| is_during(self.texts.trace, interval, it.sent)).count()
+            own.filter(|it| is_during(self.texts.trace, interval, it.sent_at)).count()
         };
         match count_in(self.baseline).saturating_sub(count_in(self.texts.trace)) {
             0 => " It has nothing to send in that time either.".to_string(),
             count => format!(
                 " No result needs the {} that it would have sent in that time.",
-                counted(count, "message")
+                count_in_words(count, "message")
             ),
         }
     }
 
-    fn without_interval(&self, fault: &Addition) -> Option<String> {
+    fn without_interval(&self, fault: &AddedIntervention) -> Option<String> {
         let kind = match fault.intervention {
             AnyIntervention::Message(_, kind) => kind,
             AnyIntervention::Command(..) => return Some(self.traffic()),
@@ -168,7 +170,7 @@ impl NoChange<'_> {
             MessageFault::Duplicate | MessageFault::Hold if has_arrived => {
                 format!("Only one copy of {it} arrives.")
             }
-            MessageFault::Duplicate if matches!(message.ending, Ending::Lost(..)) => {
+            MessageFault::Duplicate if matches!(message.outcome, MessageOutcome::Lost(..)) => {
                 format!("Neither copy arrives. {}", self.texts.loss(message))
             }
             MessageFault::Duplicate => format!("Neither copy of {it} arrives."),
@@ -207,7 +209,7 @@ impl NoChange<'_> {
         }
     }
 
-    fn lost_anyway(&self, fault: &Addition, hits: &[(u32, Hit)]) -> String {
+    fn lost_anyway(&self, fault: &AddedIntervention, hits: &[(u32, Hit)]) -> String {
         let noun = fault.noun();
         let [(_, Hit::Lost(message) | Hit::Queued(message))] = hits else {
             return format!("Everything that your {noun} stops is lost without it too.");
@@ -217,7 +219,7 @@ impl NoChange<'_> {
     }
 
     /// Tells the lost messages of all faults at once, because they often share their substitute.
-    fn losses(&self, faults: &[(&Addition, Vec<(u32, Hit)>)]) -> Option<String> {
+    fn losses(&self, faults: &[(&AddedIntervention, Vec<(u32, Hit)>)]) -> Option<String> {
         let hits = faults.iter().flat_map(|(_, hits)| hits);
         let lost = hits.filter_map(|(event, hit)| match hit {
             Hit::Lost(message) => Some((event, message)),
@@ -229,7 +231,7 @@ impl NoChange<'_> {
         let substitute = self.substitute(first);
         let messages = match lost.count() {
             1 => return Some(format!("{it} does not reach {receiver}{substitute}.")),
-            count => counted(count, "message"),
+            count => count_in_words(count, "message"),
         };
         let stop = match faults {
             [(only, _)] => format!("Your {} stops", only.noun()),
@@ -238,7 +240,7 @@ impl NoChange<'_> {
         Some(format!("{stop} {messages}. The first is {it} to {receiver}{substitute}."))
     }
 
-    fn with_hits(&self, fault: &Addition, hits: &[(u32, Hit)]) -> Option<String> {
+    fn with_hits(&self, fault: &AddedIntervention, hits: &[(u32, Hit)]) -> Option<String> {
         let texts = self.texts;
         let noun = fault.noun();
         let (event, first) = *hits.first()?;
@@ -248,7 +250,7 @@ impl NoChange<'_> {
                 let receiver = texts.noun(message.name.to);
                 if arrival(message).is_some() {
                     let queued = hits.iter().filter(|(_, hit)| matches!(hit, Hit::Queued(_)));
-                    let messages = counted(queued.count(), "message");
+                    let messages = count_in_words(queued.count(), "message");
                     format!("Your pause holds up {messages}, which {receiver} handles afterwards.")
                 } else {
                     let it = texts.message(message);
@@ -256,7 +258,7 @@ impl NoChange<'_> {
                 }
             }
             Hit::Delayed(message) => {
-                let wait = duration(texts.trace.record(event).time.since(message.sent));
+                let wait = duration(texts.trace.record(event).time.since(message.sent_at));
                 let it = texts.message(message);
                 match substitute(texts, self.baseline, message) {
                     Some(clause) => format!("{it} still arrives after {wait}, and {clause}."),
@@ -279,7 +281,7 @@ impl NoChange<'_> {
                 )
             }
             Hit::Written(node) => {
-                let writes = counted(hits.len(), "write");
+                let writes = count_in_words(hits.len(), "write");
                 format!("The disk of {} still completes {writes}.", texts.noun(node))
             }
         })
@@ -289,8 +291,10 @@ impl NoChange<'_> {
     fn waits(&self, comparison: &Comparison, onset: u32) -> Option<String> {
         let trace = self.texts.trace;
         let mut longest = None;
-        for outcome in comparison.now.iter().filter(|it| !is_lasting(it) && it.event >= onset) {
-            let Some(usual) = comparison.usual_of(outcome) else { continue };
+        for outcome in
+            comparison.edited_outcomes.iter().filter(|it| !is_lasting(it) && it.event >= onset)
+        {
+            let Some(usual) = comparison.baseline_outcome_of(outcome) else { continue };
             let wait =
                 trace.record(outcome.event).time.since(self.baseline.record(usual.event).time);
             if wait.0 == 0 || outcome.event < trace.last() || usual.event < self.baseline.last() {

@@ -4,7 +4,7 @@
 use super::fault_texts::FaultTexts;
 use super::impact::usual_intervention;
 use crate::edits::Edits;
-use crate::edits::additions::Addition;
+use crate::edits::additions::AddedIntervention;
 use lesson::live::duration;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
@@ -17,7 +17,7 @@ pub struct Clash {
     pub text: String,
 }
 
-pub struct Clashes<'t> {
+pub struct ClashFinder<'t> {
     texts: FaultTexts<'t>,
     trace: &'t Trace,
     baseline: &'t Trace,
@@ -28,7 +28,7 @@ pub struct Clashes<'t> {
     preempted: Vec<u32>,
 }
 
-impl<'t> Clashes<'t> {
+impl<'t> ClashFinder<'t> {
     /// Returns the clashes of the reader's faults and repairs, if there are any.
     pub fn find(texts: FaultTexts<'t>, edits: &'t Edits) -> Vec<Clash> {
         let baseline = edits.baseline.as_deref().filter(|_| !edits.faults.is_empty());
@@ -38,7 +38,7 @@ impl<'t> Clashes<'t> {
         for own in edits.faults.iter().filter_map(|fault| fault.fault_interval(trace)) {
             scripted.retain(|it| *it != own);
         }
-        let mut it = Clashes { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
+        let mut it = ClashFinder { texts, trace, baseline, edits, scripted, preempted: Vec::new() };
         it.preempted = trace
             .interventions
             .iter()
@@ -51,8 +51,9 @@ impl<'t> Clashes<'t> {
     }
 
     /// Says so if the reader's `repair` also ends a fault of the script.
-    fn overreach(&self, repair: &Addition) -> Option<Clash> {
-        let is_ended = |it: &&FaultInterval| repair.is_repair() && it.to == Some(repair.event);
+    fn overreach(&self, repair: &AddedIntervention) -> Option<Clash> {
+        let is_ended =
+            |it: &&FaultInterval| repair.is_repair() && it.end_event == Some(repair.effect_event);
         let own = self
             .edits
             .faults
@@ -61,7 +62,8 @@ impl<'t> Clashes<'t> {
             .find(is_ended)?;
         let is_covered = |event: &u32| {
             let node = self.trace.record(*event).node;
-            (own.from..repair.event).contains(event) && node == self.trace.record(repair.event).node
+            (own.start_event..repair.effect_event).contains(event)
+                && node == self.trace.record(repair.effect_event).node
         };
         let effect = if self.scripted().any(|it| is_ended(&it)) {
             "reconnects the whole network, so it also ends the chapter’s own cut"
@@ -71,12 +73,12 @@ impl<'t> Clashes<'t> {
             return None;
         };
         let text = format!("Your repair {effect}. That alone can change later results.");
-        Some(Clash { event: repair.event, text })
+        Some(Clash { event: repair.effect_event, text })
     }
 
     /// Returns the first fault of the script that no longer happens.
     fn omission(&self) -> Option<Clash> {
-        if self.edits.departure.is_some() || !self.trace.end.is_final() {
+        if self.edits.first_unscripted_event.is_some() || !self.trace.end_reason.is_final() {
             return None;
         }
         let (usual_event, action) = self.omitted_fault()?;
@@ -87,7 +89,7 @@ impl<'t> Clashes<'t> {
              that lead there, and your run takes another course.",
             duration(Span(time.0))
         );
-        Some(Clash { event: event.max(self.edits.onset()), text })
+        Some(Clash { event: event.max(self.edits.first_effect_event()), text })
     }
 
     fn preemption(&self, intervention: &PlannedIntervention) -> Option<u32> {
@@ -99,9 +101,9 @@ impl<'t> Clashes<'t> {
     fn early_repair(&self, intervention: &PlannedIntervention) -> Option<Clash> {
         let event = self.newly_ineffective(intervention)?;
         let usual_event = usual_intervention(self.baseline, intervention)?.event;
-        let usual = self.baseline.fault_intervals.iter().find(|it| it.to == usual_event)?;
+        let usual = self.baseline.fault_intervals.iter().find(|it| it.end_event == usual_event)?;
         let mut same = self.scripted().filter(|it| it.kind == usual.kind);
-        same.next().filter(|first| first.from > event)?;
+        same.next().filter(|first| first.start_event > event)?;
         let (fault, repair) = match usual.kind {
             FaultIntervalKind::Down(node) => {
                 (format!("crash of {}", self.texts.noun(node)), "restart")
@@ -133,14 +135,14 @@ impl<'t> Clashes<'t> {
             FaultIntervalKind::Down(node) => format!("crashes {}", self.texts.noun(node)),
             FaultIntervalKind::Paused(node) => format!("pauses {}", self.texts.noun(node)),
             FaultIntervalKind::Cut(_) => "cuts the network".to_string(),
-            FaultIntervalKind::Skewed(node) => {
+            FaultIntervalKind::ClockSkewed(node) => {
                 format!("sets the clock of {}", self.texts.noun(node))
             }
-            FaultIntervalKind::Slow(node) => {
+            FaultIntervalKind::SlowDisk(node) => {
                 format!("sets the disk speed of {}", self.texts.noun(node))
             }
         };
-        Some((usual.from, action))
+        Some((usual.start_event, action))
     }
 
     /// Returns the event of a step of the script that has an effect only in the baseline.
@@ -155,7 +157,7 @@ impl<'t> Clashes<'t> {
     fn has_stopped(&self, node: NodeId, event: u32) -> bool {
         let stops = |it: &FaultInterval| {
             [FaultIntervalKind::Down(node), FaultIntervalKind::Paused(node)].contains(&it.kind)
-                && (it.from..it.to.unwrap_or(u32::MAX)).contains(&event)
+                && (it.start_event..it.end_event.unwrap_or(u32::MAX)).contains(&event)
         };
         self.edits.faults.iter().any(|fault| fault.fault_interval(self.trace).is_some_and(stops))
     }
@@ -165,6 +167,10 @@ impl<'t> Clashes<'t> {
     }
 
     fn is_by_reader(&self, event: u32) -> bool {
-        self.edits.faults.iter().chain(&self.edits.idle).any(|fault| fault.injected == event)
+        self.edits
+            .faults
+            .iter()
+            .chain(&self.edits.ineffective_faults)
+            .any(|fault| fault.injection_event == event)
     }
 }

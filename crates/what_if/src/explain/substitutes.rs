@@ -2,7 +2,7 @@
 
 use super::fault_texts::{FaultTexts, NAMED_MAX};
 use super::impact::{arrival, keeps_state};
-use lesson::kit::words::{listed, spelled};
+use lesson::kit::words::{english_list, number_in_words};
 use lesson::live::duration;
 use lesson::run::Trace;
 use lesson::run::trace::{Message, Record, RecordKind};
@@ -34,11 +34,11 @@ fn repetition(
     };
     let count_in = |run: &Trace| run.messages.iter().filter(|it| is_alike(run, it)).count();
     let follows_a_timer = |it: &Message| {
-        let mut recent = causes(trace, it).take_while(|record| record.time > missed.sent);
+        let mut recent = causes(trace, it).take_while(|record| record.time > missed.sent_at);
         recent.any(|record| record.kind == RecordKind::Timer)
     };
     let next = arrived.iter().find(|it| is_alike(trace, it) && follows_a_timer(it))?;
-    let gap = duration(next.sent.since(missed.sent));
+    let gap = duration(next.sent_at.since(missed.sent_at));
     let is_extra = count_in(trace) > count_in(baseline);
     if is_extra && next.label == missed.label {
         return Some(format!("the same message is sent again {gap} later and arrives"));
@@ -83,8 +83,10 @@ fn other_receivers(texts: FaultTexts, missed: &Message, arrived: &[&Message]) ->
     let names: Vec<String> = others.map(|node| texts.noun(node)).collect();
     match names.len() {
         0 => None,
-        1..=NAMED_MAX => Some(format!("the same message gets through to {}", listed(&names))),
-        count => Some(format!("the same message gets through to {} others", spelled(count))),
+        1..=NAMED_MAX => Some(format!("the same message gets through to {}", english_list(&names))),
+        count => {
+            Some(format!("the same message gets through to {} others", number_in_words(count)))
+        }
     }
 }
 
@@ -102,7 +104,9 @@ fn other_replies(
             Some("the run reaches the same results in another way".to_string())
         }
         1 => Some("another reply to the same request gets through".to_string()),
-        count => Some(format!("{} other replies to that request get through", spelled(count))),
+        count => {
+            Some(format!("{} other replies to that request get through", number_in_words(count)))
+        }
     }
 }
 

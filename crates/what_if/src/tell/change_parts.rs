@@ -5,28 +5,34 @@ use super::length::shorten;
 use super::outcome_parts::OUTCOME;
 use super::{Teller, first_use, numbered};
 use crate::compare::{first_difference, limit};
-use crate::edits::additions::Addition;
+use crate::edits::additions::AddedIntervention;
 use crate::explain::fault_texts::FaultTexts;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
-use lesson::telling::{ADDED_FAULTS, Telling, ToldPart, label};
+use lesson::telling::{FAULT_PART_PREFIX, Telling, ToldPart, intern_label};
 
-// These ids begin with `ADDED_FAULTS`, so their parts may follow a question.
+// These ids begin with `FAULT_PART_PREFIX`, so their parts may follow a question.
 const NO_EFFECT: &str = "fault-added-void";
 const LIMIT: &str = "fault-added-limit";
 const WHY_A_RULE: &str = "This run goes without it. Here is why the rule exists:";
 
 impl Teller<'_> {
     pub(super) fn tell_changes(&self, telling: &mut Telling) {
-        if !self.trace.end.is_final() {
+        if !self.trace.end_reason.is_final() {
             // A part at the last event would take it for the run's end.
-            telling.cut_at(telling.parts.partition_point(|it| it.event < self.trace.last()).max(1));
+            telling.truncate_parts(
+                telling.parts.partition_point(|it| it.event < self.trace.last()).max(1),
+            );
         }
         self.tell_faults(telling);
         self.tell_results(telling);
         self.tell_ineffective_faults(telling);
         self.tell_rules(telling);
-        telling.parts.iter_mut().filter(|it| it.id.starts_with(ADDED_FAULTS)).for_each(shorten);
+        telling
+            .parts
+            .iter_mut()
+            .filter(|it| it.id.starts_with(FAULT_PART_PREFIX))
+            .for_each(shorten);
         self.tell_limit(telling);
     }
 
@@ -43,23 +49,23 @@ impl Teller<'_> {
             if telling.parts.iter().any(|part| self.tells_crash(part, fault)) {
                 continue;
             }
-            let id = numbered(ADDED_FAULTS, number);
-            let part = ToldPart::new(id, fault.event, label(texts.title(fault)));
+            let id = numbered(FAULT_PART_PREFIX, number);
+            let part = ToldPart::new(id, fault.effect_event, intern_label(texts.title(fault)));
             let text = self.instant_repair(fault).unwrap_or_else(|| texts.meaning(fault));
             self.insert_cause(telling, part).say(text);
         }
     }
 
     /// Whether `part` usually tells a crash of the script, and now tells `fault` in its place.
-    fn tells_crash(&self, part: &ToldPart, fault: &Addition) -> bool {
+    fn tells_crash(&self, part: &ToldPart, fault: &AddedIntervention) -> bool {
         let victim = |trace: &Trace, event: u32| {
             trace.record(event).node.filter(|_| trace.fault_kind(event) == Some(FaultKind::Crash))
         };
         let usual = self.edits.baseline.as_deref().zip(self.usual_event_of(part));
         let usual_victim = usual.and_then(|(baseline, event)| victim(baseline, event));
-        part.event == fault.event
+        part.event == fault.effect_event
             && usual_victim.is_some()
-            && usual_victim == victim(self.trace, fault.event)
+            && usual_victim == victim(self.trace, fault.effect_event)
     }
 
     fn usual_event_of(&self, part: &ToldPart) -> Option<u32> {
@@ -67,13 +73,18 @@ impl Teller<'_> {
     }
 
     /// Explains a repair that comes at the time of all the faults that it ends.
-    fn instant_repair(&self, repair: &Addition) -> Option<String> {
-        let now = self.trace.record(repair.event).time;
-        let mut ended = self.trace.fault_intervals.iter().filter(|it| it.to == Some(repair.event));
-        if !repair.is_repair() || ended.any(|it| self.trace.record(it.from).time < now) {
+    fn instant_repair(&self, repair: &AddedIntervention) -> Option<String> {
+        let now = self.trace.record(repair.effect_event).time;
+        let mut ended = self
+            .trace
+            .fault_intervals
+            .iter()
+            .filter(|it| it.end_event == Some(repair.effect_event));
+        if !repair.is_repair() || ended.any(|it| self.trace.record(it.start_event).time < now) {
             return None;
         }
-        let fault = self.edits.faults.iter().find(|it| it.end(self.trace) == Some(repair.event))?;
+        let fault =
+            self.edits.faults.iter().find(|it| it.end(self.trace) == Some(repair.effect_event))?;
         let noun = fault.noun();
         Some(format!(
             "No time has passed in the run since your {noun}, so it is over in the same instant. \
@@ -82,14 +93,14 @@ impl Teller<'_> {
     }
 
     fn tell_ineffective_faults(&self, telling: &mut Telling) {
-        for (number, fault) in self.edits.idle.iter().enumerate() {
+        for (number, fault) in self.edits.ineffective_faults.iter().enumerate() {
             let Some(why) =
                 fault.planned(self.trace).and_then(|intervention| intervention.no_effect)
             else {
                 continue;
             };
-            let title = label(format!("Your {} has no effect", fault.noun()));
-            let part = ToldPart::new(numbered(NO_EFFECT, number), fault.injected, title);
+            let title = intern_label(format!("Your {} has no effect", fault.noun()));
+            let part = ToldPart::new(numbered(NO_EFFECT, number), fault.injection_event, title);
             let text = format!("“{}” changes nothing here, because {why}.", fault.description);
             self.insert_cause(telling, part).say(text);
         }
@@ -97,11 +108,11 @@ impl Teller<'_> {
 
     /// Explains each rule before the run first needs it, and before a question about its effect.
     fn tell_rules(&self, telling: &mut Telling) {
-        let baseline = self.edits.baseline.as_ref().filter(|_| !self.edits.rules.is_empty());
+        let baseline = self.edits.baseline.as_ref().filter(|_| !self.edits.rules_off.is_empty());
         let difference = baseline.and_then(|usual| first_difference(self.trace, usual));
         let outcome = telling.parts.iter().find(|part| part.id == OUTCOME).map(|part| part.event);
         let effect = difference.into_iter().chain(outcome).min();
-        for (number, rule) in self.edits.rules.iter().enumerate() {
+        for (number, rule) in self.edits.rules_off.iter().enumerate() {
             let needed = first_use(self.trace, rule).unwrap_or(0);
             let mut event = needed.min(effect.unwrap_or(needed)).saturating_sub(1);
             let mut index = telling.parts.partition_point(|other| other.event <= event).max(1);
@@ -109,9 +120,9 @@ impl Teller<'_> {
                 index -= 1;
                 event = telling.parts[index - 1].event;
             }
-            let own = self.story.rule_off(rule.line);
+            let own = self.story.rule_off_text(rule.line);
             let title = own.map_or("A rule is switched off", |own| own.title);
-            let part = ToldPart::new(numbered(ADDED_FAULTS, number), event, title);
+            let part = ToldPart::new(numbered(FAULT_PART_PREFIX, number), event, title);
             let part = self.insert(telling, index, part);
             match own {
                 Some(own) => part.say(own.text),
@@ -128,7 +139,7 @@ impl Teller<'_> {
             self.usual_event_of(other).is_some_and(|usual| self.counterpart_of(usual) < part.event)
         };
         let is_before = |other: &&ToldPart| {
-            let stays_ahead = other.id.starts_with(ADDED_FAULTS) || has_moved(other);
+            let stays_ahead = other.id.starts_with(FAULT_PART_PREFIX) || has_moved(other);
             other.event < part.event || (other.event == part.event && stays_ahead)
         };
         let index = telling.parts.iter().skip(1).take_while(is_before).count() + 1;

@@ -11,11 +11,11 @@ mod result_parts;
 mod script_parts;
 
 use crate::edits::Edits;
-use crate::edits::scripts::Place;
+use crate::edits::scripts::ScriptLocation;
 use lesson::algorithm::Rule;
 use lesson::run::Trace;
 use lesson::storyboard::{Chapter, Part};
-use lesson::telling::{AnyStory, ELSEWHERE, Telling, ToldPart, label, labels};
+use lesson::telling::{AnyStory, OTHER_RUN_EVENT, Telling, ToldPart, intern_all, intern_label};
 
 pub use outcome_parts::is_result;
 
@@ -50,7 +50,7 @@ struct Teller<'t> {
 /// `writers`, the result [lacks the parts about outcomes](Telling::lacks_outcomes).
 pub fn tell(
     story: &dyn AnyStory,
-    place: Place,
+    place: ScriptLocation,
     trace: &Trace,
     edits: &Edits,
     writers: Option<PartWriters>,
@@ -60,28 +60,28 @@ pub fn tell(
     let written = chapter.parts;
     let function = (index, further.map(|part| written[part].id));
     let mut telling = story.tell(function, trace);
-    telling.has_what_if = edits.has_what_if();
+    telling.has_user_changes = edits.has_what_if();
     if !telling.fits || edits.baseline.is_some() {
         telling.lacks_outcomes = writers.is_none();
-        let baseline = edits.baseline.as_ref().filter(|_| edits.onset() > 0);
+        let baseline = edits.baseline.as_ref().filter(|_| edits.first_effect_event() > 0);
         let usual = baseline.map(|it| story.tell(function, it).parts).unwrap_or_default();
         let teller = Teller { story, trace, edits, usual_parts: &usual, writers };
         // A further run's function may give up after it has begun its last part.
         if let Some(part) = further.filter(|_| !telling.fits) {
-            let id = written[chapter.last_of_run(part)].id;
-            telling.cut_at(telling.parts.iter().take_while(|part| part.id != id).count());
+            let id = written[chapter.last_part_of_run(part)].id;
+            telling.truncate_parts(telling.parts.iter().take_while(|part| part.id != id).count());
         }
         teller.restore_earlier_parts(&mut telling);
         teller.cut(&mut telling);
         match further {
             Some(part) => {
-                teller.complete_further_run(&mut telling, &written[chapter.last_of_run(part)])
+                teller.complete_further_run(&mut telling, &written[chapter.last_part_of_run(part)])
             }
             None => teller.complete_chapter(&mut telling),
         }
     }
     for part in &mut telling.parts {
-        part.origin = written.iter().position(|it| it.id == part.id);
+        part.original_index = written.iter().position(|it| it.id == part.id);
     }
     match further {
         Some(part) => list_other_parts(&mut telling, chapter, part),
@@ -92,26 +92,26 @@ pub fn tell(
 
 fn elsewhere(written: &[Part], index: usize) -> ToldPart {
     let mut part = ToldPart::from(&written[index]);
-    (part.event, part.origin) = (ELSEWHERE, Some(index));
+    (part.event, part.original_index) = (OTHER_RUN_EVENT, Some(index));
     part
 }
 
 /// Returns the further runs that the chapter with this index offers without the reader's faults and
 /// rules. They teach its remedy, so they stay even if those changes keep its problem away.
 fn usual_offers(story: &dyn AnyStory, index: usize, edits: &Edits) -> Vec<&'static str> {
-    let keeps_lesson = edits.has_what_if() && edits.departure.is_none();
+    let keeps_lesson = edits.has_what_if() && edits.first_unscripted_event.is_none();
     let baseline = edits.baseline.as_ref().filter(|_| keeps_lesson);
-    baseline.map(|usual| story.tell((index, None), usual).offered).unwrap_or_default()
+    baseline.map(|usual| story.tell((index, None), usual).offered_run_ids).unwrap_or_default()
 }
 
 fn list_offered_runs(telling: &mut Telling, chapter: &Chapter, usual: &[&str]) {
     for index in 0..chapter.parts.len() {
-        let id = chapter.parts[chapter.last_of_run(index)].id;
-        if telling.offered.contains(&id) || usual.contains(&id) {
+        let id = chapter.parts[chapter.last_part_of_run(index)].id;
+        if telling.offered_run_ids.contains(&id) || usual.contains(&id) {
             // The chapter may have written a substitute under the same id.
-            for own in telling.parts.iter_mut().filter(|part| part.origin == Some(index)) {
+            for own in telling.parts.iter_mut().filter(|part| part.original_index == Some(index)) {
                 own.id = numbered(own.id, 1);
-                own.origin = None;
+                own.original_index = None;
             }
             telling.parts.push(elsewhere(chapter.parts, index));
         }
@@ -124,26 +124,26 @@ fn list_other_parts(telling: &mut Telling, chapter: &Chapter, first: usize) {
     let written = chapter.parts;
     let mut all: Vec<ToldPart> = (0..first).map(|it| elsewhere(written, it)).collect();
     for mut own in std::mem::take(&mut telling.parts) {
-        let index = own.origin.unwrap_or(first);
+        let index = own.original_index.unwrap_or(first);
         if index >= first {
-            own.runs.insert(0, written[index].runs[0]);
+            own.run_buttons.insert(0, written[index].run_buttons[0]);
             all.push(own);
         }
     }
-    let next = if all.len() > first { chapter.last_of_run(first) + 1 } else { first };
+    let next = if all.len() > first { chapter.last_part_of_run(first) + 1 } else { first };
     all.extend((next..written.len()).map(|it| elsewhere(written, it)));
     telling.parts = all;
 }
 
 /// Returns the id of the part with this index among those of its kind: `id`, `id-2` and so on.
 pub fn numbered(id: &'static str, index: usize) -> &'static str {
-    if index == 0 { id } else { label(format!("{id}-{}", index + 1)) }
+    if index == 0 { id } else { intern_label(format!("{id}-{}", index + 1)) }
 }
 
 /// Returns the first event that reaches the line of `rule`.
 pub fn first_use(trace: &Trace, rule: &Rule) -> Option<u32> {
-    let line = trace.algorithm.line(rule.line)?.line;
-    (0..=trace.last()).find(|event| trace.record(*event).lines.meets(line))
+    let line = trace.algorithm.line(rule.line)?.bit;
+    (0..=trace.last()).find(|event| trace.record(*event).lines.intersects(line))
 }
 
 /// Returns the part for a run that the chapter has no words for at all.
@@ -172,7 +172,8 @@ impl Teller<'_> {
     /// Goes on as a chapter does if the reader has added something after a part of the further
     /// run. Otherwise, replaces its last part if the run does not fit, and the card tells the rest.
     fn complete_further_run(&self, telling: &mut Telling, written: &Part) {
-        if telling.parts.first().is_some_and(|first| first.event < self.edits.onset()) {
+        if telling.parts.first().is_some_and(|first| first.event < self.edits.first_effect_event())
+        {
             self.complete_chapter(telling);
         } else if let Some(writers) = self.writers {
             (writers.end_further_run)(self, telling, written);
@@ -184,7 +185,7 @@ impl Teller<'_> {
 
     fn end_further_run(&self, telling: &mut Telling, written: &Part) {
         if !telling.fits {
-            let mut part = self.stand_in(written.id, written.runs[0].1);
+            let mut part = self.stand_in(written.id, written.run_buttons[0].1);
             part.cues(self.layout_of(written.cues));
             telling.parts.retain(|earlier| earlier.id != written.id);
             if let Some(previous) = telling.parts.last_mut() {
@@ -199,7 +200,7 @@ impl Teller<'_> {
     /// Puts back the parts before the reader's first addition that the story's function has left
     /// out because of a later fact. Both runs are the same until then.
     fn restore_earlier_parts(&self, telling: &mut Telling) {
-        let onset = self.edits.onset();
+        let onset = self.edits.first_effect_event();
         let usual = self.usual_parts;
         let is_usual = |part: &ToldPart| usual.iter().any(|other| other.id == part.id);
         for part in usual {
@@ -222,18 +223,19 @@ impl Teller<'_> {
     /// Returns the number that an early event of the baseline has in this run, where injecting a
     /// fault is an event too.
     fn counterpart_of(&self, usual: u32) -> u32 {
-        let is_shared = |event: &u32| self.edits.faults.iter().all(|it| it.injected != *event);
+        let is_shared =
+            |event: &u32| self.edits.faults.iter().all(|it| it.injection_event != *event);
         (0..).filter(is_shared).nth(usual as usize).unwrap_or(usual)
     }
 
     /// Drops the parts that assume a script which the run no longer has.
     fn cut(&self, telling: &mut Telling) {
-        let Some(event) = self.edits.departure else { return };
+        let Some(event) = self.edits.first_unscripted_event else { return };
         let kept = telling.parts.partition_point(|part| part.event < event);
         if kept < telling.parts.len() {
-            telling.offered.clear();
+            telling.offered_run_ids.clear();
         }
-        telling.cut_at(kept);
+        telling.truncate_parts(kept);
         telling.fits = false;
     }
 
@@ -245,13 +247,13 @@ impl Teller<'_> {
         mut part: ToldPart,
     ) -> &'p mut ToldPart {
         let before = telling.parts[..index].last();
-        part.event = part.event.max(before.map_or(self.trace.opening, |it| it.event));
-        part.cues(self.layout_of(before.map_or(&[], |it| it.cues))).lasting();
+        part.event = part.event.max(before.map_or(self.trace.opening_event, |it| it.event));
+        part.cues(self.layout_of(before.map_or(&[], |it| it.cues))).keep_cues();
         telling.parts.insert(index, part);
         &mut telling.parts[index]
     }
 
     fn layout_of(&self, cues: &[&'static str]) -> &'static [&'static str] {
-        labels(cues.iter().filter(|cue| self.story.layout_cues().contains(cue)))
+        intern_all(cues.iter().filter(|cue| self.story.layout_cues().contains(cue)))
     }
 }

@@ -5,7 +5,7 @@
 use super::length::shorten;
 use super::{Teller, numbered};
 use crate::compare::{Comparison, is_lasting, newly_broken};
-use lesson::telling::{ADDED_FAULTS, Outcome, Row, Telling, ToldPart, label};
+use lesson::telling::{FAULT_PART_PREFIX, Outcome, Row, Telling, ToldPart, intern_label};
 use sim::sorted::sort_by_key;
 
 pub(super) const OUTCOME: &str = "other-course";
@@ -17,19 +17,19 @@ const PARTS_MAX: usize = 4;
 
 /// Returns the title of the part about `outcome`.
 fn title_of(outcome: &Outcome) -> &'static str {
-    outcome.row.as_ref().map_or("What happens next", |row| label(row.subject.as_str()))
+    outcome.row.as_ref().map_or("What happens next", |row| intern_label(row.subject.as_str()))
 }
 
 /// Whether `part` is about nothing but an outcome, so that its text begins with the result.
 pub fn is_result(part: &ToldPart) -> bool {
     // The part that stands in for a further run's own keeps that part's id.
-    let has_row = !part.rows.is_empty() && !part.id.starts_with(ADDED_FAULTS);
+    let has_row = !part.rows.is_empty() && !part.id.starts_with(FAULT_PART_PREFIX);
     has_row || part.id.starts_with(OUTCOME) || part.id.starts_with(OTHER_SETTINGS)
 }
 
 impl Teller<'_> {
     pub(super) fn tell_outcomes(&self, telling: &mut Telling) {
-        let is_about_settings = telling.fits && !telling.has_what_if;
+        let is_about_settings = telling.fits && !telling.has_user_changes;
         let id = if is_about_settings { OTHER_SETTINGS } else { OUTCOME };
         let told = telling.parts.last().map_or(0, |part| part.event);
         for (number, outcome) in self.untold(telling, told).into_iter().enumerate() {
@@ -38,7 +38,7 @@ impl Teller<'_> {
         }
         self.tell_scripted_faults(telling, told);
         // The card has its own way back.
-        let needs_way_back = !telling.fits && !telling.has_what_if;
+        let needs_way_back = !telling.fits && !telling.has_user_changes;
         if let Some(last) = telling.parts.last_mut().filter(|_| needs_way_back) {
             last.button(ORIGINAL_RUN, telling.query);
         }
@@ -48,8 +48,10 @@ impl Teller<'_> {
     /// its last outcome. `original` is the link of the unchanged run.
     pub(super) fn stand_in(&self, id: &'static str, original: &'static str) -> ToldPart {
         let comparison = self.comparison();
-        let changed = comparison.now.iter().find(|outcome| comparison.is_changed(outcome));
-        let mut part = match changed.or(comparison.now.iter().max_by_key(|it| it.event)) {
+        let changed =
+            comparison.edited_outcomes.iter().find(|outcome| comparison.is_changed(outcome));
+        let mut part = match changed.or(comparison.edited_outcomes.iter().max_by_key(|it| it.event))
+        {
             Some(outcome) => self.part_about(id, outcome),
             None => super::own_run(id, self.trace.last()),
         };
@@ -85,7 +87,7 @@ impl Teller<'_> {
     }
 
     pub(super) fn event_of(&self, outcome: &Outcome) -> u32 {
-        outcome.event.max(self.edits.onset()).max(self.trace.opening)
+        outcome.event.max(self.edits.first_effect_event()).max(self.trace.opening_event)
     }
 
     /// Returns the outcomes that get a part, in order, and normally one for each event. Unchanged
@@ -96,12 +98,13 @@ impl Teller<'_> {
         // A setting such as the number of nodes changes the final state without doing any harm.
         let broken = self.edits.baseline.as_ref().and_then(|it| newly_broken(self.trace, it));
         let tells_state = !telling.fits || broken.is_some();
-        let off_card = comparison.now.iter().filter(|it| self.row_on_card(it).is_none());
+        let off_card =
+            comparison.edited_outcomes.iter().filter(|it| self.row_on_card(it).is_none());
         let all = off_card.filter(|outcome| tells_state || !is_lasting(outcome));
         let changed =
             all.clone().filter(|it| comparison.is_changed(it) && !self.is_written(telling, it));
-        let onset = self.edits.onset();
-        let goes_on = !telling.fits || telling.has_what_if;
+        let onset = self.edits.first_effect_event();
+        let goes_on = !telling.fits || telling.has_user_changes;
         let remaining = all.filter(|it| goes_on && it.event > told && it.event >= onset);
         let is_harm = |outcome: &Outcome| is_lasting(outcome) && comparison.is_changed(outcome);
         let mut chosen: Vec<&Outcome> = Vec::new();

@@ -4,11 +4,11 @@
 use super::outcome_parts::OUTCOME;
 use super::{Teller, numbered};
 use crate::compare::is_lasting;
-use lesson::telling::{ADDED_FAULTS, Outcome, Telling, ToldPart};
+use lesson::telling::{FAULT_PART_PREFIX, Outcome, Telling, ToldPart};
 use sim::sorted::sort_by_key;
 
 fn is_about_fault(part: &ToldPart) -> bool {
-    part.id.starts_with(ADDED_FAULTS)
+    part.id.starts_with(FAULT_PART_PREFIX)
 }
 
 fn count_results(telling: &Telling) -> usize {
@@ -18,7 +18,8 @@ fn count_results(telling: &Telling) -> usize {
 impl Teller<'_> {
     pub(super) fn tell_results(&self, telling: &mut Telling) {
         let written = telling.parts.iter().rfind(|part| !is_about_fault(part));
-        let untold_from = written.map_or(0, |part| part.event + 1).max(self.edits.onset());
+        let untold_from =
+            written.map_or(0, |part| part.event + 1).max(self.edits.first_effect_event());
         let changed = self.results(&|outcome| self.comparison().is_changed(outcome));
         for outcome in changed.first().into_iter().chain(changed.iter().skip(1).last()) {
             self.tell_result(telling, outcome);
@@ -40,7 +41,8 @@ impl Teller<'_> {
 
     /// Returns the first wanted row's outcome of each event, in order.
     fn results(&self, is_wanted: &dyn Fn(&Outcome) -> bool) -> Vec<&Outcome> {
-        let on_card = self.comparison().now.iter().filter(|it| self.row_on_card(it).is_some());
+        let on_card =
+            self.comparison().edited_outcomes.iter().filter(|it| self.row_on_card(it).is_some());
         let mut all: Vec<&Outcome> = on_card.filter(|it| is_wanted(it)).collect();
         sort_by_key(&mut all, |outcome| self.event_of(outcome));
         all.dedup_by_key(|outcome| self.event_of(outcome));
@@ -58,7 +60,7 @@ impl Teller<'_> {
         }
         if telling.parts[index - 1].event == event {
             let fault = &mut telling.parts[index - 1];
-            if event == self.trace.last() && !self.comparison().is_late(event) {
+            if event == self.trace.last() && !self.comparison().requests_end_before(event) {
                 fault.say("No other event follows, so the run ends here.");
             }
             self.append(fault, outcome);

@@ -2,11 +2,11 @@
 
 use super::length::shorten;
 use super::{Teller, numbered};
-use crate::edits::additions::Addition;
+use crate::edits::additions::AddedIntervention;
 use crate::explain::fault_texts::FaultTexts;
 use lesson::link::intervention::{AnyIntervention, Target};
 use lesson::run::trace::{FaultInterval, FaultIntervalKind};
-use lesson::telling::{Telling, ToldPart, label};
+use lesson::telling::{Telling, ToldPart, intern_label};
 
 const SCRIPTED_FAULT: &str = "other-fault";
 
@@ -24,29 +24,32 @@ fn intervention_of(interval: &FaultInterval) -> Option<AnyIntervention> {
             }
             Some(AnyIntervention::Cut(vec![Target::Node(sender)], far_side))
         }
-        FaultIntervalKind::Skewed(_) | FaultIntervalKind::Slow(_) => None,
+        FaultIntervalKind::ClockSkewed(_) | FaultIntervalKind::SlowDisk(_) => None,
     }
 }
 
 impl Teller<'_> {
     /// Gives a part to each fault after the event `told`.
     pub(super) fn tell_scripted_faults(&self, telling: &mut Telling, told: u32) {
-        if telling.fits || self.edits.departure.is_some() || !self.edits.faults.is_empty() {
+        if telling.fits
+            || self.edits.first_unscripted_event.is_some()
+            || !self.edits.faults.is_empty()
+        {
             return;
         }
         let texts = FaultTexts { story: self.story, trace: self.trace };
-        let untold = self.trace.fault_intervals.iter().filter(|it| it.from > told);
+        let untold = self.trace.fault_intervals.iter().filter(|it| it.start_event > told);
         for (number, fault) in untold.filter_map(|it| self.fault_behind(it)).enumerate() {
             let id = numbered(SCRIPTED_FAULT, number);
-            let part = ToldPart::new(id, fault.event, label(texts.title(&fault)));
-            let index = telling.parts.partition_point(|other| other.event < fault.event);
+            let part = ToldPart::new(id, fault.effect_event, intern_label(texts.title(&fault)));
+            let index = telling.parts.partition_point(|other| other.event < fault.effect_event);
             shorten(self.insert(telling, index, part).say(texts.meaning(&fault)));
         }
     }
 
-    fn fault_behind(&self, interval: &FaultInterval) -> Option<Addition> {
-        let index = self.trace.record(interval.from).intervention? as usize;
-        Some(Addition::new(
+    fn fault_behind(&self, interval: &FaultInterval) -> Option<AddedIntervention> {
+        let index = self.trace.record(interval.start_event).intervention? as usize;
+        Some(AddedIntervention::new(
             self.trace,
             index,
             intervention_of(interval)?,

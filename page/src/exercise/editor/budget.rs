@@ -89,7 +89,7 @@ fn row(form: &Form, index: usize, row: &BudgetRow) -> Html {
 fn nodes(form: &Form, index: usize, row: &BudgetRow) -> Html {
     let session = &form.panel.session;
     let name = |code: &str| {
-        session.trace.node(code).map_or(code, |node| session.trace.name(node)).to_string()
+        session.trace.node_by_code(code).map_or(code, |node| session.trace.name(node)).to_string()
     };
     let mut codes: Vec<&str> = row.targets(session).iter().map(|it| it.code.as_str()).collect();
     // A chosen node that the run no longer has stays listed, so that it can be deselected.

@@ -24,7 +24,8 @@ pub(super) struct Props {
 pub(super) fn Check(Props { link, solvability }: &Props) -> Html {
     // Key the search result by the run, the goals and the budget only, so that it stays valid when
     // the task's text or a note is edited.
-    let exercise = Link { goal: link.goal.clone(), may: link.may.clone(), ..link.experiment() };
+    let exercise =
+        Link { goal: link.goal.clone(), budget: link.budget.clone(), ..link.run_inputs() };
     // The exercise that was last searched, and the result, which is `None` while the search runs.
     let search = use_state(|| None::<(Link, Option<SolveResult>)>);
     let found = search.as_ref().filter(|(link, _)| *link == exercise).map(|(_, found)| *found);

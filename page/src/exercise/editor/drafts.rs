@@ -5,7 +5,7 @@ use super::is_custom_exercise;
 use crate::browser::window;
 use crate::panel::Panel;
 use lesson::SortedMap;
-use session::draft::{Draft, Drafts, Runs};
+use session::draft::{Draft, DraftTraces, Drafts};
 use session::{Action, Session};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -34,7 +34,7 @@ pub(super) struct Store {
 
 impl Store {
     fn key(&self) -> String {
-        format!("patternscope-draft-{}{}", self.pattern, crate::owner::tab().suffix())
+        format!("patternscope-draft-{}{}", self.pattern, crate::owner::tab().storage_key_suffix())
     }
 
     pub(super) fn get(&self) -> Drafts {
@@ -109,7 +109,7 @@ pub(super) fn use_drafts(panel: &Panel) -> Store {
 pub(super) struct Form {
     pub(super) panel: Panel,
     pub(super) draft: Rc<Draft>,
-    pub(super) runs: Rc<Runs>,
+    pub(super) runs: Rc<DraftTraces>,
     pub(super) store: Store,
 }
 

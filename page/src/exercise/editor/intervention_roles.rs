@@ -8,7 +8,7 @@
 use super::controls::remove_button;
 use super::drafts::Form;
 use crate::text::{capitalize, time};
-use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::run::trace::{InterventionSource, PlannedIntervention};
 use session::Action;
 use session::draft::Role;
 use yew::prelude::*;
@@ -20,12 +20,14 @@ pub(super) fn roles(form: &Form) -> Html {
     let session = &form.panel.session;
     let roles = form.draft.roles(&session.link);
     let own = session.trace.interventions.iter().filter_map(|planned| match planned.source {
-        Source::Link(index) => Some(item(form, index, planned, *roles.get(index as usize)?)),
-        Source::Script(_) | Source::Given(_) => None,
+        InterventionSource::Link(index) => {
+            Some(item(form, index, planned, *roles.get(index as usize)?))
+        }
+        InterventionSource::Script(_) | InterventionSource::Given(_) => None,
     });
     let mut interventions = session.trace.interventions.iter();
     let is_scripted = interventions
-        .any(|planned| matches!(planned.source, Source::Script(_)) && !planned.skipped);
+        .any(|planned| matches!(planned.source, InterventionSource::Script(_)) && !planned.skipped);
     let all = |role: Role, label: &'static str, test: &'static str| {
         let onclick =
             form.on(move |draft, session, _: MouseEvent| draft.set_all_roles(&session.link, role));

@@ -24,7 +24,7 @@ use drafts::{Form, Store, use_drafts};
 use lesson::link::Link;
 use patternscope::patterns::catalog;
 use session::Session;
-use session::draft::{Drafts, Review, Runs};
+use session::draft::{DraftReview, DraftTraces, Drafts};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -68,8 +68,8 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
         });
     }
     let links = (draft.start(session), draft.solution(session));
-    let runs = use_memo(links, |_| Runs::new(&catalog(), &draft, session));
-    let review = use_memo((draft.clone(), session.link.experiment(), session.exercise.clone()), {
+    let runs = use_memo(links, |_| DraftTraces::new(&catalog(), &draft, session));
+    let review = use_memo((draft.clone(), session.link.run_inputs(), session.exercise.clone()), {
         |_| draft.review(session, &runs)
     });
     let form = Form { panel: panel.clone(), draft: draft.clone(), runs, store: store.clone() };
@@ -90,7 +90,7 @@ pub fn Editor(Props { panel, close }: &Props) -> Html {
                 onclick={move |_: MouseEvent| tab.set(which)}>{ label }</button>
         }
     };
-    let notes_label = match review.notes {
+    let notes_label = match review.note_count {
         0 => "Notes".to_string(),
         count => format!("Notes ({count})"),
     };
@@ -169,7 +169,7 @@ fn draft_buttons(Form { store, panel, .. }: &Form, drafts: &Drafts) -> Html {
     }
 }
 
-fn exercise(form: &Form, review: &Review) -> Html {
+fn exercise(form: &Form, review: &DraftReview) -> Html {
     let (draft, panel) = (&form.draft, &form.panel);
     if panel.session.exercise.is_some() {
         return html! {

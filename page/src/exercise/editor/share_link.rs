@@ -6,7 +6,7 @@ use crate::clipboard::copy;
 use crate::worksheet::add_to_draft;
 use lesson::link::Link;
 use lesson::text::pluralize;
-use session::draft::{Review, Solvability};
+use session::draft::{DraftReview, Solvability};
 use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -16,7 +16,7 @@ const LONG_LINK: usize = 2_000;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct Props {
-    pub review: Rc<Review>,
+    pub review: Rc<DraftReview>,
 }
 
 #[component]
@@ -51,7 +51,7 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
             copy(&url, Callback::from(notify));
         }
     };
-    let address = link.address();
+    let address = link.to_url_safe();
     let onfocus = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     let status = copied.as_ref().filter(|(copied_url, _)| *copied_url == url);
     let status = status.map_or_else(|| summary(review, link), |(_, status)| status.to_string());
@@ -79,9 +79,9 @@ pub(super) fn Output(Props { review }: &Props) -> Html {
 
 /// Says what the link contains, and warns if the exercise is already solved at its start or the
 /// author's solution fails. The editor's "Check" section warns too, but may be out of view.
-fn summary(review: &Review, link: &Link) -> String {
+fn summary(review: &DraftReview, link: &Link) -> String {
     let kind = if link.goal.is_some() || link.exercise.is_some() { "exercise" } else { "run" };
-    let notes = match review.notes {
+    let notes = match review.note_count {
         0 => String::new(),
         count => format!(", with {}", pluralize(count as u64, "note")),
     };

@@ -2,14 +2,14 @@
 //! the students' written answers. The fields for points and comments are in `fields.rs`.
 
 use super::Grading;
-use course::exercise::gradebook::marking::Marked;
+use course::exercise::gradebook::marking::MarkedGradebook;
 use course::exercise::gradebook::{Grade, Status};
 use course::worksheet::{Item, Kind};
 use yew::html::Scope;
 use yew::prelude::*;
 
 impl Grading {
-    pub(super) fn answers(&self, link: &Scope<Grading>, marked: &Marked) -> Html {
+    pub(super) fn answers(&self, link: &Scope<Grading>, marked: &MarkedGradebook) -> Html {
         let book = &marked.book;
         let question = |(index, (number, item)): (usize, &(usize, Item))| {
             let students = self.listing.students(book);
@@ -34,7 +34,13 @@ impl Grading {
         book.items.iter().enumerate().filter_map(question).collect()
     }
 
-    fn answer(&self, link: &Scope<Grading>, marked: &Marked, at: usize, index: usize) -> Html {
+    fn answer(
+        &self,
+        link: &Scope<Grading>,
+        marked: &MarkedGradebook,
+        at: usize,
+        index: usize,
+    ) -> Html {
         let student = &marked.book.students[at];
         html! {
             <li key={at}>

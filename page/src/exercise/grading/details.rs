@@ -5,7 +5,7 @@ use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::code;
 use crate::widgets::icon::icon;
-use course::exercise::gradebook::marking::{Marked, Pair};
+use course::exercise::gradebook::marking::{MarkedGradebook, SuspectedCopy};
 use course::exercise::gradebook::{Grade, Grader, Status, points_text};
 use course::worksheet::{Item, Kind};
 use lesson::link::Link;
@@ -17,14 +17,16 @@ impl Grading {
         &self,
         link: &Scope<Grading>,
         grader: &Grader,
-        marked: &Marked,
+        marked: &MarkedGradebook,
         at: usize,
     ) -> Html {
         let (book, student) = (&marked.book, &marked.book.students[at]);
         let lines = || student.grades.iter().map(|it| it.line).filter(|line| *line > 0);
         let is_one_hand_in = lines().min() == lines().max();
         let origin = |line: u32| {
-            html! { <small data-test="mark-origin">{ "From " }{ grader.place(line) }</small> }
+            html! {
+                <small data-test="mark-origin">{ "From " }{ grader.hand_in_location(line) }</small>
+            }
         };
         let item = |(index, (number, item)): (usize, &(usize, Item))| {
             let grade = &student.grades[index];
@@ -50,7 +52,7 @@ impl Grading {
                     onclick={link.callback(move |_| Msg::Save(export))}>{ label }</button>
             }
         };
-        let total = format!("{} of {}", points_text(student.total()), book.possible());
+        let total = format!("{} of {}", points_text(student.total()), book.max_points());
         html! {
             <tr class="details" data-test="mark-details">
                 <td colspan={(book.items.len() + 3).to_string()}>
@@ -63,7 +65,7 @@ impl Grading {
                             </h3>
                             { self.steps(link, marked, at) }
                         </header>
-                        for flag in &student.flags {
+                        for flag in &student.cheating_flags {
                             <p class="notice warn"><span>{ flag }</span></p>
                         }
                         for remark in &student.remarks {
@@ -89,7 +91,7 @@ impl Grading {
     }
 
     /// The buttons that open the previous and the next student who passes the filter.
-    fn steps(&self, link: &Scope<Grading>, marked: &Marked, at: usize) -> Html {
+    fn steps(&self, link: &Scope<Grading>, marked: &MarkedGradebook, at: usize) -> Html {
         let all = self.listing.matching(&marked.book);
         let position = all.iter().position(|it| *it == at).unwrap_or_default();
         let go = |to: Option<usize>| {
@@ -172,7 +174,7 @@ fn work(grade: &Grade) -> Html {
     }
 }
 
-fn comparison(name: &str, pair: &Pair<'_>) -> Html {
+fn comparison(name: &str, pair: &SuspectedCopy<'_>) -> Html {
     let side = |name: &str, grade: &Grade| {
         html! {
             <figure>

@@ -2,7 +2,7 @@
 //! written answer or override the grader.
 
 use super::{Edit, Grading, Msg};
-use course::exercise::gradebook::marking::{COMMENT_MAX, Marked, parse_points};
+use course::exercise::gradebook::marking::{COMMENT_MAX, MarkedGradebook, parse_points};
 use course::exercise::gradebook::{Status, points_text};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::html::Scope;
@@ -13,7 +13,7 @@ impl Grading {
     pub(super) fn fields(
         &self,
         link: &Scope<Grading>,
-        marked: &Marked,
+        marked: &MarkedGradebook,
         at: usize,
         index: usize,
     ) -> Html {
@@ -22,7 +22,10 @@ impl Grading {
         let mark = marked.mark(&self.desk.marking.marks, at, index).cloned().unwrap_or_default();
         let is_invalid =
             parse_points(&mark.points, item).is_none() && !mark.points.trim().is_empty();
-        let automatic = grade.overruled.or(grade.points).filter(|_| grade.status != Status::Manual);
+        let automatic = grade
+            .overridden_auto_points
+            .or(grade.points)
+            .filter(|_| grade.status != Status::Manual);
         let on_points = link.callback(move |event: InputEvent| {
             let field: HtmlInputElement = event.target_unchecked_into();
             Msg::Edit(at, index, Edit::Points(field.value()))

@@ -9,7 +9,7 @@ use crate::browser::window;
 use crate::clipboard::copy;
 use crate::save::save_text;
 use crate::text::capitalize;
-use course::exercise::gradebook::marking::{Attachment, Marked, Marking, Marks};
+use course::exercise::gradebook::marking::{Attachment, MarkedGradebook, Marking, Marks};
 use course::exercise::gradebook::{BYTES_MAX, Grader};
 use course::worksheet::Worksheet;
 use yew::prelude::*;
@@ -90,7 +90,7 @@ impl Grading {
         }
         let State::Done(grader, marked) = &self.state else { return };
         let (book, marks) = (&marked.book, &self.desk.marking.marks);
-        let notices = grader.notices(book, &self.targets(grader));
+        let notices = grader.feedback_notices(book, &self.targets(grader));
         let feedback = |at: usize| feedback(grader, marked, marks, at, notices[at]);
         self.status = Some(match export {
             Export::Marking => return,
@@ -110,7 +110,7 @@ impl Grading {
                 Err(why) => (Place::Import, format!("{}.", capitalize(&why))),
             },
             Export::Gradescope(at) => {
-                let results = book.gradescope_with(at, &marked.comments(marks, at));
+                let results = book.gradescope_with_comments(at, &marked.comments(marks, at));
                 (Place::Details, save_text("results.json", JSON, &results))
             }
             Export::Feedback(at) => {
@@ -132,12 +132,12 @@ impl Grading {
 /// Returns the feedback for the student with index `at`, with links into this site.
 pub(super) fn feedback(
     grader: &Grader,
-    marked: &Marked,
+    marked: &MarkedGradebook,
     marks: &Marks,
     at: usize,
     notice: Option<&str>,
 ) -> String {
     let address = window().location().href().unwrap_or_default();
     let site = address.split('#').next().unwrap_or_default();
-    marked.book.feedback_with(notice, at, &marked.comments(marks, at), grader.title(), site)
+    marked.book.feedback_with_notice(notice, at, &marked.comments(marks, at), grader.title(), site)
 }

@@ -43,9 +43,9 @@ impl Grading {
             return Ok(());
         }
         let inputs = &self.desk.marking.inputs;
-        let mut grader = Grader::new(&self.catalog, plan.clone(), inputs.ids.clone())?;
-        grader.word_for_page();
-        grader.load(inputs.pasted.to_string());
+        let mut grader = Grader::new(&self.catalog, plan.clone(), inputs.id_source.clone())?;
+        grader.use_page_wording();
+        grader.load(inputs.pasted_hand_ins.to_string());
         let upload = |Attachment { path, text }: &Attachment| Upload {
             path: path.clone(),
             text: text.clone().map(|text| text.to_string()),

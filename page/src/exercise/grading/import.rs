@@ -3,21 +3,26 @@
 
 use super::files::{Place, feedback};
 use super::{Export, Grading, Msg};
-use course::exercise::gradebook::marking::Marked;
-use course::exercise::gradebook::{Grader, Targets};
+use course::exercise::gradebook::marking::MarkedGradebook;
+use course::exercise::gradebook::{Grader, TargetColumns};
 use web_sys::HtmlSelectElement;
 use yew::html::Scope;
 use yew::prelude::*;
 
 impl Grading {
     /// Returns the chosen columns, as long as the list has them, or else the usual ones.
-    pub(super) fn targets(&self, grader: &Grader) -> Targets {
+    pub(super) fn targets(&self, grader: &Grader) -> TargetColumns {
         let exists = |heading: &String| grader.target_headings().any(|it| it == heading);
-        let is_valid = |it: &Targets| it.total.iter().chain(&it.feedback).all(exists);
-        self.targets.clone().filter(is_valid).unwrap_or_else(|| grader.usual_targets())
+        let is_valid = |it: &TargetColumns| it.total.iter().chain(&it.feedback).all(exists);
+        self.targets.clone().filter(is_valid).unwrap_or_else(|| grader.moodle_targets())
     }
 
-    pub(super) fn import(&self, link: &Scope<Grading>, grader: &Grader, marked: &Marked) -> Html {
+    pub(super) fn import(
+        &self,
+        link: &Scope<Grading>,
+        grader: &Grader,
+        marked: &MarkedGradebook,
+    ) -> Html {
         let targets = self.targets(grader);
         let feedback = |at| feedback(grader, marked, &self.desk.marking.marks, at, None);
         // An invalid choice of columns is reported when the list is saved.
@@ -28,7 +33,7 @@ impl Grading {
         if grader.target_headings().next().is_none() {
             return warnings.iter().map(warning).collect();
         }
-        let select = |test: &'static str, field: fn(&mut Targets) -> &mut Option<String>| {
+        let select = |test: &'static str, field: fn(&mut TargetColumns) -> &mut Option<String>| {
             let (before, chosen) = (targets.clone(), field(&mut targets.clone()).take());
             let onchange = link.callback(move |event: Event| {
                 let heading = event.target_unchecked_into::<HtmlSelectElement>().value();

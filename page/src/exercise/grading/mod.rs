@@ -29,8 +29,10 @@ use crate::chunks::Wait;
 use crate::context::AppContext;
 use crate::text::capitalize;
 use course::catalog::Catalog;
-use course::exercise::gradebook::marking::{Attachment, Desk, Inputs, Kept, Marked, Marking};
-use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, Targets};
+use course::exercise::gradebook::marking::{
+    Attachment, Inputs, MarkedGradebook, Marking, MarkingSession, SaveStatus,
+};
+use course::exercise::gradebook::{Grader, Ids, Plan, Repeats, TargetColumns};
 use course::worksheet::Worksheet;
 use files::{Export, Place};
 use form::Choice;
@@ -101,7 +103,7 @@ pub enum Msg {
     /// The lecturer typed in a field of the student and the item with these indexes.
     Edit(usize, usize, Edit),
     /// Choose the list's columns for the results.
-    Targets(Targets),
+    Targets(TargetColumns),
     /// Save a file.
     Save(Export),
     /// Whether the browser has copied the feedback.
@@ -138,13 +140,13 @@ enum State {
         /// Dropping this cancels the tests.
         _tests: Option<Rc<dyn Any>>,
     },
-    Done(Box<Grader>, Box<Marked>),
+    Done(Box<Grader>, Box<MarkedGradebook>),
 }
 
 /// The grading page.
 pub struct Grading {
     catalog: Rc<Catalog>,
-    desk: Desk,
+    desk: MarkingSession,
     /// The text area for pasted hand-ins. The text can be very long, so it is not part of the view,
     /// which would compare it on every render.
     pasted: NodeRef,
@@ -171,7 +173,7 @@ pub struct Grading {
     pass: u32,
     listing: Listing,
     /// The list's columns for the results, if the lecturer has chosen any.
-    targets: Option<Targets>,
+    targets: Option<TargetColumns>,
     error: Option<String>,
     /// The status message of the last download.
     status: Option<(Place, String)>,
@@ -280,7 +282,7 @@ impl Grading {
                 self.offered = None;
                 self.change(|inputs| inputs.tasks = text);
             }
-            Msg::Pasted(text) => self.change(|inputs| inputs.pasted = text.into()),
+            Msg::Pasted(text) => self.change(|inputs| inputs.pasted_hand_ins = text.into()),
             Msg::Resume if breakdown::has_happened_here() => return Err(NOT_RESUMED.into()),
             Msg::Resume => self.start(ctx)?,
             Msg::Ask(question) => self.question = question,
@@ -295,15 +297,15 @@ impl Grading {
                 self.refresh();
             }
             Msg::Keep => {
-                self.desk.keep(&Browser::Device);
-                if self.desk.kept() == Kept::All {
-                    Desk::forget_old(&Browser::Tab);
+                self.desk.resolve_with_own_inputs(&Browser::Device);
+                if self.desk.save_status() == SaveStatus::All {
+                    MarkingSession::remove_legacy_marking(&Browser::Tab);
                 }
                 self.apply_marks();
             }
             Msg::Switch => {
-                self.desk = Desk::load(&Browser::Device);
-                Desk::forget_old(&Browser::Tab);
+                self.desk = MarkingSession::load(&Browser::Device);
+                MarkingSession::remove_legacy_marking(&Browser::Tab);
                 self.resume(ctx);
             }
             Msg::Files(choice, sources) => {
@@ -324,7 +326,7 @@ impl Grading {
             }
             Msg::IdColumn(heading) => {
                 let ids = if heading.is_empty() { Ids::Detect } else { Ids::Column(heading) };
-                self.change(|inputs| inputs.ids = ids);
+                self.change(|inputs| inputs.id_source = ids);
                 self.awaits_grades = true;
                 self.start(ctx)?;
             }
@@ -393,7 +395,7 @@ impl Grading {
         breakdown::forget();
         self.awaits_grades = marking.inputs.is_complete();
         self.desk.replace(&Browser::Device, marking);
-        Desk::forget_old(&Browser::Tab);
+        MarkingSession::remove_legacy_marking(&Browser::Tab);
         self.resume(ctx);
     }
 
@@ -409,7 +411,7 @@ impl Grading {
 
     fn show_pasted(&self) {
         if let Some(field) = self.pasted.cast::<HtmlTextAreaElement>() {
-            field.set_value(&self.desk.marking.inputs.pasted);
+            field.set_value(&self.desk.marking.inputs.pasted_hand_ins);
         }
     }
 }

@@ -5,7 +5,7 @@
 use super::files::Place;
 use super::{Export, Grading, Msg};
 use crate::widgets::icon::icon;
-use course::exercise::gradebook::marking::Marked;
+use course::exercise::gradebook::marking::MarkedGradebook;
 use course::exercise::gradebook::{
     Grade, Gradebook, Grader, Ids, Repeats, Status, Student, points_text,
 };
@@ -34,7 +34,7 @@ impl Filter {
     fn matches(self, student: &Student) -> bool {
         match self {
             Filter::All => true,
-            Filter::Flagged => !student.flags.is_empty(),
+            Filter::Flagged => !student.cheating_flags.is_empty(),
             Filter::Written => student.grades.iter().any(|it| it.status == Status::Manual),
         }
     }
@@ -109,7 +109,7 @@ pub(super) fn summary(book: &Gradebook) -> String {
     let graded = book.students.iter().filter(|it| it.has_work() && it.total_text().is_some());
     let mean = graded.clone().map(Student::total).sum::<f64>() / graded.count().max(1) as f64;
     let students = if count == 1 { "student" } else { "students" };
-    let average = format!("{} of {} points on average", points_text(mean), book.possible());
+    let average = format!("{} of {} points on average", points_text(mean), book.max_points());
     let text = match active {
         0 => format!("{count} {students}, with nothing to grade."),
         _ if active == count => format!("{count} {students}, with {average}."),
@@ -135,7 +135,12 @@ fn unused(count: usize) -> String {
 }
 
 impl Grading {
-    pub(super) fn results(&self, link: &Scope<Grading>, grader: &Grader, marked: &Marked) -> Html {
+    pub(super) fn results(
+        &self,
+        link: &Scope<Grading>,
+        grader: &Grader,
+        marked: &MarkedGradebook,
+    ) -> Html {
         let book = &marked.book;
         let save = |export| link.callback(move |_: MouseEvent| Msg::Save(export));
         let count = book.warnings.len();
@@ -181,9 +186,9 @@ impl Grading {
                         { for more.iter().map(warning) }
                     </details>
                 }
-                if marked.unused > 0 {
+                if marked.unmatched_marks > 0 {
                     <p class="notice warn" data-test="mark-unused">
-                        <span>{ unused(marked.unused) }</span></p>
+                        <span>{ unused(marked.unmatched_marks) }</span></p>
                 }
                 { self.import(link, grader, marked) }
                 { self.controls(link, grader, book) }
@@ -195,7 +200,7 @@ impl Grading {
                             if book.items.len() > 1 {
                                 <th scope="col" class="points">
                                     <span>{ "Total" }</span>
-                                        { format!("of {}", book.possible()) }</th>
+                                        { format!("of {}", book.max_points()) }</th>
                             }
                             <th scope="col">{ "Notes" }</th>
                         </tr></thead>
@@ -214,7 +219,7 @@ impl Grading {
                 { self.listing.pager(link, book) }
                 <p class="hint">
                     { "Choose a name to read the hand-in, and to give points and comments." }
-                    if book.students.iter().any(|it| !it.flags.is_empty()) {
+                    if book.students.iter().any(|it| !it.cheating_flags.is_empty()) {
                         { " A flag is a reason to look, not proof. A wrong ID can cost points, but \
                             a similarity never does: either hand-in may be the original." }
                     }
@@ -253,7 +258,7 @@ impl Grading {
                     { heading }</option>
             }
         };
-        let is_detected = self.desk.marking.inputs.ids == Ids::Detect;
+        let is_detected = self.desk.marking.inputs.id_source == Ids::Detect;
         let filters = [
             (Filter::All, "All"),
             (Filter::Flagged, "Flagged"),
@@ -310,7 +315,7 @@ impl Grading {
                         { student.total_text().unwrap_or_else(|| "?".to_string()) }</b></td>
                 }
                 <td class="notes">
-                    for flag in &student.flags {
+                    for flag in &student.cheating_flags {
                         <p class="notice warn" data-test="mark-flag"><span>{ flag }</span></p>
                     }
                     for note in notes {
@@ -325,12 +330,14 @@ impl Grading {
 /// The points for one item, as a link to the student's run if there is one.
 fn points(grade: &Grade, number: usize) -> Html {
     let text = match grade.points {
-        _ if grade.status == Status::Missing && grade.overruled.is_none() => "–".to_string(),
+        _ if grade.status == Status::Missing && grade.overridden_auto_points.is_none() => {
+            "–".to_string()
+        }
         Some(points) => points_text(points),
         None => "?".to_string(),
     };
     let (tone, status_icon) = match grade.status {
-        _ if grade.overruled.is_some() => ("tone-active", icon("pencil")),
+        _ if grade.overridden_auto_points.is_some() => ("tone-active", icon("pencil")),
         Status::Right => ("tone-good", icon("check")),
         Status::Wrong => ("tone-bad", icon("cross")),
         Status::Manual => ("tone-active", icon("pencil")),

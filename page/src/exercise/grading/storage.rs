@@ -8,14 +8,14 @@ use super::form::{Choice, file_button};
 use super::{Export, Grading, Msg, Question};
 use crate::browser::window;
 use crate::storage_warning::STORAGE_WARNING;
-use course::exercise::gradebook::marking::{Desk, Kept, Store};
+use course::exercise::gradebook::marking::{MarkingSession, SaveStatus, Store};
 use std::cell::RefCell;
 use web_sys::Storage;
 use yew::html::Scope;
 use yew::prelude::*;
 
 thread_local! {
-    static UNSAVED: RefCell<Option<Desk>> = const { RefCell::new(None) };
+    static UNSAVED: RefCell<Option<MarkingSession>> = const { RefCell::new(None) };
 }
 
 pub(super) enum Browser {
@@ -46,15 +46,17 @@ impl Store for Browser {
 }
 
 /// Returns the marking with which the page opens.
-pub(super) fn open() -> Desk {
-    let Some(mut desk) = UNSAVED.take() else { return Desk::open(&Browser::Device, &Browser::Tab) };
+pub(super) fn open() -> MarkingSession {
+    let Some(mut desk) = UNSAVED.take() else {
+        return MarkingSession::open(&Browser::Device, &Browser::Tab);
+    };
     desk.refresh(&Browser::Device);
     desk
 }
 
 /// Holds `desk` for a return to the page, unless the device keeps it.
-pub(super) fn leave(desk: Desk) {
-    UNSAVED.set(Some(desk).filter(|desk| desk.kept() != Kept::All));
+pub(super) fn leave(desk: MarkingSession) {
+    UNSAVED.set(Some(desk).filter(|desk| desk.save_status() != SaveStatus::All));
 }
 
 impl Grading {
@@ -75,7 +77,7 @@ impl Grading {
                             onclick={link.callback(|_| Msg::Ask(Some(Question::Clear)))}>
                             { "Clear" }</button>
                     }
-                    if has_work && self.desk.kept() == Kept::All {
+                    if has_work && self.desk.save_status() == SaveStatus::All {
                         <p class="hint" data-test="mark-kept">{ "The hand-ins, points and comments \
                             are kept only in this browser, where anyone can open them until you \
                             choose Clear. " }{ STORAGE_WARNING }</p>
@@ -89,26 +91,26 @@ impl Grading {
 
     /// The warning that the device does not keep this tab's marking. It stays in view.
     pub(super) fn storage_warning(&self, link: &Scope<Grading>) -> Html {
-        let (text, keep, other) = match self.desk.kept() {
-            Kept::All => return Html::default(),
-            Kept::NoRoom => (
+        let (text, keep, other) = match self.desk.save_status() {
+            SaveStatus::All => return Html::default(),
+            SaveStatus::NoRoom => (
                 "The browser cannot store all of this. Save the marking as a file before you \
                  reload or close this tab.",
                 None,
                 None,
             ),
-            Kept::Replaced => (
+            SaveStatus::Replaced => (
                 "Another tab has changed the marking on this device, so this tab's version is no \
                  longer kept.",
                 Some("Keep this tab's"),
                 Some("Switch to the other tab's"),
             ),
-            Kept::Cleared => (
+            SaveStatus::Cleared => (
                 "The marking was cleared outside this tab, so this device no longer keeps it.",
                 Some("Keep it after all"),
                 Some("Clear it here too"),
             ),
-            Kept::Unreadable => (
+            SaveStatus::Unreadable => (
                 "The marking on this device is damaged, or from a newer version of the lab. Until \
                  you replace it, save your work as a file.",
                 Some("Replace it"),

@@ -3,7 +3,7 @@
 use course::exercise::gradebook::marking::{Attachment, Marking};
 use course::exercise::gradebook::{BYTES_MAX, Upload};
 use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use lesson::encoding::text_of;
+use lesson::encoding::decode_text;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransfer, File, FileList};
@@ -128,10 +128,10 @@ async fn text(file: Option<File>) -> Result<String, String> {
     let file = file.ok_or(UNREADABLE)?;
     Marking::check_size(file.size() as usize)?;
     let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| UNREADABLE)?;
-    let text = text_of(&Uint8Array::new(&buffer).to_vec());
+    let text = decode_text(&Uint8Array::new(&buffer).to_vec());
     let start = &text[..text.floor_char_boundary(1_024)];
     let mut sample = Upload { path: String::new(), text: Ok(start.to_string()) };
-    sample.shrink();
+    sample.discard_if_binary();
     let is_binary = sample.text.is_ok_and(|it| it != start);
     Ok(if is_binary { start.to_string() } else { text })
 }

@@ -5,7 +5,7 @@
 use crate::panel::Panel;
 use crate::widgets::field::field;
 use crate::widgets::stop_slider::duration_slider;
-use course::exercise::{Allowed, Attempt, Exercise, noun, plural_noun};
+use course::exercise::{Attempt, BudgetEntry, Exercise, counted_noun, plural_noun};
 use lesson::{Param, Value};
 use session::Action;
 use session::controls::slider_stops;
@@ -16,24 +16,24 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
     let commands = &panel.session.declared.commands;
     let name = |code: &String| {
         let trace = &panel.session.trace;
-        trace.node(code).map_or_else(|| code.clone(), |node| trace.name(node).to_string())
+        trace.node_by_code(code).map_or_else(|| code.clone(), |node| trace.name(node).to_string())
     };
-    let row = |(allowed, used): (&Allowed, &u32)| {
+    let row = |(allowed, used): (&BudgetEntry, &u32)| {
         let targets: Vec<String> = match allowed.verb.as_str() {
             "set" => Vec::new(),
-            _ => allowed.only.iter().map(name).collect(),
+            _ => allowed.allowed_targets.iter().map(name).collect(),
         };
-        let (text, left) = match allowed.most {
+        let (text, left) = match allowed.max_uses {
             Some(limit) => {
                 let left = limit.saturating_sub(*used);
-                (noun(&allowed.verb, limit, commands), Some(format!("{left} left")))
+                (counted_noun(&allowed.verb, limit, commands), Some(format!("{left} left")))
             }
             None if allowed.verb == "set" => {
                 ("Changes to the settings below".to_string(), Some(String::new()))
             }
             None => (plural_noun(&allowed.verb, commands).to_string(), None),
         };
-        let is_used_up = allowed.most.is_some_and(|limit| *used >= limit);
+        let is_used_up = allowed.max_uses.is_some_and(|limit| *used >= limit);
         html! {
             <li class={is_used_up.then_some("used-up")}>
                 <b>{ text }</b>
@@ -43,7 +43,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
             </li>
         }
     };
-    let instructions = match panel.session.gestures().join(" ").as_str() {
+    let instructions = match panel.session.gesture_hints().join(" ").as_str() {
         "" => "Everything else is locked.".to_string(),
         gestures => {
             let has_bar = !panel.session.embedded();
@@ -56,7 +56,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
             format!("{first} {how} Undoing your own faults is free.")
         }
     };
-    let all = exercise.may.iter().zip(&attempt.spent.each);
+    let all = exercise.budget.iter().zip(&attempt.budget_used.uses_per_entry);
     html! {
         <>
             <h3 class="budget-title">{ "Allowed interventions" }</h3>
@@ -70,7 +70,7 @@ pub(super) fn budget(panel: &Panel, exercise: &Exercise, attempt: &Attempt) -> H
 /// Inline editors for the settings that the exercise lets the learner change.
 pub(super) fn settings(panel: &Panel, exercise: &Exercise) -> Html {
     let names: Vec<&str> =
-        exercise.may.iter().flat_map(Allowed::settings).map(|(name, _)| name).collect();
+        exercise.budget.iter().flat_map(BudgetEntry::settings).map(|(name, _)| name).collect();
     let all = panel.session.declared.params.iter().filter(|it| names.contains(&it.name));
     let editor = |param: &Param| {
         html! { <div key={param.name}>{ field(panel, param) }{ fine_slider(panel, param) }</div> }

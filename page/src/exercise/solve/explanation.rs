@@ -39,15 +39,15 @@ pub(super) fn explanation(panel: &Panel, exercise: &Exercise, used: u32) -> Html
                         format!("A shorter solution uses only {count}."),
                 } }</p>
             }
-            if used > 1 && !exercise.least.is_some_and(|least| least.proved) {
+            if used > 1 && !exercise.par.is_some_and(|least| least.proved) {
                 <MinimalityCheck count={used - 1}
-                    link={Link { interventions: Vec::new(), ..panel.session.hand_in() }} />
+                    link={Link { interventions: Vec::new(), ..panel.session.hand_in_link() }} />
             }
-            if !exercise.solved.is_empty() {
-                <p class="reason">{ &exercise.solved }</p>
+            if !exercise.solution_explanation.is_empty() {
+                <p class="reason">{ &exercise.solution_explanation }</p>
             }
-            if !exercise.known.is_empty() {
-                <p class="reason">{ "Known as: " }<b>{ &exercise.known }</b></p>
+            if !exercise.standard_term.is_empty() {
+                <p class="reason">{ "Known as: " }<b>{ &exercise.standard_term }</b></p>
             }
             if exercise::has_practice_variants(exercises_source(pattern), base_name(&exercise.id)) {
                 <p class="onward"><AnotherVariant {pattern} id={exercise.id.clone()} /></p>
@@ -68,7 +68,7 @@ fn violations(panel: &Panel) -> Html {
     let found = names.filter_map(|name| {
         let mut all = panel.session.trace.verdicts.iter();
         let verdict = all.find(|it| it.id == Some(name) || it.name == name)?;
-        let headline = panel.session.trace.statements().headline(verdict);
+        let headline = panel.session.trace.statements().violation_headline(verdict);
         match &verdict.status {
             VerdictStatus::Broken(event, why) => Some((*event, headline, why.clone())),
             _ => None,

@@ -10,7 +10,7 @@ use yew::prelude::*;
 /// by the exercise or, for a generated variant, found by the solver.
 pub(super) fn par(exercise: &Exercise) -> Option<Par> {
     let found = || another_variant::par(&exercise.id).map(|count| Par { count, proved: false });
-    exercise.least.or_else(found)
+    exercise.par.or_else(found)
 }
 
 /// States the fewest interventions known to solve the exercise, unless finding that number is the

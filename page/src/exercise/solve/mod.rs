@@ -71,13 +71,13 @@ pub fn Solve(panel: &Panel) -> Html {
         <>
             <div class="telling exercise" data-test="exercise">
                 <div class="exercise-verdict" role="status">
-                    if let Some(parts) = exercise::Altered::recorded(&session.link).parts() {
+                    if let Some(parts) = exercise::AlteredParts::recorded(&session.link).parts() {
                         <p class="notice warn" data-test="altered"><span>{ format!("This hand-in \
                             altered the exercise's {parts}. It is shown and judged with the \
                             original exercise.") }</span></p>
                     }
                     { verdict(panel, attempt) }
-                    if let Some(why) = &session.refused {
+                    if let Some(why) = &session.refusal_reason {
                         <p class="notice warn" role="alert" data-test="refused">
                             <span>{ capitalize(why) }{ ". Nothing was changed." }</span></p>
                     }
@@ -85,7 +85,7 @@ pub fn Solve(panel: &Panel) -> Html {
                 if !has_settings { { outcomes.clone() } }
                 { heading(panel, exercise) }
                 if explains && !has_settings {
-                    { explanation(panel, exercise, attempt.spent.count) }
+                    { explanation(panel, exercise, attempt.budget_used.count) }
                 }
                 { budget(panel, exercise, attempt) }
                 if !own.is_empty() {
@@ -97,7 +97,7 @@ pub fn Solve(panel: &Panel) -> Html {
                 { settings(panel, exercise) }
                 if has_settings { { outcomes } }
                 if explains && has_settings {
-                    { explanation(panel, exercise, attempt.spent.count) }
+                    { explanation(panel, exercise, attempt.budget_used.count) }
                 }
                 if !solved && !is_assessed {
                     { par_hint(exercise) }
@@ -112,7 +112,7 @@ pub fn Solve(panel: &Panel) -> Html {
 /// Returns the memoization key for an attempt's verdict: the run plus the exercise's id. The id is
 /// needed because two variants can have the same run but different goals.
 pub(super) fn attempt_key(session: &Session) -> Link {
-    Link { exercise: session.link.exercise.clone(), ..session.link.experiment() }
+    Link { exercise: session.link.exercise.clone(), ..session.link.run_inputs() }
 }
 
 /// Records the exercise as solved in the saved progress, if the learner solved it themselves.
@@ -150,7 +150,7 @@ fn heading(panel: &Panel, exercise: &Exercise) -> Html {
             <p id="exercise-task" data-test="task">{ &exercise.task }</p>
             { task_times(panel) }
             { super::goals::goals(panel) }
-            if let Some(why) = exercise.wrong.first() {
+            if let Some(why) = exercise.definition_errors.first() {
                 <p class="notice warn"><span>{ "This exercise cannot be judged: " }{ why }{ "." }
                 </span></p>
             }
@@ -187,5 +187,5 @@ fn exercises_source(pattern: &str) -> &'static str {
 
 /// All exercises of the pattern.
 fn siblings(pattern: &str) -> Vec<Exercise> {
-    exercise::declared(pattern, exercises_source(pattern))
+    exercise::parse_all(pattern, exercises_source(pattern))
 }

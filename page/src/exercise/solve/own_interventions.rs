@@ -5,7 +5,7 @@
 use crate::panel::Panel;
 use crate::text::{capitalize, time};
 use crate::widgets::icon::icon;
-use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::run::trace::{InterventionSource, PlannedIntervention};
 use session::Action;
 use yew::prelude::*;
 
@@ -15,8 +15,8 @@ pub(super) fn own_intervention(
     planned: &PlannedIntervention,
 ) -> Option<(u32, &PlannedIntervention)> {
     match planned.source {
-        Source::Link(index) => Some((index, planned)),
-        Source::Script(_) | Source::Given(_) => None,
+        InterventionSource::Link(index) => Some((index, planned)),
+        InterventionSource::Script(_) | InterventionSource::Given(_) => None,
     }
 }
 

@@ -14,8 +14,8 @@ use yew::prelude::*;
 
 /// Whether the exercise is solved, and if not, what happened instead. Empty until the first try.
 pub(super) fn verdict(panel: &Panel, attempt: &Attempt) -> Html {
-    let (session, used) = (&panel.session, attempt.spent.count);
-    match &attempt.missing {
+    let (session, used) = (&panel.session, attempt.budget_used.count);
+    match &attempt.unsolved_reason {
         _ if session.awaits_result() => html! {
             <p class="pinned open" data-test="awaiting">{ waiting(panel) }</p>
         },
@@ -40,12 +40,12 @@ pub(super) fn has_failed(session: &Session, attempt: &Attempt) -> bool {
         .interventions
         .iter()
         .any(|intervention| own_intervention(intervention).is_some());
-    (has_acted || attempt.spent.count > 0) && !attempt.is_solved() && !session.awaits_result()
+    (has_acted || attempt.budget_used.count > 0) && !attempt.is_solved() && !session.awaits_result()
 }
 
 /// Returns the start of the verdict on an attempt that does not solve the exercise.
 pub(in crate::exercise) fn failure_label(session: &Session) -> &'static str {
-    let mut allowed = session.exercise.iter().flat_map(|exercise| &exercise.may);
+    let mut allowed = session.exercise.iter().flat_map(|exercise| &exercise.budget);
     let has_only_settings = allowed.all(|it| it.verb == "set");
     if (has_only_settings || session.is_budget_spent()) && !session.needs_repair() {
         "Not solved. "

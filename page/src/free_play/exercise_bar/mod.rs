@@ -37,7 +37,7 @@ pub fn ExerciseBar(panel: &Panel) -> Html {
     let session = &panel.session;
     let chunks = vec![format!("{}-live", session.link.pattern)];
     let has_buttons = use_chunks(chunks, Place::Floating, Urgency::Now) == LoadState::Loaded;
-    let moment = (Rc::as_ptr(&session.trace), session.link.may.clone(), session.cursor);
+    let moment = (Rc::as_ptr(&session.trace), session.link.budget.clone(), session.cursor);
     let all = use_memo((moment.clone(), session.link.exercise.clone(), has_buttons), |_| {
         let lesson = catalog().get(&session.link.pattern).filter(|_| has_buttons);
         let usual = lesson.map(|it| it.buttons(&session.trace, session.cursor));

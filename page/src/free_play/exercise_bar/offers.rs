@@ -1,8 +1,8 @@
 //! The buttons of an exercise's action bar: one for each kind of intervention that it allows.
 
-use lesson::live::{Button, Style};
+use lesson::live::{ActionStyle, Button};
 use session::Session;
-use session::controls::{self, Control, Filter, Pick};
+use session::controls::{self, Control, ControlChoice, MessageFilter};
 
 /// A button of the bar.
 pub struct Offer {
@@ -10,12 +10,12 @@ pub struct Offer {
     /// Its look. It has no action.
     pub button: Button,
     /// The ways to use it. Without any, it is disabled.
-    pub picks: Vec<Pick>,
+    pub picks: Vec<ControlChoice>,
 }
 
 impl Offer {
     /// Returns the pick that needs no list, because it is the only one and leads to a node's menu.
-    pub fn only_menu(&self) -> Option<&Pick> {
+    pub fn only_menu(&self) -> Option<&ControlChoice> {
         let has_form = matches!(self.control, Control::Command(_) | Control::Clock | Control::Disk);
         self.picks
             .first()
@@ -26,16 +26,16 @@ impl Offer {
 /// Returns the buttons that the exercise allows. `usual` is the action bar of free play.
 pub fn offers(session: &Session, usual: &[Button]) -> Vec<Offer> {
     let offer = |control: Control| {
-        let picks = controls::picks(session, control, Filter::default());
+        let picks = controls::choices(session, control, MessageFilter::default());
         let (label, style) = look(control, usual);
         let button = Button::new(control.verb().unwrap_or("repair"), label.to_string(), style);
         let detail = detail(session, control, &picks).to_string();
-        Offer { control, button: Button { detail, ..button }, picks }
+        Offer { control, button: Button { subtext: detail, ..button }, picks }
     };
-    controls::allowed(session).into_iter().map(offer).collect()
+    controls::allowed_controls(session).into_iter().map(offer).collect()
 }
 
-fn look(control: Control, usual: &[Button]) -> (&str, Style) {
+fn look(control: Control, usual: &[Button]) -> (&str, ActionStyle) {
     match control {
         Control::Command(spec) => {
             let does_it = |it: &&Button| {
@@ -44,27 +44,29 @@ fn look(control: Control, usual: &[Button]) -> (&str, Style) {
             let same = usual.iter().find(does_it);
             // The usual label may name the preset arguments.
             let label = same.filter(|_| spec.args.is_empty()).map_or(spec.label, |it| &*it.label);
-            (label, same.map_or(Style::Request, |it| it.style))
+            (label, same.map_or(ActionStyle::Request, |it| it.style))
         }
-        Control::Crash => ("Crash a node", Style::Crash),
-        Control::Pause => ("Pause a node", Style::Pause),
-        Control::Split => ("Split the network", Style::Split),
-        Control::Cut => ("Cut a connection", Style::Split),
-        Control::Clock => ("Change a clock", Style::Pause),
-        Control::Disk => ("Change a disk", Style::Pause),
-        Control::Drop => ("Drop a message", Style::Crash),
-        Control::Duplicate => ("Duplicate a message", Style::Split),
-        Control::Hold => ("Hold a message", Style::Pause),
-        Control::Delay => ("Delay a message", Style::Pause),
-        Control::Repair => ("Repair", Style::Repair),
+        Control::Crash => ("Crash a node", ActionStyle::Crash),
+        Control::Pause => ("Pause a node", ActionStyle::Pause),
+        Control::Split => ("Split the network", ActionStyle::Split),
+        Control::Cut => ("Cut a connection", ActionStyle::Split),
+        Control::Clock => ("Change a clock", ActionStyle::Pause),
+        Control::Disk => ("Change a disk", ActionStyle::Pause),
+        Control::Drop => ("Drop a message", ActionStyle::Crash),
+        Control::Duplicate => ("Duplicate a message", ActionStyle::Split),
+        Control::Hold => ("Hold a message", ActionStyle::Pause),
+        Control::Delay => ("Delay a message", ActionStyle::Pause),
+        Control::Repair => ("Repair", ActionStyle::Repair),
     }
 }
 
 /// Returns the button's second line.
-fn detail<'p>(session: &Session, control: Control, picks: &'p [Pick]) -> &'p str {
+fn detail<'p>(session: &Session, control: Control, picks: &'p [ControlChoice]) -> &'p str {
     match (control, picks) {
         (Control::Repair, []) if session.link.interventions.is_empty() => "add a fault first",
-        (_, []) if control.verb().is_some_and(|verb| !session.has_room_for(verb)) => "none left",
+        (_, []) if control.verb().is_some_and(|verb| !session.budget_allows_verb(verb)) => {
+            "none left"
+        }
         (_, []) => "not at this moment",
         (Control::Split, _) => "choose the sides",
         (Control::Cut, _) => "choose a direction",

@@ -5,7 +5,7 @@ use super::{ChooserProps, choose};
 use crate::panel::Highlight;
 use crate::text::time;
 use lesson::run::Trace;
-use session::controls::{Filter, MESSAGES_MAX, Pick, WAITS_MS, picks};
+use session::controls::{ControlChoice, MESSAGES_MAX, MessageFilter, WAITS_MS, choices};
 use sim::{NodeId, Span, Time};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
@@ -20,8 +20,8 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     let to = use_state(|| 0);
     let wait = use_state(|| 0);
     let node = |option: usize| option.checked_sub(1).map(|index| NodeId(index as u16));
-    let all = picks(session, *control, Filter { from: node(*from), to: node(*to) });
-    let line = |pick: &Pick| {
+    let all = choices(session, *control, MessageFilter { from: node(*from), to: node(*to) });
+    let line = |pick: &ControlChoice| {
         let Highlight { enter, leave, .. } = panel.highlight(pick.target);
         let span = Span(WAITS_MS[*wait] * 1_000);
         let intervention =
@@ -31,7 +31,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
                 onpointerenter={enter} onpointerleave={leave}>{ &pick.label }</button>
         }
     };
-    let group = |picks: &[Pick]| {
+    let group = |picks: &[ControlChoice]| {
         let heading = picks[0].heading;
         html! {
             <div class="pick-lines">
@@ -45,7 +45,7 @@ pub fn PickList(ChooserProps { panel, control, close }: &ChooserProps) -> Html {
     };
     html! {
         <>
-            if control.can_wait() {
+            if control.can_be_postponed() {
                 <div class="pick-options">
                     { select("When", waits(session.intervention_time()), &wait) }
                 </div>

@@ -6,7 +6,7 @@ use crate::panel::{Highlight, Panel};
 use crate::text::time;
 use crate::widgets::node_picker::nodes;
 use lesson::live::AnyIntervention;
-use session::controls::{Filter, cut, picks, split};
+use session::controls::{MessageFilter, allowed_cut, allowed_split, choices};
 use sim::NodeId;
 use view::Target;
 use yew::prelude::*;
@@ -20,7 +20,7 @@ pub fn SplitForm(props: &ChooserProps) -> Html {
     html! {
         <>
             { chips(&props.panel, label, &allowed_nodes(props), &side) }
-            { submit(props, "Split", split(&props.panel.session, &side)) }
+            { submit(props, "Split", allowed_split(&props.panel.session, &side)) }
         </>
     }
 }
@@ -35,13 +35,13 @@ pub fn CutForm(props: &ChooserProps) -> Html {
         <>
             { chips(panel, "Lose every message from these nodes", &allowed_nodes(props), &senders) }
             { chips(panel, "to these nodes", &all, &receivers) }
-            { submit(props, "Cut", cut(&panel.session, &senders, &receivers)) }
+            { submit(props, "Cut", allowed_cut(&panel.session, &senders, &receivers)) }
         </>
     }
 }
 
 fn allowed_nodes(ChooserProps { panel, control, .. }: &ChooserProps) -> Vec<NodeId> {
-    let all = picks(&panel.session, *control, Filter::default());
+    let all = choices(&panel.session, *control, MessageFilter::default());
     let is_allowed = |node: &NodeId| all.iter().any(|it| it.target == Some(Target::Node(*node)));
     nodes(&panel.session.trace).filter(is_allowed).collect()
 }

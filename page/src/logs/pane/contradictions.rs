@@ -21,7 +21,7 @@ impl Pane {
             let location = format!("Line {}", note.line);
             let go = event.map(|event| send.reform(move |_: MouseEvent| Msg::Reveal(at, event)));
             html! {
-                <li data-test={if note.is_wrong { "contradiction" } else { "remark" }}>
+                <li data-test={if note.is_contradiction { "contradiction" } else { "remark" }}>
                     { match go {
                         Some(onclick) => html! {
                             <button class="inline" {onclick}>{ location }</button>
@@ -33,7 +33,7 @@ impl Pane {
                 </li>
             }
         };
-        let contradictions = notes.iter().filter(|note| note.is_wrong).count();
+        let contradictions = notes.iter().filter(|note| note.is_contradiction).count();
         let unfolded = notes[..contradictions.min(CONTRADICTIONS_SHOWN)]
             .iter()
             .chain(&notes[contradictions..]);

@@ -4,7 +4,7 @@
 use super::Pane;
 use crate::logs::msg::Msg;
 use lesson::run::Trace;
-use logs::CLOCKS_MAX;
+use logs::CLOCK_HOSTS_MAX;
 use logs::timestamps::{lamport_timestamp, vector_clock};
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ impl Pane {
     /// The details of the current event.
     pub(super) fn event(&self, send: &Callback<Msg>, pane: usize) -> Html {
         let (trace, at) = (&self.execution.trace, self.session.cursor);
-        let (record, details) = (trace.record(at), &self.execution.told[at as usize]);
+        let (record, details) = (trace.record(at), &self.execution.event_details[at as usize]);
         let host = record.node.map(|node| trace.name(node));
         let line = (details.line > 0).then(|| format!("line {}", details.line));
         let when = (!details.when.is_empty()).then(|| details.when.clone());
@@ -58,14 +58,17 @@ fn vector(trace: &Trace, event: u32) -> Html {
     if host_count > WHOLE_VECTOR_MAX {
         entries.retain(|(_, count)| *count > 0);
     }
-    let rest = if entries.len() > CLOCKS_MAX {
-        format!(". Only the first {CLOCKS_MAX} of {} entries above 0 are listed", entries.len())
+    let rest = if entries.len() > CLOCK_HOSTS_MAX {
+        format!(
+            ". Only the first {CLOCK_HOSTS_MAX} of {} entries above 0 are listed",
+            entries.len()
+        )
     } else if entries.len() < host_count {
         ", and 0 for all other hosts".to_string()
     } else {
         String::new()
     };
-    entries.truncate(CLOCKS_MAX);
+    entries.truncate(CLOCK_HOSTS_MAX);
     let counts: Vec<String> = entries.iter().map(|(_, count)| count.to_string()).collect();
     let hosts: Vec<&str> = entries.iter().map(|(host, _)| trace.name(*host)).collect();
     html! {

@@ -5,7 +5,7 @@
 use super::Pane;
 use crate::logs::msg::{Direction, Msg};
 use crate::widgets::icon::icon;
-use logs::search::{matching_events, next};
+use logs::search::{adjacent_match, matching_events};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -21,7 +21,7 @@ impl Pane {
 
     /// Returns the next or the previous match.
     pub fn next(&self, direction: Direction) -> Option<u32> {
-        next(&self.matches, self.session.cursor, direction == Direction::Backward)
+        adjacent_match(&self.matches, self.session.cursor, direction == Direction::Backward)
     }
 
     pub(super) fn search(&self, send: &Callback<Msg>, at: usize) -> Html {

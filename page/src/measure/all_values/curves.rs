@@ -42,10 +42,11 @@ struct Layout<'l> {
 pub fn Curves(Props { figures, label }: &Props) -> Html {
     let (root, sheet) = (use_node_ref(), &figures.sheet);
     let (width, height) = use_size(&root);
-    let amounts: Vec<_> = sheet.cells.iter().map(|cell| cell.amount(sheet.names[0])).collect();
+    let amounts: Vec<_> =
+        sheet.cells.iter().map(|cell| cell.numeric_value(sheet.setting_names[0])).collect();
     let span = width - MARGINS_PX.0 - MARGINS_PX.1;
     let xs: Vec<f64> = positions(&amounts).iter().map(|it| MARGINS_PX.0 + it * span).collect();
-    let has_needs = sheet.offers.iter().any(|offer| offer.cell.is_some());
+    let has_needs = sheet.need_options.iter().any(|offer| offer.cell.is_some());
     let curves = height - AXIS_PX - if has_needs { 16.0 } else { 0.0 };
     let (band, track) = (curves / sheet.columns.len() as f64, height - AXIS_PX + 12.0);
     let pick = {
@@ -80,7 +81,7 @@ pub fn Curves(Props { figures, label }: &Props) -> Html {
         }
     };
     let layout = Layout { figures, xs, width, band, track };
-    let (columns, now) = (0..sheet.columns.len(), sheet.now.unwrap_or(0));
+    let (columns, now) = (0..sheet.columns.len(), sheet.current_cell.unwrap_or(0));
     let describe = |cell: usize| figures.describe(cell, &sheet.cells[cell].label);
     html! {
         <div class="values-curves" ref={root}>
@@ -128,7 +129,7 @@ fn text(class: &'static str, (x, y): Point, content: &str) -> Html {
 impl Layout<'_> {
     fn heading(&self, column: usize) -> Html {
         let (figures, sheet) = (self.figures, &self.figures.sheet);
-        let now = sheet.now.unwrap_or(0);
+        let now = sheet.current_cell.unwrap_or(0);
         let show_one =
             figures.nearest_failure(column, |cell| cell.abs_diff(now)).and_then(|cell| {
                 let place = format!(" at {}", sheet.cells[cell].label);
@@ -197,7 +198,9 @@ impl Layout<'_> {
         let known: Vec<_> = (0..self.xs.len()).filter_map(|it| Some((it, point(it)?))).collect();
         let is_never = |cell: usize| figures.value(cell, column).is_none();
         // The line leaves out "never" and `off`, which are not on the scales.
-        let is_apart = |it: usize| is_never(it) || sheet.cells[it].amount(sheet.names[0]).is_none();
+        let is_apart = |it: usize| {
+            is_never(it) || sheet.cells[it].numeric_value(sheet.setting_names[0]).is_none()
+        };
         let lines = known.split(|it| is_apart(it.0)).filter(|line| line.len() > 1);
         let lines: Vec<Vec<Point>> = lines.map(|it| it.iter().map(|it| it.1).collect()).collect();
         let line = |line: &Vec<Point>| {
@@ -207,7 +210,7 @@ impl Layout<'_> {
         let mark = |&(cell, at): &(usize, Point)| {
             if is_never(cell) { text("never", at, "×") } else { dot("point", at, 3.0) }
         };
-        let marked = [sheet.now, sheet.before].into_iter().flatten();
+        let marked = [sheet.current_cell, sheet.previous_cell].into_iter().flatten();
         let mut obstacles: Vec<(Area, u32)> = Vec::new();
         for cell in marked.clone() {
             obstacles.push((Area((self.xs[cell] - 5.0, start), (self.xs[cell] + 5.0, bottom)), 7));
@@ -254,16 +257,20 @@ impl Layout<'_> {
             let area = Area((x - half - 3.0, 0.0), (x + half + 3.0, 1.0));
             taken.iter().all(|other| !other.overlaps(&area)).then(|| {
                 taken.push(area);
-                let class =
-                    if sheet.now == Some(cell) { "centered is-own" } else { "centered tick" };
+                let class = if sheet.current_cell == Some(cell) {
+                    "centered is-own"
+                } else {
+                    "centered tick"
+                };
                 text(class, (x, y + 20.0), label)
             })
         };
-        let order = sheet.now.into_iter().chain([0, last]).chain(1..last);
+        let order = sheet.current_cell.into_iter().chain([0, last]).chain(1..last);
         html! {
             <g>
                 { path("track", &[(self.xs[0], y), (self.xs[last], y)]) }
-                <g class="was">{ for sheet.before.map(|it| dot("ring", (self.xs[it], y), 3.0)) }</g>
+                <g class="was">
+                    { for sheet.previous_cell.map(|it| dot("ring", (self.xs[it], y), 3.0)) }</g>
                 { for order.filter_map(value) }
                 { text("centered name", ((self.xs[0] + self.xs[last]) / 2.0, y + 38.0), label) }
             </g>

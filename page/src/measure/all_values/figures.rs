@@ -5,8 +5,8 @@ use super::measurements::with_results;
 use crate::browser::focus;
 use crate::widgets::icon::icon;
 use session::Action;
-use session::showing::{Showing, Subject};
-use session::trade_offs::{Reading, Sheet};
+use session::showing::{DemonstrationSpec, Subject};
+use session::trade_offs::{MeasuredFigure, SettingChart};
 use std::cell::Cell;
 use std::ops::Deref;
 use std::rc::Rc;
@@ -37,31 +37,31 @@ impl<T> Deref for Shared<T> {
 
 /// Cells and columns are given by their indexes in the sheet.
 pub struct Figures {
-    pub sheet: Shared<Sheet>,
+    pub sheet: Shared<SettingChart>,
     /// For each cell and column, the cell that measures it. `None` if its runs do not fit.
     owners: Vec<Vec<Option<usize>>>,
     /// For each cell and column, the figure if that cell measures it.
-    readings: Vec<Vec<Option<Reading>>>,
+    readings: Vec<Vec<Option<MeasuredFigure>>>,
     /// The cell that was set last, whose run may still be computed.
     asked: Cell<Option<usize>>,
     send: Callback<Action>,
 }
 
 impl Figures {
-    pub fn new(sheet: Shared<Sheet>, send: Callback<Action>) -> Figures {
+    pub fn new(sheet: Shared<SettingChart>, send: Callback<Action>) -> Figures {
         let of_cell = |cell: usize| -> (Vec<_>, Vec<_>) {
             let of_column = |id: &str| {
-                let owner = sheet.owner(cell, id).map(|(owner, _)| owner);
-                let read = |_| with_results(|all| sheet.reading(cell, id, all));
+                let owner = sheet.measuring_cell(cell, id).map(|(owner, _)| owner);
+                let read = |_| with_results(|all| sheet.measured_figure(cell, id, all));
                 (owner, owner.filter(|owner| *owner == cell).and_then(read))
             };
             sheet.columns.iter().map(|column| of_column(column.id)).unzip()
         };
         let (owners, readings) = (0..sheet.cells.len()).map(of_cell).unzip();
-        Figures { asked: Cell::new(sheet.now), sheet, owners, readings, send }
+        Figures { asked: Cell::new(sheet.current_cell), sheet, owners, readings, send }
     }
 
-    pub fn reading(&self, cell: usize, column: usize) -> Option<&Reading> {
+    pub fn reading(&self, cell: usize, column: usize) -> Option<&MeasuredFigure> {
         self.readings[(*self.owners.get(cell)?.get(column)?)?][column].as_ref()
     }
 
@@ -70,7 +70,7 @@ impl Figures {
     }
 
     /// Returns the figures of a column that exist so far.
-    pub fn column(&self, column: usize) -> impl Iterator<Item = &Reading> {
+    pub fn column(&self, column: usize) -> impl Iterator<Item = &MeasuredFigure> {
         self.readings.iter().filter_map(move |all| all.get(column)?.as_ref())
     }
 
@@ -101,7 +101,7 @@ impl Figures {
         &self,
         cell: usize,
         column: usize,
-        write: impl Fn(&Reading) -> String,
+        write: impl Fn(&MeasuredFigure) -> String,
     ) -> String {
         match self.reading(cell, column) {
             Some(reading) if reading.is_final => write(reading),
@@ -118,13 +118,16 @@ impl Figures {
 
     /// Returns the class and the word that mark the values now and before.
     pub fn mark(&self, cell: usize) -> Option<(&'static str, &'static str)> {
-        let all = [(self.sheet.now, ("is-now", "Now")), (self.sheet.before, ("was", "Before"))];
+        let all = [
+            (self.sheet.current_cell, ("is-now", "Now")),
+            (self.sheet.previous_cell, ("was", "Before")),
+        ];
         all.into_iter().find(|(marked, _)| *marked == Some(cell)).map(|(_, mark)| mark)
     }
 
     /// Returns the badges of the needs that a cell meets.
     pub fn badges(&self, cell: usize) -> Html {
-        let all = self.sheet.offers.iter().enumerate();
+        let all = self.sheet.need_options.iter().enumerate();
         all.filter(|(_, offer)| offer.cell == Some(cell)).map(|(index, _)| badge(index)).collect()
     }
 
@@ -139,10 +142,10 @@ impl Figures {
             };
             text += &format!(" {}: {figure}.", column.label);
         }
-        for offer in self.sheet.offers.iter().filter(|offer| offer.cell == Some(cell)) {
+        for offer in self.sheet.need_options.iter().filter(|offer| offer.cell == Some(cell)) {
             text += &format!(" Meets the need: {}.", offer.need.title);
         }
-        if self.sheet.before == Some(cell) {
+        if self.sheet.previous_cell == Some(cell) {
             text += " Your value before.";
         }
         text
@@ -159,8 +162,8 @@ impl Figures {
             return;
         }
         let texts = self.sheet.cells[cell].settings.iter().map(|(_, text)| text.clone());
-        let mut all: Vec<_> = self.sheet.names.iter().copied().zip(texts).collect();
-        self.send.emit(match all.pop_if(|_| self.sheet.names.len() == 1) {
+        let mut all: Vec<_> = self.sheet.setting_names.iter().copied().zip(texts).collect();
+        self.send.emit(match all.pop_if(|_| self.sheet.setting_names.len() == 1) {
             Some((name, text)) => Action::SetParam(name, Some(text)),
             None => Action::SetParams(all),
         });
@@ -173,24 +176,24 @@ impl Figures {
         distance: impl Fn(usize) -> usize,
     ) -> Option<usize> {
         let fails =
-            |cell: &usize| self.reading(*cell, column).is_some_and(|it| it.failure.is_some());
+            |cell: &usize| self.reading(*cell, column).is_some_and(|it| it.failing_seed.is_some());
         (0..self.sheet.cells.len()).filter(fails).min_by_key(|cell| distance(*cell))
     }
 
     /// The button that plays a counted failure, if the figure has one. `place` follows its label.
     pub fn show_one(&self, cell: usize, column: usize, place: &str) -> Option<Html> {
-        let (seed, owner) = (self.reading(cell, column)?.failure?, self.owners[cell][column]?);
+        let (seed, owner) = (self.reading(cell, column)?.failing_seed?, self.owners[cell][column]?);
         let id = self.sheet.columns[column].id;
-        let title = self.sheet.column(owner, id)?.failure.as_ref()?.title.clone();
-        let showing = Showing {
-            subject: Subject::One(id.to_string(), seed),
+        let title = self.sheet.column(owner, id)?.failure_demo.as_ref()?.title.clone();
+        let showing = DemonstrationSpec {
+            subject: Subject::CountedRun(id.to_string(), seed),
             settings: self.sheet.cells[owner].settings.clone(),
-            further: self.sheet.assumed.clone(),
+            further: self.sheet.changed_assumptions.clone(),
         };
         let onclick = self.send.reform(move |event: MouseEvent| {
             // A click on a row would also set its value.
             event.stop_propagation();
-            Action::Show(Some(showing.clone()))
+            Action::ShowDemonstration(Some(showing.clone()))
         });
         Some(html! {
             <button class="show-one" data-test={format!("show-one-{id}")} {title} {onclick}>

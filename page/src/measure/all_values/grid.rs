@@ -6,7 +6,7 @@
 
 use super::figures::{Figures, Shared, bar, on_keys};
 use crate::widgets::size::use_size;
-use session::trade_offs::{Reading, Statistic, Unit};
+use session::trade_offs::{MeasuredFigure, Statistic, Unit};
 use yew::prelude::*;
 
 /// Below this width in CSS pixels, the first column has only numbers.
@@ -48,7 +48,8 @@ pub fn Grid(Props { figures, labels }: &Props) -> Html {
     let cells = &sheet.cells;
     let width = cells.iter().take_while(|it| it.settings[1] == cells[0].settings[1]).count().max(1);
     let along = [0, 1].map(|axis| {
-        let is_along = |at: &usize| sheet.columns[*at].along == Some(sheet.names[axis]);
+        let is_along =
+            |at: &usize| sheet.columns[*at].sole_setting == Some(sheet.setting_names[axis]);
         (0..sheet.columns.len()).filter(is_along).collect::<Vec<_>>()
     });
     let (height, beside, below) = (cells.len() / width, along[1].len(), along[0].len());
@@ -94,14 +95,14 @@ impl Layout<'_> {
 
     fn heading(&self) -> Html {
         let (figures, sheet) = (self.figures, &self.figures.sheet);
-        let [x, y] = self.position(sheet.now.unwrap_or(0));
+        let [x, y] = self.position(sheet.current_cell.unwrap_or(0));
         let distance = |cell| {
             let [other_x, other_y] = self.position(cell);
             x.abs_diff(other_x).pow(2) + y.abs_diff(other_y).pow(2)
         };
         let show_one = figures.nearest_failure(0, distance).and_then(|cell| {
             let place = format!(" at {}, {}", self.name(cell, 0), self.name(cell, 1));
-            figures.show_one(cell, 0, if sheet.now == Some(cell) { "" } else { &place })
+            figures.show_one(cell, 0, if sheet.current_cell == Some(cell) { "" } else { &place })
         });
         html! {
             <div class="grid-title">
@@ -114,7 +115,7 @@ impl Layout<'_> {
 
     /// Whether this column counts what a value survives, and the cell survives nothing.
     fn survives_none(&self, cell: usize, column: usize) -> bool {
-        matches!(self.figures.sheet.columns[column].statistic, Statistic::Passes(_))
+        matches!(self.figures.sheet.columns[column].statistic, Statistic::LeadingPasses(_))
             && self.figures.value(cell, column) == Some(0.0)
     }
 
@@ -133,7 +134,8 @@ impl Layout<'_> {
             };
             html! {
                 <button class={classes!(shade, mark.map(|it| it.0), figures.rough(cell, 0))}
-                    role="radio" aria-checked={(figures.sheet.now == Some(cell)).to_string()}
+                    role="radio"
+                    aria-checked={(figures.sheet.current_cell == Some(cell)).to_string()}
                     aria-label={figures.describe(cell, &name)} style={format!("--share:{share:.2}")}
                     tabindex={if cell == figures.asked() { "0" } else { "-1" }} data-test="value"
                     data-cell={cell.to_string()} {onpointerenter}
@@ -176,7 +178,7 @@ impl Layout<'_> {
 
     /// Returns the unit that a column's heading names instead of its figures, with its divisor.
     fn shared_unit(&self, column: usize) -> Option<(&'static str, f64)> {
-        let is_long = |it: &Reading| it.value.is_some_and(|ms| ms >= 1_000.0);
+        let is_long = |it: &MeasuredFigure| it.value.is_some_and(|ms| ms >= 1_000.0);
         match self.figures.sheet.columns[column].figure.unit {
             _ if !self.is_tight && !self.is_narrow => None,
             Unit::Count(_, many) => Some((many, 1.0)),
@@ -191,7 +193,7 @@ impl Layout<'_> {
     fn margin(&self, axis: usize) -> Html {
         let (figures, sheet, [width, height]) = (self.figures, &self.figures.sheet, self.size);
         let cell = |at: usize| if axis == 0 { at } else { at * width };
-        let now = sheet.now.map(|now| self.position(now)[axis]);
+        let now = sheet.current_cell.map(|now| self.position(now)[axis]);
         // Line 0 has the values, and each further line a figure.
         let place = |line: usize, at: usize| match (axis, line) {
             (0, _) => area(height + 2 + line, at + 2),
@@ -212,8 +214,8 @@ impl Layout<'_> {
         let lower = |row: usize| if self.is_narrow { corner(row) } else { area(row, 1) };
         let line = |(index, column): (usize, &usize)| {
             let (column, line, unit) = (*column, index + 1, self.shared_unit(*column));
-            let is_count = matches!(sheet.columns[column].statistic, Statistic::Passes(_));
-            let write = |it: &Reading| match unit.zip(it.value) {
+            let is_count = matches!(sheet.columns[column].statistic, Statistic::LeadingPasses(_));
+            let write = |it: &MeasuredFigure| match unit.zip(it.value) {
                 Some(((_, divisor), value)) => Unit::Number.short_text(Some(value / divisor)),
                 None => it.unit.short_text(it.value),
             };
@@ -237,7 +239,7 @@ impl Layout<'_> {
                 0 => (lower(row), corner(row)),
                 _ => (area(1, width + 1 + line), corner(height + 2)),
             };
-            let show_one = sheet.now.and_then(|now| figures.show_one(now, column, ""));
+            let show_one = sheet.current_cell.and_then(|now| figures.show_one(now, column, ""));
             html! {
                 <>
                     <b class={is_count.then_some("count")} style={heading} aria-hidden="true">
@@ -245,7 +247,7 @@ impl Layout<'_> {
                         <small>{ for unit.map(|(unit, _)| format!(" ({unit})")) }</small>
                     </b>
                     { for (0..self.size[axis]).map(figure) }
-                    if sheet.columns[column].failure.is_some() {
+                    if sheet.columns[column].failure_demo.is_some() {
                         <span class="offer" style={button}>{ for show_one }</span>
                     }
                 </>

@@ -4,7 +4,7 @@
 use crate::workers::{self, Job, Screen};
 use gloo_timers::callback::Timeout;
 use session::jobs::Report;
-use session::trade_offs::{Measurements, Probe};
+use session::trade_offs::{MeasurementPlan, Measurements};
 use std::cell::RefCell;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -18,14 +18,14 @@ const JOBS_PER_WORKER: [usize; 2] = [24, 4];
 /// The runs of one probe in one round.
 #[derive(Clone, PartialEq)]
 struct Batch {
-    probe: Probe,
+    probe: MeasurementPlan,
     round: usize,
 }
 
 #[derive(Default)]
 struct Queue {
     /// The probes of the picture that is shown.
-    probes: Rc<Vec<Probe>>,
+    probes: Rc<Vec<MeasurementPlan>>,
     redraw: Callback<()>,
     /// The round and the index of the probe of each batch that has yet to start.
     waiting: VecDeque<(usize, usize)>,
@@ -42,7 +42,7 @@ thread_local! {
 impl Queue {
     /// Plans after the present render, in which a picture may be replaced by one that shares
     /// probes.
-    fn want(&mut self, probes: Rc<Vec<Probe>>, redraw: Callback<()>) {
+    fn want(&mut self, probes: Rc<Vec<MeasurementPlan>>, redraw: Callback<()>) {
         (self.probes, self.redraw) = (probes, redraw);
         self.waiting.clear();
         self.plan_timer = Some(Timeout::new(0, plan));
@@ -51,7 +51,7 @@ impl Queue {
     /// Lists the batches of the probes, and cancels the others.
     fn plan(&mut self) {
         self.running.retain(|(batch, _)| self.probes.contains(&batch.probe));
-        ALL.with_borrow_mut(|all| all.make_room(|probe| self.probes.contains(probe)));
+        ALL.with_borrow_mut(|all| all.evict_if_full(|probe| self.probes.contains(probe)));
         let of_round = |round| (0..self.probes.len()).map(move |index| (round, index));
         self.waiting = (0..Measurements::ROUNDS).flat_map(of_round).collect();
         self.start_jobs();
@@ -64,9 +64,9 @@ impl Queue {
                 return self.waiting.push_front((round, index));
             }
             let batch = Batch { probe: self.probes[index].clone(), round };
-            let seeds = with_results(|all| all.batch(&batch.probe, round));
+            let seeds = with_results(|all| all.seeds_for_round(&batch.probe, round));
             if let Some(seeds) = seeds.filter(|_| self.running.iter().all(|it| it.0 != batch)) {
-                let (request, own) = (batch.probe.request(seeds), batch.clone());
+                let (request, own) = (batch.probe.survey_request(seeds), batch.clone());
                 let notify = move |progress| QUEUE.with_borrow_mut(|it| it.receive(&own, progress));
                 self.running.push((batch, workers::start(request, Callback::from(notify))));
             }
@@ -111,7 +111,7 @@ pub fn with_results<T>(read: impl FnOnce(&Measurements) -> T) -> T {
 /// Measures `probes`. Redraws the component as results arrive, and returns a number that then
 /// changes.
 #[hook]
-pub fn use_measuring(probes: Rc<Vec<Probe>>) -> u32 {
+pub fn use_measuring(probes: Rc<Vec<MeasurementPlan>>) -> u32 {
     let (version, update) = (use_mut_ref(|| 0), use_force_update());
     let counter = version.clone();
     use_effect_with(probes, move |probes| {

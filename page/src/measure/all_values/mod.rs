@@ -19,7 +19,7 @@ use figures::{Figures, Shared, badge};
 use measurements::{use_measuring, with_results};
 use patternscope::patterns::trade_offs;
 use session::Action;
-use session::trade_offs::{Control, Offer, Probe, Sheet, Unit};
+use session::trade_offs::{AssumptionControl, MeasurementPlan, NeedOption, SettingChart, Unit};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,10 +47,11 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
     });
     let assumed = with_kept(pattern, |kept| kept.assumed.clone());
     let key = (session.declared.values.clone(), session.has_changed_setting(), assumed);
-    let latest = use_mut_ref(|| None::<Rc<Sheet>>);
+    let latest = use_mut_ref(|| None::<Rc<SettingChart>>);
     let built = use_memo(key, |(.., assumed)| {
         let (earlier, declared) = (latest.take(), trade_offs(&session.link.pattern));
-        let sheet = session.sheet_after(earlier.as_deref(), declared, entry.names[0], assumed)?;
+        let sheet =
+            session.setting_chart_reusing(earlier.as_deref(), declared, entry.names[0], assumed)?;
         Some(Shared(latest.borrow_mut().insert(Rc::new(sheet)).clone()))
     });
     // The card's button takes the focus along, to the learner's value.
@@ -66,7 +67,7 @@ pub fn AllValues(Props { panel, entry }: &Props) -> Html {
 #[derive(Properties, PartialEq)]
 struct FrameProps {
     entry: Entry,
-    sheet: Shared<Sheet>,
+    sheet: Shared<SettingChart>,
     assume: Assume,
     send: Callback<Action>,
 }
@@ -88,7 +89,8 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
     };
     let is_final = state == "final";
     let progress = with_results(|all| all.progress(&probes));
-    let assumes = format!("Assumes {} {}", sheet.picture.assumes, runs(&probes, sheet, noun));
+    let assumes =
+        format!("Assumes {} {}", sheet.picture.assumptions_text, runs(&probes, sheet, noun));
     html! {
         <>
             <div class="measure-tools values-hint">
@@ -107,10 +109,11 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
                     </details>
                 }
             </section>
-            if !sheet.offers.is_empty() {
+            if !sheet.need_options.is_empty() {
                 <section class="values-needs" aria-labelledby="needs-title">
                     <h2 id="needs-title">{ "What do you need?" }</h2>
-                    { for sheet.offers.iter().enumerate().map(|(at, it)| offer(at, it, send)) }
+                    { for sheet.need_options.iter().enumerate()
+                        .map(|(at, it)| offer(at, it, send)) }
                 </section>
             }
         </>
@@ -118,7 +121,7 @@ fn Frame(FrameProps { entry, sheet, assume, send }: &FrameProps) -> Html {
 }
 
 /// Says how many runs are behind a figure. `noun` is what shows one.
-fn runs(probes: &[Probe], sheet: &Sheet, noun: &str) -> String {
+fn runs(probes: &[MeasurementPlan], sheet: &SettingChart, noun: &str) -> String {
     let all = || probes.iter().map(|probe| probe.runs);
     let text = |runs: Option<u32>| Unit::Count("run", "runs").text(runs.map(f64::from));
     let (least, most) = (all().min().unwrap_or(1), all().max());
@@ -132,7 +135,10 @@ fn runs(probes: &[Probe], sheet: &Sheet, noun: &str) -> String {
     }
 }
 
-fn control(Control { name, label, options, chosen }: &Control, assume: &Assume) -> Html {
+fn control(
+    AssumptionControl { name, label, options, chosen }: &AssumptionControl,
+    assume: &Assume,
+) -> Html {
     let (id, name) = (format!("assume-{name}"), *name);
     let onchange = assume.reform(move |event: Event| (name, select_value(&event)));
     let option = |(value, shown): &(String, String)| {
@@ -149,7 +155,7 @@ fn control(Control { name, label, options, chosen }: &Control, assume: &Assume) 
     }
 }
 
-fn offer(index: usize, offer: &Offer, send: &Callback<Action>) -> Html {
+fn offer(index: usize, offer: &NeedOption, send: &Callback<Action>) -> Html {
     let settings = offer.settings.clone();
     let onclick = send.reform(move |_: MouseEvent| Action::SetParams(settings.clone()));
     html! {

@@ -16,13 +16,13 @@ pub fn rows(figures: &Shared<Figures>, label: &str) -> Html {
                 <td class={classes!(format!("hue-{column}"), figures.rough(cell, column))}>
                     <span>{ figures.text(cell, column) }</span>
                     { bar(figures.share(cell, column)) }
-                    if sheet.columns.iter().any(|it| it.failure.is_some()) {
+                    if sheet.columns.iter().any(|it| it.failure_demo.is_some()) {
                         <div>{ for figures.show_one(cell, column, "") }</div>
                     }
                 </td>
             }
         };
-        let (is_now, set) = (sheet.now == Some(cell), figures.clone());
+        let (is_now, set) = (sheet.current_cell == Some(cell), figures.clone());
         html! {
             <tr class={mark.map(|it| it.0)} onclick={move |_: MouseEvent| set.set(cell)}>
                 <th scope="row">

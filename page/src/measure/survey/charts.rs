@@ -10,7 +10,7 @@ use crate::browser::href;
 use crate::widgets::size::use_size;
 use crate::widgets::svg::{number, overlaid, picture};
 use lesson::run::Summary;
-use lesson::{MetricKind, Plot, Spacing, format_rounded};
+use lesson::{AxisScale, MetricKind, Plot, format_rounded};
 use measure::survey::{Survey, SurveyLine, SurveyRow};
 use std::rc::Rc;
 use view::chart::sweep::{Graph, GraphLine, graph, legend};
@@ -51,7 +51,7 @@ type RowStats = Option<(Summary, String)>;
 fn summarize(survey: &Survey, plot: &Plot) -> Vec<Vec<RowStats>> {
     let row_stats = |row: &SurveyRow| {
         let summary = row.summary(plot)?;
-        Some((summary, href(&row.nearest(plot, summary.mean)?)))
+        Some((summary, href(&row.run_nearest_to(plot, summary.mean)?)))
     };
     survey.lines.iter().map(|line| line.rows.iter().map(row_stats).collect()).collect()
 }
@@ -71,7 +71,7 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
     let all: Vec<(&Plot, Vec<Vec<RowStats>>)> =
         plots.iter().map(|plot| (plot, summarize(survey, plot))).collect();
     let names: Vec<&str> = survey.lines.iter().map(|line| line.name).collect();
-    let sources = |plot: &Plot| survey.sources(plot.metric);
+    let sources = |plot: &Plot| survey.theory_sources(plot.metric);
     let theory = plots.iter().any(|plot| !sources(plot).is_empty());
     let varied = survey.lines.iter().any(|line| line.rows.len() > 1);
     let mut cited: Vec<&str> = plots.iter().flat_map(sources).collect();
@@ -113,20 +113,20 @@ pub fn SurveyResults(Props { survey, plots, kind: survey_kind }: &Props) -> Html
 
 fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)) -> Html {
     let dot = |(row, stats): (&SurveyRow, &RowStats)| {
-        let expected = row.expected(plot.metric).map(|theory| theory.mean);
+        let expected = row.prediction_for(plot.metric).map(|theory| theory.mean);
         (stats.as_ref().map(|(summary, _)| *summary), expected)
     };
     let line = |(line, stats): (&SurveyLine, &Vec<RowStats>)| GraphLine {
         name: line.name.to_string(),
-        dots: line.rows.iter().zip(stats).map(dot).collect(),
+        data_points: line.rows.iter().zip(stats).map(dot).collect(),
     };
-    let value = |row: &SurveyRow| (row.value.clone(), row.amount.map(|it| it as f64));
+    let value = |row: &SurveyRow| (row.value.clone(), row.numeric_value.map(|it| it as f64));
     let drawn = Graph {
         title: survey.label(plot.metric).to_string(),
         over: survey.over.map_or(String::new(), |over| over.label.to_string()),
-        values: survey.lines[0].rows.iter().map(value).collect(),
-        across: survey.over.map_or(Spacing::Linear, |over| over.spacing),
-        upward: plot.spacing,
+        x_values: survey.lines[0].rows.iter().map(value).collect(),
+        x_spacing: survey.over.map_or(AxisScale::Linear, |over| over.spacing),
+        y_spacing: plot.y_scale,
         lines: survey.lines.iter().zip(stats).map(line).collect(),
     };
     let plotted = graph(&drawn, size.0, size.1);
@@ -139,7 +139,8 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
         let tooltip = format!("{name}{}: {stats}. Opens a run near this mean.", row.value);
         // Limit the clickable radius to half the distance to the nearest point, so that neighbors
         // do not overlap.
-        let others = plotted.marks.iter().filter(|other| (other.0, other.1) != (*line, *value));
+        let others =
+            plotted.marker_positions.iter().filter(|other| (other.0, other.1) != (*line, *value));
         let halves = others.map(|(.., other)| (other.x - at.x).hypot(other.y - at.y) / 2.0);
         let r = number(halves.fold(9.0, f64::min).max(2.0));
         html! {
@@ -149,14 +150,19 @@ fn chart(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>], size: (f64, f64)
             </a>
         }
     };
-    overlaid(&plotted.scene, html! { { for plotted.marks.iter().map(link) } })
+    overlaid(&plotted.drawing, html! { { for plotted.marker_positions.iter().map(link) } })
 }
 
 /// Formats a summary as "12.5 ± 0.4", or a proportion as "0.03 (0.01–0.08)".
 fn format_summary(summary: &Summary, plot: &Plot) -> String {
-    let [mean, low, high, margin] =
-        [summary.mean, summary.band.0, summary.band.1, summary.margin()].map(format_rounded);
-    match plot.figures {
+    let [mean, low, high, margin] = [
+        summary.mean,
+        summary.confidence_interval.0,
+        summary.confidence_interval.1,
+        summary.margin(),
+    ]
+    .map(format_rounded);
+    match plot.metric_kind {
         MetricKind::Amounts => format!("{mean} ± {margin}"),
         MetricKind::Shares => format!("{mean} ({low}–{high})"),
     }
@@ -167,7 +173,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
         let all = survey.rows().zip(stats.iter().flatten());
         all.filter_map(|(row, stats)| Some((row, stats.as_ref()?.0)))
     };
-    let theory = rows().any(|(row, _)| row.expected(plot.metric).is_some());
+    let theory = rows().any(|(row, _)| row.prediction_for(plot.metric).is_some());
     // With fewer than 1,000 samples, the 99.9th percentile is just the maximum.
     let enough = rows().all(|(_, summary)| summary.count >= 1_000);
     let tail = if enough { "99.9 %" } else { "largest" };
@@ -175,7 +181,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
     let row = |(row, stats): (&SurveyRow, &RowStats)| {
         let Some((stats, href)) = stats.clone() else { return html! {} };
         let value = if row.value.is_empty() { "mean" } else { &row.value };
-        let expected = row.expected(plot.metric);
+        let expected = row.prediction_for(plot.metric);
         let expected = expected.map_or("–".to_string(), |theory| format_rounded(theory.mean));
         html! {
             <tr>
@@ -186,7 +192,7 @@ fn table(survey: &Survey, plot: &Plot, stats: &[Vec<RowStats>]) -> Html {
                 if theory {
                     <td>{ expected }</td>
                 }
-                <td>{ format_rounded(stats.tail) }</td>
+                <td>{ format_rounded(stats.p999) }</td>
             </tr>
         }
     };

@@ -53,7 +53,7 @@ impl SurveyChart {
             <select aria-label="What is varied" data-test="many-vary" {onchange}>
                 <option value="" selected={self.state.vary.is_none()}>
                     { "with your settings" }</option>
-                { for Survey::varying(params, values).into_iter().map(option) }
+                { for Survey::variable_params(params, values).into_iter().map(option) }
             </select>
         }
     }

@@ -142,7 +142,7 @@ impl SurveyChart {
     /// Discards a survey of another run, unless it covers this one with some seed. A sweep has
     /// settings of its own. Returns whether the run has changed.
     fn follow(&mut self, session: &Session) -> bool {
-        let link = session.link.experiment();
+        let link = session.link.run_inputs();
         if self.sweep.is_some() || link == self.state.link {
             return false;
         }
@@ -173,7 +173,7 @@ impl SurveyChart {
 
     fn new_survey(&self, lesson: &dyn AnyLesson, session: &Session) -> Survey {
         if let Some(sweep) = self.sweep {
-            return Survey::declared(lesson, sweep);
+            return Survey::from_sweep(lesson, sweep);
         }
         let bare = self.link_without_story(session).filter(|_| self.state.without_story);
         let link = bare.as_ref().unwrap_or(&self.state.link);
@@ -282,7 +282,7 @@ impl SurveyChart {
     /// Returns the current link with the pattern's measuring workload and no interventions. Returns
     /// `None` if that workload would change no setting.
     fn link_without_story(&self, session: &Session) -> Option<Link> {
-        Survey::bare(&self.state.link, session.declared.study.measure)
+        Survey::workload_link(&self.state.link, session.declared.study.many_runs_query)
     }
 
     /// Says whether the survey measured the current run as it is, or without the story and the
@@ -295,7 +295,7 @@ impl SurveyChart {
         html! {
             <>
                 { "Measured without the story and without what is done by hand: " }
-                <a {href}>{ session.declared.study.measure }</a>{ "." }
+                <a {href}>{ session.declared.study.many_runs_query }</a>{ "." }
             </>
         }
     }

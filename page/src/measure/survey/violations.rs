@@ -13,7 +13,7 @@ const FINDINGS_SHOWN: usize = 2;
 
 /// The most frequent violations in plain words, each with a run that shows it.
 pub fn verdict(survey: &Survey) -> Html {
-    let done: u32 = survey.rows().map(|row| row.done).sum();
+    let done: u32 = survey.rows().map(|row| row.completed_runs).sum();
     let Some(lesson) = catalog().get(&survey.link.pattern).filter(|_| done > 0) else {
         return html! {};
     };
@@ -40,7 +40,9 @@ pub fn verdict(survey: &Survey) -> Html {
 /// Lists the violations for each value of the varied setting. If no setting is varied, lists them
 /// only if the summary cannot show them all.
 pub fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
-    if survey.over.is_none() && survey.rows().all(|row| row.broken.len() <= FINDINGS_SHOWN) {
+    if survey.over.is_none()
+        && survey.rows().all(|row| row.broken_guarantees.len() <= FINDINGS_SHOWN)
+    {
         return html! {};
     }
     let rows = survey.lines.iter().flat_map(|line| line.rows.iter().map(|row| (line.name, row)));
@@ -55,7 +57,8 @@ pub fn broken(lesson: &dyn AnyLesson, survey: &Survey) -> Html {
 fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
     let line = |(title, (count, seed)): (&&'static str, &(u32, u32))| {
         let href = href(&row.link(*seed));
-        let (runs, statement) = (pluralize(row.done, "run"), violation_by_title(lesson, title));
+        let (runs, statement) =
+            (pluralize(row.completed_runs, "run"), violation_by_title(lesson, title));
         html! {
             <p class="hint" data-test="many-broken-row">
                 { format!("{prefix} {count} of {runs}, {statement}. ") }
@@ -63,5 +66,5 @@ fn broken_in(lesson: &dyn AnyLesson, row: &SurveyRow, prefix: &str) -> Html {
             </p>
         }
     };
-    html! { { for row.broken.iter().map(line) } }
+    html! { { for row.broken_guarantees.iter().map(line) } }
 }

@@ -41,7 +41,8 @@ pub fn duration(typed: &str) -> Result<Span, String> {
 pub fn form(panel: &Panel, draft: Draft, time: Option<Time>, fields: Html) -> Html {
     let session = &panel.session;
     let action = draft.and_then(|intervention| {
-        let allowed = session.accepts(&intervention).then(|| action(session, &intervention, time));
+        let allowed =
+            session.budget_allows(&intervention).then(|| action(session, &intervention, time));
         allowed.ok_or_else(|| "The exercise does not allow this now.".to_string())
     });
     let obstacle = action.clone().err();

@@ -62,7 +62,10 @@ fn offers(session: &Session) -> Vec<Offer> {
     let commands = session.declared.commands.iter().filter(has_receiver);
     let requests = commands.map(|spec| (spec.verb, spec.label, Kind::Request(*spec)));
     let has_effect = |verb| verb != "disk" || session.trace.costs.forced_writes > 0;
-    requests.chain(FAULTS).filter(|(verb, ..)| session.offers(verb) && has_effect(*verb)).collect()
+    requests
+        .chain(FAULTS)
+        .filter(|(verb, ..)| session.offers_verb(verb) && has_effect(*verb))
+        .collect()
 }
 
 #[component]

@@ -7,7 +7,9 @@
 
 use gloo_timers::callback::Timeout;
 use sim::{LocalTime, Span};
-use view::diagram::dial::{Dial, angle_of, point_at, rate_angle, rate_at, rate_of, rotation};
+use view::diagram::dial::{
+    ClockDial, angle_of, point_at, ppm_from_percent, rate_angle, rate_at, rotation,
+};
 use view::{Point, number};
 use web_sys::Element;
 use yew::prelude::*;
@@ -30,7 +32,7 @@ pub type Setting = (i64, u32);
 pub struct Props {
     /// The node's name.
     pub name: AttrValue,
-    pub dial: Dial,
+    pub dial: ClockDial,
     /// The clock's reading without its offset.
     pub raw_time: LocalTime,
     /// True time.
@@ -58,7 +60,7 @@ type DragState = Option<(Part, f64, f64)>;
 
 /// The dial of a node's clock.
 #[component]
-pub fn ClockDial(props: &Props) -> Html {
+pub fn DraggableDial(props: &Props) -> Html {
     let root = use_node_ref();
     let drag = use_mut_ref(|| None::<(Part, f64, f64)>);
     let debounce = use_mut_ref(|| None::<Timeout>);
@@ -92,7 +94,7 @@ pub fn ClockDial(props: &Props) -> Html {
             let by = by + rotation(last, angle);
             *drag.borrow_mut() = Some((part, angle, by));
             props.on_preview.emit(match part {
-                Part::Hand => (props.dial.turned(props.setting.0, by), props.preview.1),
+                Part::Hand => (props.dial.offset_after_turn(props.setting.0, by), props.preview.1),
                 Part::Ring => (props.preview.0, rate_at(angle)),
             });
         })
@@ -152,7 +154,7 @@ pub fn ClockDial(props: &Props) -> Html {
                 data-test="dial-hand" aria-valuenow={(offset / 1_000).to_string()}
                 aria-valuetext={format_offset(offset)} onkeydown={key(Part::Hand)}>
                 <title>{ format!("Turn the hand to set the clock; once round is {}",
-                    props.dial.turn()) }</title>
+                    props.dial.revolution()) }</title>
                 <line x2={coord(hand_end.x)} y2={coord(hand_end.y)} />
                 <circle class="hold" cx={coord(hand_end.x)} cy={coord(hand_end.y)} r="12" />
                 <circle class="knob" cx={coord(hand_end.x)} cy={coord(hand_end.y)} r="5" />
@@ -181,14 +183,14 @@ fn after_key(props: &Props, part: Part, key: &str) -> Option<Setting> {
         "Home" => {
             return Some(match part {
                 Part::Hand => (0, rate),
-                Part::Ring => (offset, rate_of(100)),
+                Part::Ring => (offset, ppm_from_percent(100)),
             });
         }
         _ => return None,
     };
     Some(match part {
         Part::Hand => (offset.saturating_add(steps * props.dial.step_us()), rate),
-        Part::Ring => (offset, rate_of(i64::from(rate / 10_000) + steps)),
+        Part::Ring => (offset, ppm_from_percent(i64::from(rate / 10_000) + steps)),
     })
 }
 

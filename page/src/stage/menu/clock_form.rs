@@ -1,7 +1,7 @@
 //! The form that surrounds the dial of a node's clock. It shows the clock's reading, and has fields
 //! for typing an offset and a rate.
 
-use super::clock_dial::{ClockDial, Setting, format_offset};
+use super::clock_dial::{DraggableDial, Setting, format_offset};
 use super::duration_form::{DURATION, parse_duration};
 use crate::text;
 use lesson::live::AnyIntervention;
@@ -9,7 +9,7 @@ use session::{Action, Session};
 use sim::time::parse_us;
 use sim::{LocalTime, NodeId};
 use std::rc::Rc;
-use view::diagram::dial::Dial;
+use view::diagram::dial::ClockDial;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -28,7 +28,7 @@ const TRUE_CLOCK: Setting = (0, 1_000_000);
 pub fn Clock(props: &Props) -> Html {
     let (session, node) = (&props.session, props.node);
     let trace = &session.trace;
-    let clock = trace.clocks.after(node, session.cursor);
+    let clock = trace.clocks.clock_after(node, session.cursor);
     let now = trace.record(session.cursor).time;
     let setting: Setting = (clock.offset_us(), clock.rate_ppm());
     // The setting that is previewed while the user turns the dial. It is discarded when the cursor,
@@ -53,7 +53,8 @@ pub fn Clock(props: &Props) -> Html {
     let (reset, is_true) = (set.reform(|_: MouseEvent| TRUE_CLOCK), setting == TRUE_CLOCK);
     html! {
         <div class="timepiece" data-test="clock">
-            <ClockDial {name} dial={Dial::of(trace)} {raw_time} now={true_time} {setting} {preview}
+            <DraggableDial {name} dial={ClockDial::of(trace)} {raw_time} now={true_time} {setting}
+                {preview}
                 {on_preview}
                 set={set.clone()} />
             <div class="reads">

@@ -10,7 +10,7 @@ use crate::stage::scene::Fitted;
 use crate::text::prose;
 use crate::widgets::icon::icon;
 use lesson::draw::Rect;
-use view::ring::overlay::Side;
+use view::ring::overlay::PanelPosition;
 use view::stage::menu_position;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
@@ -34,7 +34,7 @@ pub enum Place {
 pub struct Props {
     pub place: Option<Place>,
     /// The edge of the stage to use if there is no `place`.
-    pub side: Side,
+    pub side: PanelPosition,
     /// The subject's name and state, for a screen reader.
     pub label: String,
     pub title: AttrValue,

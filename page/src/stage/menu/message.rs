@@ -34,7 +34,8 @@ pub(super) fn contents(menu: &Menu, id: u32) -> Option<Contents> {
 pub(super) fn can_delay(session: &Session, id: u32) -> bool {
     let Some(message) = session.trace.messages.get(id as usize) else { return false };
     (session.live.is_none() || is_in_flight(session, id))
-        && session.accepts(&AnyIntervention::Message(message.name, MessageFault::Delay(Span(1))))
+        && session
+            .budget_allows(&AnyIntervention::Message(message.name, MessageFault::Delay(Span(1))))
 }
 
 pub(super) fn has_one_click_action(session: &Session, id: u32) -> bool {
@@ -50,7 +51,7 @@ fn describe(session: &Session, id: u32, message: &Message) -> String {
     }
     let now = trace.record(session.cursor).time;
     let is_paused = status(session, message.name.to) == Status::Paused;
-    labels::message_label_so_far(trace, message, now, is_paused && message.sent < now)
+    labels::message_label_so_far(trace, message, now, is_paused && message.sent_at < now)
 }
 
 fn overview(menu: &Menu, id: u32, message: &Message) -> Html {
@@ -90,17 +91,18 @@ fn delay_form(menu: &Menu, id: u32, message: &Message) -> Html {
         menu.perform(time)
             .reform(move |span| AnyIntervention::Message(name, MessageFault::Delay(span)))
     };
-    let end = session.trace.end_time(message).filter(|end| is_exercise && *end > message.sent);
-    let flight = end.map(|end| end.since(message.sent));
+    let end =
+        session.trace.message_end_time(message).filter(|end| is_exercise && *end > message.sent_at);
+    let flight = end.map(|end| end.since(message.sent_at));
     html! {
         <DurationForm label="Arrives after" button="Delay" test_id="delay" {submit}
             suggested={flight.map(doubled).or(suggested_delay(session, message))}
-            sent={is_exercise.then_some(message.sent)}>
+            sent={is_exercise.then_some(message.sent_at)}>
             if let Some(flight) = flight {
                 { note(&format!("Without this change, it travels for {flight}.")) }
             }
             if !is_exercise && !is_in_flight(session, id) {
-                { note(&format!("Counted from {}, when it is sent.", time(message.sent))) }
+                { note(&format!("Counted from {}, when it is sent.", time(message.sent_at))) }
             }
         </DurationForm>
     }

@@ -21,7 +21,7 @@ use lesson::CommandSpec;
 use menu_box::MenuBox;
 use session::{Action, Session};
 use view::Target;
-use view::ring::overlay::Side;
+use view::ring::overlay::PanelPosition;
 use yew::prelude::*;
 
 pub use menu_box::Place;
@@ -36,7 +36,7 @@ pub struct Props {
     pub effect: Effect,
     pub place: Option<Place>,
     /// The edge of the stage to use if there is no `place`.
-    pub side: Side,
+    pub side: PanelPosition,
     /// Opens the inspector.
     pub inspect: Callback<()>,
 }
@@ -105,7 +105,11 @@ fn SelectionMenu(Props { panel, target, effect, place, side, inspect }: &Props) 
     use_form_focus(form);
     // A choice may lead to free play. That navigation reports a failed download.
     let branch = use_memo(*effect, |effect| {
-        if *effect == Effect::Branch { chunks::of_run(&session.live_until(0)) } else { Vec::new() }
+        if *effect == Effect::Branch {
+            chunks::of_run(&session.live_link_until(0))
+        } else {
+            Vec::new()
+        }
     });
     use_chunks(branch.to_vec(), chunks::Place::InView, Urgency::Now);
     if *is_inspected {

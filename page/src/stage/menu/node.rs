@@ -11,7 +11,7 @@ use crate::stage::choices::{Choice, Effect, node_choices, status};
 use crate::stage::effects::apply;
 use crate::text::capitalize;
 use lesson::CommandSpec;
-use lesson::live::{AnyIntervention, Click};
+use lesson::live::{AnyIntervention, ClickEffect};
 use session::Session;
 use sim::time::TRUE_RATE_PPM;
 use sim::{NodeId, Span, Status};
@@ -48,7 +48,7 @@ fn state(session: &Session, node: NodeId) -> String {
         Status::Down => "Crashed".to_string(),
         Status::Paused => "Paused".to_string(),
         Status::Up => {
-            let line = session.trace.stage().card(session.cursor, node).line;
+            let line = session.trace.state_queries().card(session.cursor, node).line;
             let repeats_name = session.trace.name(node).ends_with(&line);
             if repeats_name { String::new() } else { capitalize(&line) }
         }
@@ -79,7 +79,7 @@ pub(super) fn commands(session: &Session, node: NodeId) -> Vec<CommandSpec> {
     }
     let kind = session.trace.cast[node.index()].kind;
     let all = session.declared.commands.iter().filter(|spec| spec.to == kind);
-    all.filter(|spec| session.accepts(&AnyIntervention::command(node, spec.verb, [])))
+    all.filter(|spec| session.budget_allows(&AnyIntervention::command(node, spec.verb, [])))
         .copied()
         .collect()
 }
@@ -87,12 +87,12 @@ pub(super) fn commands(session: &Session, node: NodeId) -> Vec<CommandSpec> {
 /// Returns the forms for the clock and the disk of `node`, if the session allows them.
 fn devices(session: &Session, node: NodeId) -> Vec<Form> {
     let mut all = Vec::new();
-    if session.accepts(&AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)) {
+    if session.budget_allows(&AnyIntervention::Clock(node.into(), 0, TRUE_RATE_PPM)) {
         all.push(Form::Clock);
     }
     // Disk speed is irrelevant in a run without an fsync.
     let uses_disk = session.trace.costs.forced_writes > 0 || session.live.is_some();
-    if uses_disk && session.accepts(&AnyIntervention::Disk(node.into(), None)) {
+    if uses_disk && session.budget_allows(&AnyIntervention::Disk(node.into(), None)) {
         all.push(Form::Disk);
     }
     all
@@ -119,7 +119,10 @@ fn lines(menu: &Menu, node: NodeId) -> Vec<Html> {
     for spec in commands(session, node) {
         let choice = Choice::command(node, &spec);
         let stays = menu.effect.of(session, &choice.intervention) == Effect::InPlace;
-        let is_same = |click: &Click| matches!(click, Click::Intervention(_, it) if *it == choice.intervention);
+        let is_same = |click: &ClickEffect| match click {
+            ClickEffect::Intervention(_, it) => *it == choice.intervention,
+            _ => false,
+        };
         let line = match own.iter().position(is_same) {
             Some(index) => own_line(menu.panel, own.remove(index)),
             None if spec.args.is_empty() => menu.line(choice, name),
@@ -136,7 +139,7 @@ fn lines(menu: &Menu, node: NodeId) -> Vec<Html> {
 }
 
 /// A line that the pattern adds to a node's menu in free play.
-fn own_line(panel: &Panel, click: Click) -> Html {
+fn own_line(panel: &Panel, click: ClickEffect) -> Html {
     let label = click.label(&panel.session.trace).to_string();
     let panel = panel.clone();
     let onclick = move |_: MouseEvent| apply(&panel, Effect::InPlace, &click);
@@ -146,7 +149,7 @@ fn own_line(panel: &Panel, click: Click) -> Html {
 /// The form that sets how long an fsync takes. Like the clock, it edits the open run, and stays
 /// open for further adjustments.
 fn disk_form(Panel { session, send }: &Panel, node: NodeId) -> Html {
-    let latency = session.trace.stage().disks(session.cursor)[node.index()];
+    let latency = session.trace.state_queries().fsync_latencies(session.cursor)[node.index()];
     let session = session.clone();
     let set = send.reform(move |latency| session.add(&AnyIntervention::Disk(node.into(), latency)));
     html! {

@@ -18,10 +18,11 @@ pub fn operator_rows(panel: &Panel, node: NodeId, shown: usize) -> Html {
     });
     let option = |(index, it): (usize, &Operator)| {
         let indent = "\u{a0}\u{a0}".repeat(it.depth.into());
-        let place = if it.place.is_empty() { String::new() } else { format!(" · {}", it.place) };
+        let place =
+            if it.location.is_empty() { String::new() } else { format!(" · {}", it.location) };
         html! { <option selected={index == shown}>{ indent }{ &it.label }{ place }</option> }
     };
-    let details = |it| operator_details(it, &trace.operator(event, shown));
+    let details = |it| operator_details(it, &trace.operator_detail(event, shown));
     html! {
         <>
             <select aria-label="Operator" data-test="shown-operator" {onchange}>

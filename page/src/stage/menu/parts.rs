@@ -6,7 +6,7 @@ use crate::free_play::icons::{CLOCK, COPY, DISK, glyph, outline, tone};
 use crate::stage::choices::{Choice, Effect, perform};
 use crate::widgets::icon::icon;
 use crate::widgets::node_picker::nodes;
-use lesson::live::{AnyIntervention, Style};
+use lesson::live::{ActionStyle, AnyIntervention};
 use session::Session;
 use sim::fault::MessageFault;
 use sim::{NodeId, Time};
@@ -77,7 +77,7 @@ impl Menu<'_> {
             <div class="menu-foot">
                 <button class="quiet" data-test="show-state" onclick={&self.inspect}
                     aria-label={format!("Show state: {subject}")}>
-                    { glyph(Style::Read) }{ "Show state" }</button>
+                    { glyph(ActionStyle::Read) }{ "Show state" }</button>
                 { for forms.iter().map(|form| self.opener(*form, subject)) }
             </div>
         }
@@ -94,7 +94,7 @@ pub(super) fn note(text: &str) -> Html {
 
 /// Says that a fault leads to free play, as it does outside a chapter.
 pub(super) fn branch_note(session: &Session, effect: Effect) -> Html {
-    let branches = effect == Effect::Branch && !session.keeps_faults();
+    let branches = effect == Effect::Branch && !session.keeps_faults_in_story();
     html! { if branches { { note("Faults open Free play") } } }
 }
 

@@ -9,11 +9,11 @@ use crate::stage::choices::{Effect, perform};
 use crate::stage::partition_gesture::CutLine;
 use crate::stage::scene::Fitted;
 use lesson::draw::Rect;
-use lesson::kit::words::listed;
-use lesson::live::{AnyIntervention, Style};
+use lesson::kit::words::english_list;
+use lesson::live::{ActionStyle, AnyIntervention};
 use lesson::run::Trace;
 use sim::NodeId;
-use view::ring::overlay::Side;
+use view::ring::overlay::PanelPosition;
 use yew::prelude::*;
 
 /// Maximum number of lines that list one side.
@@ -29,7 +29,7 @@ pub struct CutMenu {
     /// The scene, if the stage shows one.
     pub fitted: Option<Fitted>,
     /// The edge of the stage to use without a scene.
-    pub side: Side,
+    pub side: PanelPosition,
     pub set: UseStateSetter<Option<CutLine>>,
 }
 
@@ -38,10 +38,11 @@ impl CutMenu {
         let session = &self.panel.session;
         let sides = self.sides_on_screen();
         let [first, second] = sides.map(|side| names(&session.trace, side));
-        let label = format!("Split the network: {} from {}", listed(&first), listed(&second));
+        let label =
+            format!("Split the network: {} from {}", english_list(&first), english_list(&second));
         // Both describe the same split, but an exercise may name the nodes that can be cut off.
         let [split, mirrored] = sides.map(|side| AnyIntervention::split(side.iter().copied()));
-        let split = if session.accepts(&split) { split } else { mirrored };
+        let split = if session.budget_allows(&split) { split } else { mirrored };
         let set = self.set.clone();
         html! {
             <MenuBox place={self.place()} side={self.side} title="Split the network" {label}
@@ -49,11 +50,11 @@ impl CutMenu {
                 class={classes!(self.is_horizontal().then_some("stacked"))}>
                 { branch_note(session, self.effect) }
                 <div class="menu-sides">{ side(first) }{ self.crack() }{ side(second) }</div>
-                if session.offers("split") {
+                if session.offers_verb("split") {
                     <button class="button primary menu-split" data-test="knife-split"
-                        onclick={self.on(split)}>{ glyph(Style::Split) }{ "Split" }</button>
+                        onclick={self.on(split)}>{ glyph(ActionStyle::Split) }{ "Split" }</button>
                 }
-                if session.offers("cut") { { self.one_way_cuts() } }
+                if session.offers_verb("cut") { { self.one_way_cuts() } }
             </MenuBox>
         }
     }
@@ -105,7 +106,8 @@ impl CutMenu {
             ["From left to right", "From right to left"]
         };
         let line = |label: &str, test_id: &'static str, sign: Html, sides: [&[NodeId]; 2]| {
-            let [from, to] = sides.map(|side| listed(&names(&self.panel.session.trace, side)));
+            let [from, to] =
+                sides.map(|side| english_list(&names(&self.panel.session.trace, side)));
             html! {
                 <button class="choice" data-test={test_id}
                     aria-label={format!("{label}: messages from {from} to {to} are lost")}
@@ -113,10 +115,10 @@ impl CutMenu {
                     { sign }{ label }</button>
             }
         };
-        let has_split = self.panel.session.offers("split");
+        let has_split = self.panel.session.offers_verb("split");
         list(vec![
             note(if has_split { "Or lose messages one way" } else { "Lose messages one way" }),
-            line(there, "knife-there", glyph(Style::Request), [first, second]),
+            line(there, "knife-there", glyph(ActionStyle::Request), [first, second]),
             line(back, "knife-back", outline(LEFT_ARROW), [second, first]),
         ])
     }

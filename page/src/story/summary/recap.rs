@@ -58,15 +58,15 @@ pub(super) fn Recap(panel: &Panel) -> Html {
     let session = &panel.session;
     let AppContext { catalog } = use_context::<AppContext>().expect("the page has a catalog");
     let pattern = session.declared.about.name;
-    let page = session.page();
+    let page = session.panel_content();
     let (extent, judged) = match session.chapter().and(session.storyboard()) {
         Some(story) => {
             (pluralize(story.chapters.len() as u64, "chapter"), session.chapter_answers())
         }
         None => {
-            let all = page.earlier.iter().chain(&page.judged);
-            let judged = all.map(|one| one.question.verdict() == Some(true)).collect();
-            (format!("{} of {} parts", page.number, page.of), judged)
+            let all = page.earlier.iter().chain(&page.recent_answers);
+            let judged = all.map(|one| one.question.is_correct() == Some(true)).collect();
+            (format!("{} of {} parts", page.stop_number, page.total_stops), judged)
         }
     };
     let right = judged.iter().filter(|is_right| **is_right).count();

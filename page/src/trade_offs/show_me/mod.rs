@@ -31,22 +31,24 @@ pub fn ShowMe(panel: &Panel) -> Html {
         let playback = Playback::new(session.demonstration(super::declared(session))?);
         Some((verdict(session, &playback), ByAddress(Rc::new(playback))))
     });
-    let subject = session.showing().map(|showing| showing.subject);
+    let subject = session.demonstration_spec().map(|showing| showing.subject);
     surroundings::use_focus(subject.clone().filter(|_| !session.embedded()));
     surroundings::use_inert_column();
-    let close = use_callback(panel.send.clone(), |(), send| send.emit(Action::Show(None)));
-    let is_one = matches!(subject, Some(Subject::One(..)));
+    let close =
+        use_callback(panel.send.clone(), |(), send| send.emit(Action::ShowDemonstration(None)));
+    let is_one = matches!(subject, Some(Subject::CountedRun(..)));
     let way_back = match session.live {
         _ if is_one && !session.embedded() => "Back to all values",
         Some(_) => "Back to free play",
         None => "Back to the story",
     };
     let (verdict, playback) = (*recorded).clone().unzip();
-    let title = playback.as_ref().map_or("There is nothing to show.", |it| &it.0.shown.title);
+    let title =
+        playback.as_ref().map_or("There is nothing to show.", |it| &it.0.demonstration.title);
     let why = match subject {
         Some(Subject::Gain) => "With these settings, the change has no gain to play.",
         Some(Subject::Price) => "With these settings, the change has no price to play.",
-        Some(Subject::One(..)) => "With these settings, the link names no run that fails.",
+        Some(Subject::CountedRun(..)) => "With these settings, the link names no run that fails.",
         _ => "With these settings, the change has no difference to play.",
     };
     html! {
@@ -71,7 +73,7 @@ pub fn ShowMe(panel: &Panel) -> Html {
 /// Returns the line beside the settings, if it is about them and not about one run's events.
 fn verdict(session: &Session, playback: &Playback) -> Option<(String, Color)> {
     let own = session.scene(Room::Narrow)?.verdict;
-    let side = playback.shown.sides.last()?;
+    let side = playback.demonstration.sides.last()?;
     let is_same =
         |event: &u32| side.scene(*event, Room::Narrow).is_some_and(|it| it.verdict == own);
     [0, side.outcome.event].iter().all(is_same).then_some(own)?

@@ -23,7 +23,7 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
     let (speed, set_speed) = use_speed();
     let staged = use_staged(playback, &None);
     let clock = use_clock(&staged.playback, Opening::Playing, speed);
-    let is_over = clock.position >= clock.playback.0.end && !clock.is_playing;
+    let is_over = clock.position >= clock.playback.0.end_position && !clock.is_playing;
     let latest = use_mut_ref(|| is_over);
     latest.replace(is_over);
     use_effect_with((clock.send.clone(), close.clone()), move |(send, close)| {
@@ -35,10 +35,10 @@ pub(super) fn Player(Props { playback, session, close }: &Props) -> Html {
         let keys = listen(Callback::from(handle), close.clone());
         move || drop(keys)
     });
-    let shown = &playback.0.shown;
+    let shown = &playback.0.demonstration;
     html! {
         <>
-            if shown.is_example {
+            if shown.card_quotes_own_run {
                 <p class="show-same" data-test="show-same">
                     { "This is a test run, whose figures can differ from yours." }</p>
             } else if shown.is_same_script {

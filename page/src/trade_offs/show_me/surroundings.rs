@@ -27,7 +27,7 @@ pub(super) fn use_focus(subject: Option<Subject>) {
         let pending = is_wanted.then(|| Timeout::new(TITLE_DELAY_MS, || _ = focus(".show-title")));
         // All values is drawn anew, so its button is found by its column.
         let twin = match subject {
-            Some(Subject::One(column, _)) => format!("[data-test=show-one-{column}]"),
+            Some(Subject::CountedRun(column, _)) => format!("[data-test=show-one-{column}]"),
             _ => "[data-test=show-me]".to_string(),
         };
         let restore = move || {

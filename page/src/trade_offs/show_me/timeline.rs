@@ -36,7 +36,7 @@ pub(super) fn Timeline(Props { clock, session, set_speed }: &Props) -> Html {
     let marks = use_memo((playback.clone(), width), |_| {
         playback.0.marks(&session.declared.commands, width)
     });
-    let (stop, end) = (playback.0.stop, playback.0.end);
+    let (stop, end) = (playback.0.stop_position, playback.0.end_position);
     let (label, sign) = match is_playing {
         false if *position >= end => ("Replay", glyph("icon", REPLAY)),
         false => ("Play", icon("play")),

@@ -12,7 +12,7 @@ use challenges::PATTERN as CHALLENGES;
 use challenges::texts::{CARDS, Card};
 use course::catalog::{Catalog, CatalogEntry};
 use course::exercise::assignment::{is_practice_only, variant_count};
-use course::exercise::{Exercise, declared};
+use course::exercise::{Exercise, parse_all};
 use course::worksheet::limits::ITEMS_MAX;
 use course::worksheet::{Item, Kind};
 use lesson::link::Link;
@@ -22,7 +22,7 @@ use patternscope::guide::home::entries;
 use patternscope::guide::text_lessons::worksheet::item_from_link;
 use patternscope::guide::text_lessons::{self, TextLesson};
 use patternscope::patterns::catalog_with_exercises;
-use saved_work::ownership::Slot;
+use saved_work::ownership::StorageKey;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -64,8 +64,8 @@ impl Component for AddPanel {
         let (pattern, error) = Default::default();
         // The editor of notes and exercises may have left a link for the builder to add. Treat that
         // link as if it were pasted, so that it gets the same checks.
-        let typed = tab().get(Slot::PendingLink).unwrap_or_default();
-        tab().set(Slot::PendingLink, "");
+        let typed = tab().get(StorageKey::PendingLink).unwrap_or_default();
+        tab().set(StorageKey::PendingLink, "");
         if !typed.is_empty() && !ctx.props().is_full {
             ctx.link().send_message(Msg::Submit);
         }
@@ -254,7 +254,7 @@ impl AddPanel {
                 </div>
                 <div role="group" aria-labelledby="exercises">
                     <h3 id="exercises">{ "Exercises" }</h3>
-                    { for declared(pattern, listed.exercises).into_iter().map(exercise) }
+                    { for parse_all(pattern, listed.exercises).into_iter().map(exercise) }
                 </div>
             </div>
         }

@@ -98,7 +98,7 @@ pub fn HandOut(props: &Props) -> Html {
 /// A warning about the questions in which no option is marked as right. They do not block the link,
 /// because the lecturer can still mark the options after sending it out.
 fn missing_keys(sheet: &Worksheet) -> Html {
-    let numbered = (1..).zip(&sheet.items).filter(|(_, item)| item.lacks_key());
+    let numbered = (1..).zip(&sheet.items).filter(|(_, item)| item.lacks_answer_key());
     let numbers: Vec<String> = numbered.map(|(number, _): (usize, _)| number.to_string()).collect();
     let noun = if numbers.len() == 1 { "item" } else { "items" };
     html! {

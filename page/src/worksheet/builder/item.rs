@@ -113,7 +113,7 @@ pub fn row(builder: &Builder, at: usize, problems: &[Problem], send: &Callback<M
             <>{ for problems.iter().filter(is_due).map(|problem| html! {
                 <p class="error" data-test="item-problem">{ sentence(&problem.why) }</p>
             }) }</>
-            if item.lacks_key() && (builder.is_checked || !is_open) {
+            if item.lacks_answer_key() && (builder.is_checked || !is_open) {
                 <p class="error" data-test="no-key">
                     { "No option is marked as right, so this question cannot be graded." }</p>
             }
@@ -170,7 +170,7 @@ fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
     let Some((id, text)) = id.zip(listed.map(|it| it.exercises)) else {
         return html! {
             <p class="hint">{ SAME_TASK }
-                if editor.item.has_first_test() {
+                if editor.item.uses_legacy_test() {
                     { " It keeps the test of version 0.4.0, so that no mark changes. For the \
                         stricter test, add the challenge again. That makes a new worksheet." }
                 }
@@ -178,7 +178,7 @@ fn variants(editor: &Editor<'_>, listed: Option<&CatalogEntry>) -> Html {
         };
     };
     let onchange = editor.on(|item, _: Event| {
-        if item.is_per_student() { item.assign_to_all() } else { item.assign_per_student() }
+        if item.is_per_student() { item.assign_same_to_all() } else { item.assign_per_student() }
     });
     html! {
         <>

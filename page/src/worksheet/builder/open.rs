@@ -5,7 +5,7 @@ use crate::browser::read_file;
 use crate::worksheet::controls::{sentence, text_field};
 use course::worksheet::Worksheet;
 use course::worksheet::limits::check_file_size;
-use lesson::encoding::text_of;
+use lesson::encoding::decode_text;
 use patternscope::patterns::builtin_worksheets;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -128,7 +128,7 @@ fn read_chosen(event: &Event, notify: &Callback<Result<String, String>>) {
     field.set_value("");
     let notify = notify.clone();
     match check_file_size(file.size() as usize) {
-        Ok(()) => read_file(&file, move |bytes| notify.emit(bytes.map(|it| text_of(&it)))),
+        Ok(()) => read_file(&file, move |bytes| notify.emit(bytes.map(|it| decode_text(&it)))),
         Err(why) => notify.emit(Err(why)),
     }
 }

@@ -53,7 +53,7 @@ impl<'h> Bar<'h> {
 
     pub fn item(&self, key: String, frame: Rect) -> Item {
         let is_filled = self.kind == Kind::Write;
-        let ink = if is_filled { Color::On } else { self.color };
+        let ink = if is_filled { Color::TextOnFill } else { self.color };
         let fill = if is_filled { self.color } else { self.color.tint() };
         let rise = 0.22 * frame.height;
         let left = frame.center().offset(-self.title_width() / 2.0, -rise);

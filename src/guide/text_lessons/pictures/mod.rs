@@ -21,7 +21,7 @@ use history::History;
 pub use layout::Layout;
 use lesson::draw::{Rect, Scene};
 use lesson::run::Trace;
-use session::trade_offs::{OwnPicture, Side};
+use session::trade_offs::{CustomPicture, DemonstrationRun};
 use std::rc::Rc;
 
 /// The area of a scene.
@@ -36,7 +36,7 @@ pub struct Pictures {
 
 impl Pictures {
     /// Returns `None` if only the pattern's own scene can show the run.
-    pub fn of(side: &Side, part: &'static Part) -> Option<Pictures> {
+    pub fn of(side: &DemonstrationRun, part: &'static Part) -> Option<Pictures> {
         let trace = side.trace.clone();
         let stop = side.outcome.event;
         let history = trace.with_shot(stop, clinics::history);
@@ -65,10 +65,10 @@ impl Pictures {
     }
 
     /// Returns the scene as playback moves it.
-    pub fn played(self) -> OwnPicture {
+    pub fn played(self) -> CustomPicture {
         let drawn = Rc::new(self);
         let named = drawn.clone();
-        OwnPicture {
+        CustomPicture {
             painter: Rc::new(move |event| Some(drawn.scene(event))),
             rewording: Some(Rc::new(move |event, text| named.in_own_words(event, text))),
         }

@@ -1,25 +1,31 @@
 //! The network of a plain scene: the messages to draw, and the crack of a partition.
 
-use lesson::draw::{Color, Flight, Item, Point, Progress, Rect, Shape};
-use lesson::run::trace::{Ending, Message};
+use lesson::draw::{Color, DeliveryProgress, Item, Point, Rect, SceneMessage, Shape};
+use lesson::run::trace::{Message, MessageOutcome};
 use lesson::{SentMessage, Shot};
 use sim::Protocol;
 
 /// Returns the messages between different nodes. A lost one explains what follows, so it stays
 /// until its connection is used again.
-pub(super) fn messages<'s, P: Protocol>(shot: &Shot<'s, P>) -> Vec<(Flight, SentMessage<'s, P>)> {
+pub(super) fn messages<'s, P: Protocol>(
+    shot: &Shot<'s, P>,
+) -> Vec<(SceneMessage, SentMessage<'s, P>)> {
     let letters = &shot.trace.messages;
     let sent = &letters[..letters.partition_point(|it| it.sent_by <= shot.event)];
-    let mut all = shot.flights();
-    for (id, &Message { name, sent_by, ending, .. }) in sent.iter().enumerate() {
+    let mut all = shot.visible_messages();
+    for (id, &Message { name, sent_by, outcome, .. }) in sent.iter().enumerate() {
         let ends = [name.from, name.to];
         let is_parallel =
             |it: &Message| ends.iter().all(|end| [it.name.from, it.name.to].contains(end));
-        let was_lost = matches!(ending, Ending::Lost(event, _) if event < shot.event);
+        let was_lost = matches!(outcome, MessageOutcome::Lost(event, _) if event < shot.event);
         if was_lost && !sent[id + 1..].iter().any(is_parallel) {
-            let flight = Flight { id: id as u32, is_reply: false, progress: Progress::Lost };
+            let flight =
+                SceneMessage { id: id as u32, is_reply: false, progress: DeliveryProgress::Lost };
             let message = &shot.payloads[id];
-            all.push((flight, SentMessage { from: name.from, to: name.to, message, sent_by }));
+            all.push((
+                flight,
+                SentMessage { from: name.from, to: name.to, message, send_event: sent_by },
+            ));
         }
     }
     all.retain(|(_, sent)| sent.from != sent.to);

@@ -136,6 +136,9 @@ impl Strip<'_> {
         let sign = if pair.is_stale { Sign::Cross } else { Sign::Check };
         Item::new("pair", Rect::around(corner, 22.0, 22.0))
             .shapes(lines.into_iter().map(|line| line.stroke(color, 2.6)))
-            .shapes([Shape::circle(corner, 11.0).solid(color), sign.shape(corner, Color::On, 0.85)])
+            .shapes([
+                Shape::circle(corner, 11.0).solid(color),
+                sign.shape(corner, Color::TextOnFill, 0.85),
+            ])
     }
 }

@@ -3,7 +3,7 @@
 
 use super::Pictures;
 use lesson::run::fault_kinds::FaultKind;
-use view::narration::{Table, Weight};
+use view::narration::{Importance, Table};
 
 /// The names that quorum's events have for a doctor.
 const DOCTORS: [&str; 4] = ["Doctor 1", "Doctor 2", "A doctor", "Another doctor"];
@@ -46,7 +46,7 @@ impl Pictures {
         let table = Table::of(&self.trace);
         let row = table.row(&self.trace, event);
         let remark = text.find(REMARK).map_or("", |at| &text[at..]);
-        if row.weight != Weight::Quiet {
+        if row.importance != Importance::Quiet {
             return row.subtitle(&self.trace, &[event]) + remark;
         }
         let node = record.node.map_or("A clinic", |node| self.trace.name(node));

@@ -20,7 +20,7 @@ pub(super) fn page(session: &Session, part: &ToldPart) -> Markup {
                 (stage::key_settings(session))
                 section.stage aria-label="Stage" {}
                 div.subtitle.silent {}
-                p.stage-hint { (session.gestures().join(" ")) }
+                p.stage-hint { (session.gesture_hints().join(" ")) }
                 (playback_bar(session))
             }
         }

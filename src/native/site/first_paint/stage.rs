@@ -64,7 +64,7 @@ pub(super) fn key_settings(session: &Session) -> Markup {
         div.key-settings.fields[has_fields] {
             @for (param, label) in shown { (setting(session, param, label)) }
             @if let Some((label, link)) = session.way_to_key_settings() {
-                a.more-settings href={ "#" (link.address()) }
+                a.more-settings href={ "#" (link.to_url_safe()) }
                     data-live=(live_selector("to-key-settings")) { (label) }
             } @else {
                 button.more-settings data-live=(live_selector("more-settings")) { "More settings" }

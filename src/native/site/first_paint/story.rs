@@ -6,7 +6,7 @@ use super::{icon, live_selector};
 use crate::guide::terms::{Piece, Punctuated, punctuated};
 use lesson::draw::Color;
 use lesson::link::Link;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::ToldPart;
 use lesson::text::split_vectors;
 use maud::{Markup, html};
@@ -26,7 +26,7 @@ pub(super) fn column(session: &Session, part: &ToldPart) -> Markup {
             }
         }
         div.steps {
-            @if session.before_chapter().is_some() {
+            @if session.previous_chapter_link().is_some() {
                 button.button data-live=(live_selector("beat-back")) { "Back" }
             } @else {
                 button.button aria-disabled="true" { "Back" }
@@ -47,14 +47,15 @@ fn next_button(session: &Session) -> Markup {
 
 fn progress(session: &Session) -> Markup {
     let chapters = session.storyboard().map_or(&[][..], |storyboard| storyboard.chapters);
-    let (current, shown) = (session.chapter().map(|(index, _)| index), session.page().number);
+    let (current, shown) =
+        (session.chapter().map(|(index, _)| index), session.panel_content().stop_number);
     html! {
         div.progress {
             nav.chapters aria-label="Chapters" {
                 @for (index, chapter) in chapters.iter().enumerate() {
                     @let is_current = current == Some(index);
                     div {
-                        a href={ "#" (chapter.link(&session.link.pattern).address()) }
+                        a href={ "#" (chapter.link(&session.link.pattern).to_url_safe()) }
                             aria-current=[is_current.then_some("step")]
                             data-live=(live_selector(&format!("chapter-{}", index + 1))) {
                             (index + 1) " " (chapter.title)
@@ -70,11 +71,11 @@ fn progress(session: &Session) -> Markup {
                 }
             }
             p.part-count {
-                span.number { "Part " (shown) " of " (session.page().of) }
-                @if let Some(link) = session.problem_link() {
-                    a.to-problem href={ "#" (link.address()) }
+                span.number { "Part " (shown) " of " (session.panel_content().total_stops) }
+                @if let Some(link) = session.first_chapter_link() {
+                    a.to-problem href={ "#" (link.to_url_safe()) }
                         data-live=(live_selector("start-with-problem")) { "Start with the problem" }
-                } @else if session.starts_over() {
+                } @else if session.has_just_switched_run() {
                     span.new-run { "a new run starts here" }
                 }
             }
@@ -86,7 +87,7 @@ fn paragraph(session: &Session, part: &ToldPart) -> Markup {
     let word = |text| session.storyboard().and_then(|storyboard| storyboard.word(text));
     html! {
         p {
-            @for (text, is_marked) in part.pieces() {
+            @for (text, is_marked) in part.text_segments() {
                 @if let Some(word) = word(text).filter(|_| is_marked) {
                     (colored(word))
                 } @else {
@@ -109,7 +110,7 @@ fn paragraph(session: &Session, part: &ToldPart) -> Markup {
     }
 }
 
-fn colored(word: &Word) -> Markup {
+fn colored(word: &ColoredWord) -> Markup {
     let tint = if word.color == Color::Ink { Color::METAL } else { word.color.tint() };
     let style = format!("color:var({});background:var({})", word.color.variable(), tint.variable());
     html! { span.word style=(style) { (word.text) } }
@@ -132,11 +133,11 @@ fn extras(session: &Session, part: &ToldPart) -> Markup {
                 p { (part.detail) }
             }
         }
-        @if !part.runs.is_empty() {
+        @if !part.run_buttons.is_empty() {
             div.offered {
-                @for (label, query) in &part.runs {
+                @for (label, query) in &part.run_buttons {
                     @let link = Link::parse(&format!("{}?{query}", session.link.pattern));
-                    a.button href={ "#" (link.address()) }
+                    a.button href={ "#" (link.to_url_safe()) }
                         data-live=(live_selector("offered-run")) {
                         (label)
                     }

@@ -46,7 +46,7 @@ fn every_chapter_is_prerendered_with_its_first_text_and_its_scene_in_every_room(
             assert!(links.contains(&format!("#{}", chapter.link(name))), "{file}");
             let page: Value = serde_json::from_str(json).expect("JSON");
             let text = with_xml(&page["html"], |xml| text_of(xml.root()));
-            let first: String = chapter.parts[0].pieces().map(|(piece, _)| piece).collect();
+            let first: String = chapter.parts[0].text_segments().map(|(piece, _)| piece).collect();
             for words in [listed.about.title, chapter.parts[0].title, &first] {
                 assert!(text.contains(words), "{file} lacks {words}");
             }

@@ -1,8 +1,8 @@
 //! Checks **Play**, **Pause**, **Replay**, and other input while a way plays.
 
 use super::*;
-use lesson::split::set_probe;
-use session::{Guess, Narrator};
+use lesson::split::set_is_loaded_hook;
+use session::{Guess, NarrationSource};
 use sim::NodeId;
 use view::Target;
 
@@ -11,16 +11,20 @@ fn play_rests_at_every_part_and_stops_only_at_questions_and_at_the_end() {
     check_patterns(|lesson| {
         for link in effort::thin(1, chapters(lesson)) {
             let mut session = open(link.clone());
-            let mut told = vec![session.page().number];
+            let mut told = vec![session.panel_content().stop_number];
             while !session.ends_chapter() {
                 let (clips, stopped) = watch(&session, Action::TogglePlay);
-                let read = clips.iter().filter(|it| it.is_reading() && it.clip_ms() > 2_000.0);
-                told.extend(read.chain([&stopped]).map(|it| it.page().number));
+                let read =
+                    clips.iter().filter(|it| it.is_in_reading_pause() && it.clip_ms() > 2_000.0);
+                told.extend(read.chain([&stopped]).map(|it| it.panel_content().stop_number));
                 assert!(stopped.question().is_some() || stopped.ends_chapter(), "{link}");
                 assert!(clips.iter().all(|it| it.question().is_none()), "{link}");
                 session = stopped;
             }
-            assert!(told.iter().copied().eq(1..=session.page().of), "{link}: {told:?}");
+            assert!(
+                told.iter().copied().eq(1..=session.panel_content().total_stops),
+                "{link}: {told:?}"
+            );
         }
         Vec::new()
     });
@@ -37,10 +41,13 @@ fn next_part_shows_the_text_at_once_and_pause_stops_during_any_clip() {
         let (clips, end) = watch(&at(link), Action::NextPart);
         for session in clips {
             let skipped = press(&session, Action::NextPart);
-            assert_eq!((skipped.narrator(), &skipped.link), (Narrator::Part, &end.link));
+            assert_eq!(
+                (skipped.narration_source(), &skipped.link),
+                (NarrationSource::Part, &end.link)
+            );
             let paused = press(&session, Action::TogglePlay);
-            assert!(!paused.is_running() && paused.cursor == session.cursor, "{link}");
-            assert_ne!(paused.narrator(), Narrator::Title, "{link}");
+            assert!(!paused.can_pause() && paused.cursor == session.cursor, "{link}");
+            assert_ne!(paused.narration_source(), NarrationSource::Title, "{link}");
         }
     }
 }
@@ -70,11 +77,11 @@ fn an_answer_gets_its_verdict_and_its_title_after_the_last_frame() {
     let asking = at("two-phase-commit?at=7");
     let guess = Action::Guess(asking.question().unwrap().0.name, Guess::Chose(0));
     let (clips, end) = watch(&press(&asking, guess), Action::NextPart);
-    for page in clips.iter().map(Session::page) {
-        assert!(page.judged.is_empty() && page.question.unwrap().answer.is_none());
-        assert_eq!(page.number, asking.page().number);
+    for page in clips.iter().map(Session::panel_content) {
+        assert!(page.recent_answers.is_empty() && page.question.unwrap().answer.is_none());
+        assert_eq!(page.stop_number, asking.panel_content().stop_number);
     }
-    assert!(!clips.is_empty() && end.page().judged.len() == 1);
+    assert!(!clips.is_empty() && end.panel_content().recent_answers.len() == 1);
 }
 
 #[test]
@@ -115,9 +122,9 @@ fn the_controls_lead_to_the_same_places_before_the_code_for_motion_has_loaded() 
         all.into_iter().map(|it| it.link).collect::<Vec<_>>()
     };
     for action in [Action::NextPart, Action::Step(1), Action::TogglePlay] {
-        set_probe(|_| true);
+        set_is_loaded_hook(|_| true);
         let expected = places(&action);
-        set_probe(|chunk| chunk != Session::motion_chunk());
+        set_is_loaded_hook(|chunk| chunk != Session::motion_chunk());
         assert_eq!(places(&action), expected, "{action:?}");
         assert_eq!(watch(&at("quorum?at=2"), Action::NextPart).0.len(), 1);
     }

@@ -37,8 +37,8 @@ fn check_story(lesson: &dyn AnyLesson, found: Link) -> Vec<String> {
     assert_eq!(end.found_time(), open(found).found_time());
     assert!(clips.iter().all(|session| session.question().is_none()));
     assert!(start.trace.parts.iter().all(|part| part.title != "What is not repaired"));
-    let read = clips.iter().filter(|it| it.is_reading()).map(|it| it.cursor);
-    let stops: Vec<u32> = start.stops().iter().map(|stop| stop.at).collect();
+    let read = clips.iter().filter(|it| it.is_in_reading_pause()).map(|it| it.cursor);
+    let stops: Vec<u32> = start.stops().iter().map(|stop| stop.event).collect();
     assert!(read.chain([end.cursor]).eq(stops), "{} does not rest at each part", start.link);
     ways::faults(LAPTOP, &start.link)
 }
@@ -64,10 +64,11 @@ fn the_story_has_a_sentence_at_the_fault_each_request_and_the_failure() {
     assert_eq!(session.trace.record(parts[2].at.unwrap()).kind, RecordKind::Command);
     let (_, end) = watch(&session, Action::TogglePlay);
     assert_eq!(press(&end, Action::TogglePlay).cursor, session.cursor, "Play starts over");
-    let (settings, remedy) = end.remedy(catalog().get("quorum").unwrap()).unwrap_or_default();
+    let (settings, remedy) =
+        end.fix_by_resetting(catalog().get("quorum").unwrap()).unwrap_or_default();
     assert!(settings.contains("= 3"), "{settings}");
     let (_, kept) = watch(&open(remedy), Action::TogglePlay);
-    assert!(kept.tells_finding() && kept.has_told_run() && kept.found_time().is_none());
+    assert!(kept.tells_finding() && kept.is_at_story_end() && kept.found_time().is_none());
 }
 
 #[test]

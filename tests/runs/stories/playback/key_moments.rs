@@ -6,7 +6,7 @@ use super::*;
 use session::clip::Kind;
 
 /// Plays a chapter. Returns the id of each part that has a key moment, with the groups that play.
-fn played(viewing: Viewing, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {
+fn played(viewing: ViewOptions, mut session: Session) -> Vec<(&'static str, Vec<&'static str>)> {
     let mut all = Vec::new();
     while !session.ends_chapter() {
         let (clips, arrived) = watch_in(viewing, &session, Action::NextPart);
@@ -26,7 +26,7 @@ fn every_group_has_an_item_in_each_room() {
     check_patterns(|lesson| {
         let mut faults = Vec::new();
         for room in Room::ALL {
-            let viewing = Viewing { room: Some(room), ..LAPTOP };
+            let viewing = ViewOptions { room: Some(room), ..LAPTOP };
             let play = |link| played(viewing, open(link));
             let all: Vec<_> = chapters(lesson).into_iter().flat_map(play).collect();
             for moment in lesson.story().unwrap().all_key_moments() {

@@ -19,7 +19,8 @@ fn reading_ms(text: &str) -> f64 {
 /// questions at which it stops.
 fn chapter_ms(link: Link) -> f64 {
     let stop_ms = |session: &Session| {
-        let text_ms: f64 = session.page().parts.iter().map(|part| reading_ms(&part.text)).sum();
+        let text_ms: f64 =
+            session.panel_content().parts.iter().map(|part| reading_ms(&part.text)).sum();
         text_ms + if session.question().is_some() { QUESTION_MS } else { 0.0 }
     };
     let mut session = open(link);
@@ -48,7 +49,7 @@ fn a_card_has_the_minutes_that_its_text_lesson_takes() {
     for lesson in text_lessons::all() {
         let part_ms = |part: &'static text_lessons::Part| {
             let question_ms = if part.prediction.is_some() { QUESTION_MS } else { 0.0 };
-            let played_ms = super::side_by_side::lesson_part(part).end;
+            let played_ms = super::side_by_side::lesson_part(part).end_position;
             reading_ms(part.setup) + question_ms + played_ms + reading_ms(part.text)
         };
         let real = minutes(lesson.parts.iter().map(part_ms).sum());

@@ -20,24 +20,24 @@ use super::walk::changed_links;
 use lesson::AnyLesson;
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::Link;
-use session::{Action, Session, Viewing};
+use session::{Action, Session, ViewOptions};
 use test_catalog::{catalog, is_example};
 use testing::page::{LAPTOP, send_in};
 use testing::support::{seeded_rng, with_random_interventions};
 
 /// Only the beginning of a longer run is checked. No chapter is that long.
 const STEPS_MAX: usize = 400;
-const PHONE: Viewing = Viewing { room: Some(Room::Narrow), ..LAPTOP };
+const PHONE: ViewOptions = ViewOptions { room: Some(Room::Narrow), ..LAPTOP };
 
 fn open(link: Link) -> Session {
-    super::open(link).paced()
+    super::open(link).with_pacing()
 }
 
 fn at(link: &str) -> Session {
     open(Link::parse(link))
 }
 
-fn press_in(viewing: Viewing, session: &Session, action: Action) -> Session {
+fn press_in(viewing: ViewOptions, session: &Session, action: Action) -> Session {
     send_in(viewing, &catalog(), session, action)
 }
 
@@ -46,14 +46,14 @@ fn press(session: &Session, action: Action) -> Session {
 }
 
 /// Applies `action`, and lets all clips play. Returns the session during each, and at rest.
-fn watch_in(viewing: Viewing, start: &Session, action: Action) -> (Vec<Session>, Session) {
+fn watch_in(viewing: ViewOptions, start: &Session, action: Action) -> (Vec<Session>, Session) {
     let mut clips = Vec::new();
     let mut session = press_in(viewing, start, action);
     while session.clip().is_some() {
         let next = press_in(viewing, &session, session.action_after_clip());
         clips.push(std::mem::replace(&mut session, next));
     }
-    assert!(!session.is_running(), "{} is stuck", session.link);
+    assert!(!session.can_pause(), "{} is stuck", session.link);
     (clips, session)
 }
 
@@ -62,11 +62,11 @@ fn watch(start: &Session, action: Action) -> (Vec<Session>, Session) {
 }
 
 fn is_over(session: &Session) -> bool {
-    if session.chapter().is_some() { session.ends_chapter() } else { session.has_told_run() }
+    if session.chapter().is_some() { session.ends_chapter() } else { session.is_at_story_end() }
 }
 
 /// Returns the start and the session after each **Step**, up to the last part.
-fn steps(viewing: Viewing, link: &Link) -> Vec<Session> {
+fn steps(viewing: ViewOptions, link: &Link) -> Vec<Session> {
     let mut all = vec![open(link.clone())];
     while let Some(last) = all.last().filter(|it| !is_over(it) && all.len() < STEPS_MAX) {
         all.push(watch_in(viewing, last, Action::Step(1)).1);
@@ -93,7 +93,7 @@ fn chapters(lesson: &dyn AnyLesson) -> Vec<Link> {
 
 /// Returns a sample of changed chapters, experiments and chapters with random interventions.
 fn other_runs(lesson: &dyn AnyLesson) -> Vec<Link> {
-    let experiments = lesson.experiments().iter().map(|it| it.opening(lesson.about().name));
+    let experiments = lesson.experiments().iter().map(|it| it.opening_link(lesson.about().name));
     let mut all = effort::sample(10, changed_links(lesson));
     all.extend(effort::sample(10, experiments));
     let mut rng = seeded_rng(1, 0);
@@ -113,7 +113,7 @@ fn check_patterns(check: impl Fn(&dyn AnyLesson) -> Vec<String> + Sync) {
 }
 
 /// Checks each chapter on a laptop and on a phone, and the other runs on a laptop.
-fn check_runs(check: fn(Viewing, &Link) -> Vec<String>) {
+fn check_runs(check: fn(ViewOptions, &Link) -> Vec<String>) {
     check_patterns(|lesson| {
         let wide = [chapters(lesson), other_runs(lesson)].concat();
         let narrow = effort::thin(1, chapters(lesson));

@@ -9,8 +9,8 @@ use lesson::run::Trace;
 use lesson::run::trace::RecordKind;
 use session::clip::{Clip, Kind};
 use std::fmt::Write;
-use view::narration::{Row, Table, Weight};
-use view::stage::Camera;
+use view::narration::{Importance, Row, Table};
+use view::stage::SceneRenderer;
 
 const PART_MAX_MS: f64 = 20_000.0;
 
@@ -37,7 +37,7 @@ fn captions(clips: &[Session]) -> Vec<Caption<'_>> {
 }
 
 /// Plays a story with **Next part**. Returns the clips that lead to each part, and that part.
-fn parts(viewing: Viewing, link: &Link) -> Vec<(Vec<Session>, Session)> {
+fn parts(viewing: ViewOptions, link: &Link) -> Vec<(Vec<Session>, Session)> {
     let mut all = Vec::new();
     let mut session = open(link.clone());
     while !is_over(&session) {
@@ -71,7 +71,7 @@ fn the_subtitles_of_every_chapter_are_golden_and_few_say_that_something_is_recei
                 }
             }
         }
-        for (id, _, label) in lesson.story().unwrap().repetitions() {
+        for (id, _, label) in lesson.story().unwrap().fast_forwarded_events() {
             if !text.contains(&format!("Fast forward: {label}\n")) {
                 faults.push(format!("{} {id}: never fast-forwards", lesson.about().name));
             }
@@ -102,9 +102,9 @@ fn the_main_chapters_play_within_their_times() {
 fn is_drawn(session: &Session, event: u32, room: Room) -> bool {
     let (trace, direction) = (&session.trace, session.direction());
     let record = trace.record(event);
-    let draw = |at| trace.stage().scene_at(trace, (at, record.time), room, &direction);
+    let draw = |at| trace.state_queries().scene_at(trace, (at, record.time), room, &direction);
     let Some((before, after)) = draw(event - 1).zip(draw(event)) else { return true };
-    let has_message = before.capsules.iter().any(|it| Some(it.flight.id) == record.message);
+    let has_message = before.capsules.iter().any(|it| Some(it.message.id) == record.message);
     before != after || has_message
 }
 
@@ -116,14 +116,14 @@ fn is_always_told(trace: &Trace, event: u32) -> bool {
         .is_some_and(|intervention| trace.interventions[intervention as usize].no_effect.is_some());
     record.kind == RecordKind::Fault
         || has_no_effect
-        || trace.fault_intervals.iter().any(|it| it.from == event)
+        || trace.fault_intervals.iter().any(|it| it.start_event == event)
 }
 
 /// Whether the picture shows `event` with all that its subtitle names.
 fn is_shown(session: &Session, row: &Row, event: u32, room: Room) -> bool {
     let (trace, direction) = (&*session.trace, &session.direction());
-    let camera = Camera { trace, room, direction, painter: None };
-    let Some((before, after)) = camera.after(event - 1).zip(camera.after(event)) else {
+    let camera = SceneRenderer { trace, room, direction, painter: None };
+    let Some((before, after)) = camera.scene_after(event - 1).zip(camera.scene_after(event)) else {
         return true;
     };
     row.is_shown(trace, event, camera.change(event, [&before, &after], Default::default()))
@@ -145,7 +145,7 @@ fn skipped_key_events(clips: &[Session], room: Room) -> Vec<String> {
             let has_row = |events: &&Vec<u32>| events.iter().any(|it| table.row(trace, *it) == row);
             let is_told = || spoken.iter().filter(has_row).count() >= least;
             let repeats = || (1..event).filter(|it| table.row(trace, *it) == row).count() >= 3;
-            if row.weight == Weight::Key
+            if row.importance == Importance::Key
                 && !is_told()
                 && !(repeats() && spoken.iter().any(|it| has_row(&it)))
                 && is_shown(session, row, event, room)
@@ -205,7 +205,7 @@ fn subtitle_faults(caption: &Caption, arrived: &Session, room: Room) -> Vec<Stri
     faults
 }
 
-fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let room = viewing.room.unwrap();
     let mut all = Vec::new();
     for (clips, arrived) in parts(viewing, link) {

@@ -9,7 +9,7 @@ use session::clip::Kind;
 /// Only the beginning of a longer run is watched.
 const CLIPS_MAX: usize = 40;
 
-fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let start = open(link.clone());
     let mut clips = vec![press_in(viewing, &start, Action::TogglePlay)];
     while let Some(last) = clips.last().filter(|it| it.clip().is_some()) {
@@ -32,8 +32,8 @@ fn an_embed_and_an_exercise_keep_the_rules_of_speed_and_reading_time() {
     check_patterns(|lesson| {
         let name = lesson.about().name;
         let embed = Link::parse(&format!("{name}?embed=1"));
-        let mut all = faults(Viewing { shows_events: true, ..LAPTOP }, &embed);
-        for exercise in effort::thin(1, exercise::declared(name, lesson.exercises())) {
+        let mut all = faults(ViewOptions { shows_events: true, ..LAPTOP }, &embed);
+        for exercise in effort::thin(1, exercise::parse_all(name, lesson.exercises())) {
             let link = Link { exercise: Some(exercise.id), ..Link::of(name) };
             all.extend(faults(LAPTOP, &link));
         }
@@ -52,13 +52,13 @@ fn an_exercise_says_that_time_passes_while_only_heartbeats_travel() {
 #[test]
 fn an_embedded_live_run_plays_step_by_step_until_it_is_paused() {
     let link = "quorum?live=on&skip=all&do=10ms.write.A.latex&at=1ms&embed=1";
-    let viewing = Viewing { shows_events: true, ..LAPTOP };
+    let viewing = ViewOptions { shows_events: true, ..LAPTOP };
     assert_eq!(faults(viewing, &Link::parse(link)), [""; 0]);
     let playing = press_in(viewing, &at(link), Action::TogglePlay);
     let later = press_in(viewing, &playing, Action::Tick);
     assert!(words(&playing).unwrap().contains("latex"));
-    assert!(later.is_running() && later.cursor > playing.cursor);
-    assert!(!press_in(viewing, &later, Action::TogglePlay).is_running());
+    assert!(later.can_pause() && later.cursor > playing.cursor);
+    assert!(!press_in(viewing, &later, Action::TogglePlay).can_pause());
 }
 
 #[test]

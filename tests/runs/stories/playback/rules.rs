@@ -1,7 +1,7 @@
 //! The rules of motion that hold in every playback, checked on its frames alone: the speed and the
 //! direction of messages, the time for reading, and the longest stretch without words or movement.
 
-use lesson::draw::{Capsule, Form, Room, Scene};
+use lesson::draw::{Capsule, CapsuleDetail, Room, Scene};
 
 /// The time between two sampled frames, at most.
 pub const FRAME_MS: f64 = 100.0;
@@ -42,7 +42,7 @@ pub fn standstill(frames: &[Frame]) -> Option<String> {
 
 /// Returns the labeled messages that are not fading.
 pub fn labels(scene: &Scene) -> impl Iterator<Item = &Capsule> {
-    scene.capsules.iter().filter(|it| it.form != Form::Dot && it.opacity >= 0.5)
+    scene.capsules.iter().filter(|it| it.detail != CapsuleDetail::Dot && it.opacity >= 0.5)
 }
 
 fn flight_faults(pair: &[Frame]) -> Vec<String> {
@@ -51,11 +51,11 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
     let scale = if room == Room::Narrow { 720.0 } else { 1_440.0 } / room.area().width;
     let mut faults = Vec::new();
     for new in labels(&now.scene) {
-        let Some(old) = labels(&before.scene).find(|old| old.flight.id == new.flight.id) else {
+        let Some(old) = labels(&before.scene).find(|old| old.message.id == new.message.id) else {
             continue;
         };
         let name = format!("“{}” at {:.0} ms", new.content.label, now.ms);
-        let pixels = old.body().center().distance(new.body().center()) * scale;
+        let pixels = old.body_bounds().center().distance(new.body_bounds().center()) * scale;
         if pixels > SPEED_MAX * (now.ms - before.ms) / 1_000.0 + 4.0 * scale {
             faults.push(format!("{name} flies {pixels:.0} px in {:.0} ms", now.ms - before.ms));
         }
@@ -63,7 +63,7 @@ fn flight_faults(pair: &[Frame]) -> Vec<String> {
             faults.push(format!("{name} flies backward"));
         }
         let has_advanced = (new.fraction - old.fraction) * new.track.length() > 0.01;
-        let is_flying = has_advanced && new.flight.is_in_transit();
+        let is_flying = has_advanced && new.message.is_in_transit();
         // A label may gain its request's name once a second request makes it ambiguous.
         let is_named = new.content.label.ends_with(&format!(": {}", old.content.label));
         let is_other = old.content.label != new.content.label && !is_named;

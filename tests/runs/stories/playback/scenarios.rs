@@ -4,10 +4,10 @@ use super::rules::{Frame, labels};
 use super::ways::{frames, words};
 use super::*;
 use session::clip::Kind;
-use view::stage::line_in;
+use view::stage::foot_and_opacity;
 use view::stage::obstacles::{crosses, vertices};
 
-fn film(link: &str, viewing: Viewing) -> Vec<Frame> {
+fn film(link: &str, viewing: ViewOptions) -> Vec<Frame> {
     let start = at(link);
     frames(&start, &watch_in(viewing, &start, Action::NextPart).0, viewing.room.unwrap()).unwrap()
 }
@@ -73,13 +73,14 @@ fn a_reply_lands_on_its_slot_before_the_coordinator_counts_it() {
     let counted = first(&frames, |scene| shows(scene, "reader-seat", "Has 2 replies"));
     let slot = child(&frames[0].scene, "reader-seat", "replies-0").unwrap().bounds.center();
     let is_on_slot =
-        |it: &Scene| it.visible_capsules().any(|it| it.body().center().distance(slot) < 2.0);
+        |it: &Scene| it.visible_capsules().any(|it| it.body_bounds().center().distance(slot) < 2.0);
     assert!(first(&frames, is_on_slot) < counted);
 }
 
 #[test]
 fn the_slow_write_stays_where_it_is_while_the_read_passes() {
-    let place = |scene: &Scene| labels(scene).find(|it| it.flight.id == 3).unwrap().body().center();
+    let place =
+        |scene: &Scene| labels(scene).find(|it| it.message.id == 3).unwrap().body_bounds().center();
     let start = place(&at("quorum?chapter=2&at=11").scene(Room::Wide).unwrap());
     for link in ["quorum?chapter=2&at=11", "quorum?chapter=2&at=12"] {
         for frame in film(link, LAPTOP) {
@@ -150,15 +151,18 @@ fn a_phone_does_not_call_the_money_complete_between_the_credit_and_the_debit() {
 fn the_knob_finds_its_line_all_the_way() {
     let start = at("failure-detector?chapter=2&at=41");
     let (clips, end) = watch(&start, Action::NextPart);
-    let line = |it: &Session| it.setting_lines(&it.scene(Room::Wide).unwrap()).remove(0);
+    let line = |it: &Session| it.draggable_lines(&it.scene(Room::Wide).unwrap()).remove(0);
     let (from, to) = (line(&start), line(&end));
     let frames = frames(&start, &clips, Room::Wide).unwrap();
-    let places: Vec<f64> = frames.iter().map(|it| line_in(&it.scene, &to).unwrap().0.x).collect();
+    let places: Vec<f64> =
+        frames.iter().map(|it| foot_and_opacity(&it.scene, &to).unwrap().0.x).collect();
     assert!(
-        (places[0] - from.foot.x).abs() < 0.2 && (places.last().unwrap() - to.foot.x).abs() < 0.2
+        (places[0] - from.lower_end.x).abs() < 0.2
+            && (places.last().unwrap() - to.lower_end.x).abs() < 0.2
     );
     assert!(
-        places.is_sorted() && places.iter().any(|x| from.foot.x + 9.0 < *x && *x < to.foot.x - 9.0)
+        places.is_sorted()
+            && places.iter().any(|x| from.lower_end.x + 9.0 < *x && *x < to.lower_end.x - 9.0)
     );
 }
 
@@ -171,8 +175,8 @@ fn a_message_that_has_ended_does_not_fly_again_after_a_fast_forward() {
         for pair in clips.windows(2).filter(|pair| pair[0].is_fast_forwarding()) {
             let [from, to] = [0, 1].map(|it| pair[it].scene(Room::Wide).unwrap());
             let frame = pair[1].clip_frame(&from, &to, 0.2);
-            for past in frame.capsules.iter().filter(|it| !it.flight.is_in_transit()) {
-                let resting = to.capsules.iter().find(|it| it.flight.id == past.flight.id);
+            for past in frame.capsules.iter().filter(|it| !it.message.is_in_transit()) {
+                let resting = to.capsules.iter().find(|it| it.message.id == past.message.id);
                 assert_eq!(Some(past.fraction), resting.map(|it| it.fraction));
                 count += 1;
             }
@@ -187,7 +191,7 @@ fn a_message_that_a_cut_stops_is_lost_at_the_cut() {
     let session = at("raft?chapter=3&at=182");
     let scene = session.scene(Room::Wide).unwrap();
     let id = session.trace.record(182).message.unwrap();
-    let lost = scene.capsules.iter().find(|it| it.flight.id == id).unwrap();
+    let lost = scene.capsules.iter().find(|it| it.message.id == id).unwrap();
     let line = vertices(&scene.item("crack").unwrap().shapes[0]).unwrap();
     assert!(crosses(&line, lost.bounds().grown(12.0)), "{:?}", lost.bounds());
 }

@@ -3,7 +3,7 @@
 use super::*;
 use lesson::run::Trace;
 use lesson::run::trace::Record;
-use session::{Narrator, Subtitle};
+use session::{NarrationSource, Subtitle};
 use sim::NodeId;
 
 const WORDS_MAX: usize = 25;
@@ -55,7 +55,7 @@ fn a_step_names_only_nodes_that_its_scene_shows() {
             let names = absent_names(&step.scene(Room::Wide).unwrap(), &step.trace, &text);
             names.into_iter().map(move |name| format!("{}: {name}", step.link))
         };
-        all.filter(|it| it.narrator() == Narrator::Step).flat_map(absent).collect()
+        all.filter(|it| it.narration_source() == NarrationSource::Step).flat_map(absent).collect()
     });
 }
 
@@ -71,7 +71,7 @@ fn a_burst_of_reports_is_cut_short_but_keeps_each_kind() {
     let (_, omitted) = text.rsplit_once("(And ").unwrap();
     let omitted: usize = omitted.split(' ').next().unwrap().parse().unwrap();
     assert!(2 * omitted > all.len() && text.split(". ").count() < omitted);
-    assert!(all.iter().all(|note| shown.iter().any(|it| it.fact == note.fact)));
+    assert!(all.iter().all(|note| shown.iter().any(|it| it.fact_id == note.fact_id)));
 }
 
 #[test]
@@ -93,7 +93,7 @@ fn a_subtitle_sums_up_a_list_and_counts_what_it_names() {
 #[test]
 fn a_part_has_its_title_below_the_scene_once_the_reader_has_moved_on() {
     let start = at("quorum");
-    assert_eq!(start.subtitle(LAPTOP), Subtitle::Unused);
+    assert_eq!(start.subtitle(LAPTOP), Subtitle::NotStarted);
     let next = watch(&start, Action::NextPart).1;
     assert_eq!(next.subtitle(LAPTOP), Subtitle::Title(next.part().unwrap().title));
 }

@@ -6,7 +6,7 @@ use super::*;
 use lesson::run::trace::RecordKind;
 use patternscope::guide::text_lessons::pictures::Pictures;
 use patternscope::guide::text_lessons::{self, Part};
-use session::trade_offs::{Excerpt, Playback, PlaybackKind, Side, Staging};
+use session::trade_offs::{DemonstrationRun, Excerpt, Playback, PlaybackKind, Staging};
 use testing::trade_offs::Subject;
 
 /// The limits for a whole playback of Show me, for one of excerpts, and for a whole text lesson.
@@ -15,7 +15,7 @@ const EXCERPTS_MAX_MS: f64 = 40_000.0;
 const LESSON_MAX_MS: f64 = 360_000.0;
 
 fn in_rooms(playback: Playback, rooms: &[Room]) -> Playback {
-    playback.staged(&Staging { rooms: rooms.to_vec(), ..Staging::default() })
+    playback.with_staging(&Staging { rooms: rooms.to_vec(), ..Staging::default() })
 }
 
 fn show_me(link: &str) -> Playback {
@@ -35,18 +35,22 @@ fn excerpts(excerpts: &[Excerpt]) -> Playback {
 
 pub fn lesson_part(part: &'static Part) -> Playback {
     let playback = excerpts(&part.excerpts());
-    let picture = |side: &Side| Some(Pictures::of(side, part)?.played());
-    let pictures = playback.shown.sides.iter().map(picture).collect();
-    playback.staged(&Staging { rooms: vec![Room::Narrow], pictures, reduces_motion: false })
+    let picture = |side: &DemonstrationRun| Some(Pictures::of(side, part)?.played());
+    let custom_pictures = playback.demonstration.sides.iter().map(picture).collect();
+    playback.with_staging(&Staging {
+        rooms: vec![Room::Narrow],
+        custom_pictures,
+        reduces_motion: false,
+    })
 }
 
 /// Returns positions from the opening to the end, with each at which a subtitle ends.
 fn positions(playback: &Playback) -> Vec<f64> {
-    let words = |position: f64| (playback.subtitle(position), playback.actor(position));
-    let mut all = vec![playback.opening()];
-    while let Some(last) = all.last().copied().filter(|last| *last < playback.end) {
+    let words = |position: f64| (playback.subtitle(position), playback.subtitled_side(position));
+    let mut all = vec![playback.motion_start()];
+    while let Some(last) = all.last().copied().filter(|last| *last < playback.end_position) {
         let own = words(last + 0.01);
-        let (mut inside, mut next) = (last, playback.end.min(last + FRAME_MS));
+        let (mut inside, mut next) = (last, playback.end_position.min(last + FRAME_MS));
         while words(next) != own && next - inside > 0.001 {
             let middle = (inside + next) / 2.0;
             if words(middle) == own { inside = middle } else { next = middle }
@@ -58,7 +62,7 @@ fn positions(playback: &Playback) -> Vec<f64> {
 
 /// Returns the subtitles in order, each with the side that it is about.
 fn subtitles(playback: &Playback) -> Vec<(Option<usize>, String)> {
-    let told = |position| Some((playback.actor(position), playback.subtitle(position)?));
+    let told = |position| Some((playback.subtitled_side(position), playback.subtitle(position)?));
     let mut all: Vec<_> = positions(playback).into_iter().filter_map(told).collect();
     all.dedup();
     all
@@ -71,7 +75,7 @@ fn has_halo(scene: &Scene) -> bool {
 fn faults(playback: &Playback) -> Vec<String> {
     let positions = positions(playback);
     let mut faults = Vec::new();
-    for (index, side) in playback.shown.sides.iter().enumerate() {
+    for (index, side) in playback.demonstration.sides.iter().enumerate() {
         let frame = |ms: &f64| {
             let scene = Scene::clone(&*playback.picture(index, *ms)?);
             Some(Frame { ms: *ms, scene, words: playback.subtitle(*ms) })
@@ -81,7 +85,7 @@ fn faults(playback: &Playback) -> Vec<String> {
         };
         faults.extend(pace_faults(&frames));
         let interventions = |frame: &Frame| {
-            let leads = playback.actor(frame.ms).unwrap_or(0) == index;
+            let leads = playback.subtitled_side(frame.ms).unwrap_or(0) == index;
             leads && playback.is_moving(index, frame.ms - 0.1)
         };
         let ways = frames.chunk_by(|one, next| interventions(one) == interventions(next));
@@ -90,17 +94,17 @@ fn faults(playback: &Playback) -> Vec<String> {
         if frames.iter().filter(is_idle).any(|it| interventions(it) || has_halo(&it.scene)) {
             faults.push(format!("side {index} draws the eye while the other plays"));
         }
-        if playback.moment(index, playback.end).0 < side.outcome.event {
+        if playback.event_and_time(index, playback.end_position).0 < side.outcome.event {
             faults.push(format!("side {index} misses its outcome"));
         }
     }
     let is_change = playback.kind == PlaybackKind::Change;
-    if playback.end > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
-        faults.push(format!("takes {:.0} ms", playback.end));
+    if playback.end_position > if is_change { COMPARISON_MAX_MS } else { EXCERPTS_MAX_MS } {
+        faults.push(format!("takes {:.0} ms", playback.end_position));
     }
     let told = subtitles(playback);
     let last = |side| told.iter().rfind(|it| it.0.unwrap_or(side) == side).map(|it| &it.1);
-    if let [one, other] = &playback.shown.sides[..]
+    if let [one, other] = &playback.demonstration.sides[..]
         && one.outcome.text != other.outcome.text
         && last(0) == last(1)
     {
@@ -113,11 +117,11 @@ fn faults(playback: &Playback) -> Vec<String> {
 /// Returns the playback of each step, with the positions at which it begins and ends.
 fn steps_of(playback: &Playback) -> Vec<(Playback, f64, f64)> {
     let mut all: Vec<(Playback, f64, f64)> = Vec::new();
-    let mut from = playback.opening();
-    while from < playback.end && all.len() < STEPS_MAX {
-        let to = playback.next(from);
+    let mut from = playback.motion_start();
+    while from < playback.end_position && all.len() < STEPS_MAX {
+        let to = playback.next_step_end(from);
         assert!(to > from, "{from}");
-        all.push((all.last().map_or(playback, |it| &it.0).with_step(from), from, to));
+        all.push((all.last().map_or(playback, |it| &it.0).single_step(from), from, to));
         from = to;
     }
     all
@@ -131,7 +135,7 @@ fn step_faults(playback: &Playback) -> Vec<String> {
         if words.is_empty() || words.starts_with("Fast forward") {
             faults.push(format!("the step to {to:.0} ms says “{words}”"));
         }
-        if playback.previous(to).max(playback.opening()) != from {
+        if playback.previous_step_end(to).max(playback.motion_start()) != from {
             faults.push(format!("the step to {to:.0} ms does not lead back"));
         }
     }
@@ -155,7 +159,7 @@ fn every_example_of_show_me_keeps_the_rules_of_motion() {
             for (from, to) in effort::thin(2, subject.changes(&query, setting.name)) {
                 let pair = subject.pair(&query, setting.name, &from, &to);
                 for claim in pair.claims() {
-                    let Some((_, effect)) = &claim.shown else { continue };
+                    let Some((_, effect)) = &claim.demonstrated_effect else { continue };
                     let example = (setting.name, effect.id, claim.role);
                     let Some(shown) = pair.demonstration(&claim) else { continue };
                     if !seen.contains(&example) {
@@ -177,15 +181,15 @@ fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request(
         let playback = lesson_part(part);
         assert_eq!(named_faults(part.title, &playback), [""; 0]);
         let told = subtitles(&playback);
-        for (index, side) in playback.shown.sides.iter().enumerate() {
+        for (index, side) in playback.demonstration.sides.iter().enumerate() {
             let is_request = |event: &u32| side.trace.record(*event).kind == RecordKind::Command;
-            let played = playback.moment(index, 0.0).0 + 1..=side.outcome.event;
+            let played = playback.event_and_time(index, 0.0).0 + 1..=side.outcome.event;
             let is_told = |position: &f64| {
-                let is_own = playback.actor(*position).is_none_or(|actor| actor == index);
+                let is_own = playback.subtitled_side(*position).is_none_or(|actor| actor == index);
                 is_own && playback.subtitle(*position).is_some_and(|it| it != "Fast forward")
             };
             let ends = playback.slider_positions().into_iter().filter(is_told);
-            let events = ends.map(|it| playback.moment(index, it).0).filter(is_request);
+            let events = ends.map(|it| playback.event_and_time(index, it).0).filter(is_request);
             assert!(events.eq(played.filter(is_request)), "{}: {told:?}", part.title);
         }
         let stepped = steps_of(&playback).into_iter().filter_map(|(step, _, to)| step.subtitle(to));
@@ -202,7 +206,7 @@ fn every_part_of_a_text_lesson_keeps_the_rules_of_motion_and_plays_each_request(
 #[test]
 fn a_text_lesson_plays_for_at_most_six_minutes_and_the_healing_starts_at_the_heal() {
     for lesson in text_lessons::all() {
-        let total_ms: f64 = lesson.parts.iter().map(|part| lesson_part(part).end).sum();
+        let total_ms: f64 = lesson.parts.iter().map(|part| lesson_part(part).end_position).sum();
         assert!(total_ms <= LESSON_MAX_MS, "{total_ms}");
     }
     let healing = text_lessons::named("consistency").unwrap().part(9).unwrap();
@@ -229,18 +233,18 @@ fn two_runs_move_together_and_then_take_turns() {
     let mut actors: Vec<_> = told.iter().map(|(actor, _)| *actor).collect();
     actors.dedup();
     assert_eq!(actors, [None, Some(0), Some(1)]);
-    let is_shared = |position: &f64| playback.actor(*position).is_none();
+    let is_shared = |position: &f64| playback.subtitled_side(*position).is_none();
     for position in positions(&playback).into_iter().take_while(is_shared) {
-        assert_eq!(playback.moment(0, position).0, playback.moment(1, position).0);
+        assert_eq!(playback.event_and_time(0, position).0, playback.event_and_time(1, position).0);
     }
 }
 
 #[test]
 fn nothing_moves_while_the_title_is_read() {
     let playback = show_me("two-phase-commit?protocol=three-phase&with=gain~protocol:basic");
-    let words = playback.shown.title.split(' ').count() as f64;
-    assert!(playback.opening() >= 1_000.0 + 150.0 * words);
-    assert_eq!(playback.picture(1, 0.0), playback.picture(1, playback.opening()));
+    let words = playback.demonstration.title.split(' ').count() as f64;
+    assert!(playback.motion_start() >= 1_000.0 + 150.0 * words);
+    assert_eq!(playback.picture(1, 0.0), playback.picture(1, playback.motion_start()));
 }
 
 #[test]
@@ -256,7 +260,7 @@ fn step_stops_at_the_same_events_as_in_a_story_even_inside_a_fast_forward() {
     let playback = in_rooms(excerpts(&[excerpt]), &[Room::Wide]);
     assert!(subtitles(&playback).iter().any(|(_, words)| words == "Fast forward"));
     let stops: Vec<u32> =
-        steps_of(&playback).iter().map(|(it, _, to)| it.moment(0, *to).0).collect();
+        steps_of(&playback).iter().map(|(it, _, to)| it.event_and_time(0, *to).0).collect();
     let in_story = steps(LAPTOP, &Link::parse(link));
     let cursors = in_story.iter().take_while(|it| !it.is_further_run()).map(|it| it.cursor);
     assert_eq!(stops, cursors.filter(|it| (1..=27).contains(it)).collect::<Vec<_>>());

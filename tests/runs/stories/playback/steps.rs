@@ -1,10 +1,10 @@
 //! Checks where **Step** and **Step back** stop, and where the halo goes.
 
 use super::*;
-use session::Narrator;
+use session::NarrationSource;
 
 fn place(session: &Session) -> (u64, u32, usize) {
-    (session.trace.digest(), session.cursor, session.page().number)
+    (session.trace.digest(), session.cursor, session.panel_content().stop_number)
 }
 
 /// Whether the step to `next` changes nothing but what follows the time. Both states are drawn at
@@ -12,24 +12,24 @@ fn place(session: &Session) -> (u64, u32, usize) {
 fn is_empty(previous: &Session, next: &Session, room: Room) -> bool {
     let (trace, direction) = (&next.trace, next.direction());
     let now = trace.record(next.cursor).time;
-    let draw = |event| trace.stage().scene_at(trace, (event, now), room, &direction);
+    let draw = |event| trace.state_queries().scene_at(trace, (event, now), room, &direction);
     let is_same_run = trace.digest() == previous.trace.digest();
     is_same_run && previous.cursor < next.cursor && draw(previous.cursor) == draw(next.cursor)
 }
 
-fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let all = steps(viewing, link);
     let draw = |session: &Session| session.scene(viewing.room?).map(|scene| picture(&scene));
     let pictures: Vec<_> = all.iter().map(draw).collect();
     let mut faults = Vec::new();
-    let mut told = all[0].page().number;
+    let mut told = all[0].panel_content().stop_number;
     for (index, next) in all.iter().enumerate().skip(1) {
         let record = next.trace.record(next.cursor);
-        if next.narrator() == Narrator::Part {
-            if next.page().number > told + 1 {
+        if next.narration_source() == NarrationSource::Part {
+            if next.panel_content().stop_number > told + 1 {
                 faults.push(format!("{}: skips a part", next.link));
             }
-            told = next.page().number;
+            told = next.panel_content().stop_number;
         } else if pictures[index].is_some() && record.breaks.is_empty() {
             let has_next = next.cursor < next.trace.last();
             if pictures[index] == pictures[index - 1]
@@ -87,7 +87,9 @@ fn an_undrawn_event_is_a_step_only_where_events_are_shown() {
     // Event 3 only slows a message down.
     let start = at("quorum?at=2");
     assert_eq!(press(&start, Action::Step(1)).cursor, 4);
-    for viewing in [Viewing { shows_events: true, ..LAPTOP }, Viewing { room: None, ..LAPTOP }] {
+    for viewing in
+        [ViewOptions { shows_events: true, ..LAPTOP }, ViewOptions { room: None, ..LAPTOP }]
+    {
         assert_eq!(press_in(viewing, &start, Action::Step(1)).cursor, 3);
     }
     assert_eq!(press(&at("quorum?at=2&note=3.Look"), Action::Step(1)).cursor, 3);
@@ -127,7 +129,7 @@ fn like_steps_after_the_first_are_one_step_that_names_their_nodes() {
     assert_eq!(shared.subtitle(LAPTOP), rest.subtitle(LAPTOP));
     assert_eq!(shared.scene(Room::Wide), rest.scene(Room::Wide));
     assert_eq!(
-        press_in(Viewing { shows_events: true, ..LAPTOP }, &first, Action::Step(1)).cursor,
+        press_in(ViewOptions { shows_events: true, ..LAPTOP }, &first, Action::Step(1)).cursor,
         6
     );
 }
@@ -153,16 +155,19 @@ fn a_repeated_heartbeat_leaves_and_arrives_in_one_step() {
     let (clips, arrived) = watch(&at("failure-detector?chapter=2&at=4"), Action::Step(1));
     assert_eq!((clips.len(), arrived.cursor), (2, 12));
     let sent = arrived.trace.record(12).message.unwrap();
-    let leaving = clips[0].clip().unwrap().end().unwrap();
-    assert!(leaving.visible_capsules().any(|it| it.flight.id == sent));
+    let leaving = clips[0].clip().unwrap().end_scene().unwrap();
+    assert!(leaving.visible_capsules().any(|it| it.message.id == sent));
 }
 
 #[test]
 fn a_step_during_a_key_moment_shows_its_part() {
     let merging = press(&at("vector-clock?at=4.1"), Action::Step(1));
-    assert_eq!(merging.narrator(), Narrator::Title);
+    assert_eq!(merging.narration_source(), NarrationSource::Title);
     let next = press(&merging, Action::Step(1));
-    assert_eq!((next.narrator(), next.part().unwrap().id), (Narrator::Part, "maximum"));
+    assert_eq!(
+        (next.narration_source(), next.part().unwrap().id),
+        (NarrationSource::Part, "maximum")
+    );
 }
 
 #[test]
@@ -170,9 +175,14 @@ fn a_question_stays_open_under_its_own_title_while_the_reader_steps() {
     let mut count = 0;
     for link in catalog().iter().take(3).flat_map(chapters) {
         for pair in steps(LAPTOP, &link).windows(2) {
-            if pair[0].question().is_some() && pair[1].narrator() == Narrator::Step {
-                assert!(pair[1].page().question.is_some(), "{}", pair[1].link);
-                assert_eq!(pair[1].page().number, pair[0].page().number, "{}", pair[1].link);
+            if pair[0].question().is_some() && pair[1].narration_source() == NarrationSource::Step {
+                assert!(pair[1].panel_content().question.is_some(), "{}", pair[1].link);
+                assert_eq!(
+                    pair[1].panel_content().stop_number,
+                    pair[0].panel_content().stop_number,
+                    "{}",
+                    pair[1].link
+                );
                 count += 1;
             }
         }

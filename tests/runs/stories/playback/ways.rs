@@ -3,10 +3,10 @@
 
 use super::rules::{FRAME_MS, Frame, broken_rules, labels};
 use super::*;
-use lesson::draw::{Capsule, Progress};
+use lesson::draw::{Capsule, DeliveryProgress};
 use session::clip::Kind;
-use session::{Narrator, Subtitle};
-use view::narration::{Table, Weight};
+use session::{NarrationSource, Subtitle};
+use view::narration::{Importance, Table};
 
 const WAY_MAX_MS: f64 = 20_000.0;
 
@@ -50,16 +50,17 @@ fn order_faults(session: &Session, frames: &[Frame]) -> Vec<String> {
     for pair in frames[..frames.len() - 1].windows(2) {
         let now = texts(&pair[0]);
         let is_flying = labels(&pair[0].scene).any(|old| {
-            let is_its_message = Some(old.flight.id) == record.message;
+            let is_its_message = Some(old.message.id) == record.message;
             let moves_on =
-                |new: &&Capsule| new.flight.id == old.flight.id && new.fraction > old.fraction;
+                |new: &&Capsule| new.message.id == old.message.id && new.fraction > old.fraction;
             is_its_message && labels(&pair[1].scene).any(|new| moves_on(&new))
         });
         if is_flying && now.iter().any(|text| !text.is_empty() && !before.contains(text)) {
             faults.push(format!("event {} acts before its message arrives", session.cursor));
         }
         let has_left = labels(&pair[0].scene).any(|it| {
-            record.sent.contains(&it.flight.id) && matches!(it.flight.progress, Progress::Moving(_))
+            record.sent.contains(&it.message.id)
+                && matches!(it.message.progress, DeliveryProgress::Moving(_))
         });
         if has_left && now.iter().any(|text| !text.is_empty() && !after.contains(text)) {
             faults.push(format!("event {} replies before its node changes", session.cursor));
@@ -94,11 +95,11 @@ fn has_spare_words(clips: &[Session]) -> bool {
     captions.any(|same| {
         let clip = same[0].clip().unwrap();
         let is_spoken = clip.kind == Kind::Move && clip.subtitle.is_some() && clip.from < clip.to;
-        is_spoken && table.row(trace, clip.from + 1).weight != Weight::Key
+        is_spoken && table.row(trace, clip.from + 1).importance != Importance::Key
     })
 }
 
-pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
+pub fn faults(viewing: ViewOptions, link: &Link) -> Vec<String> {
     let room = viewing.room.unwrap();
     let mut session = open(link.clone());
     let mut faults = Vec::new();
@@ -108,7 +109,7 @@ pub fn faults(viewing: Viewing, link: &Link) -> Vec<String> {
         if total_ms(&clips) > WAY_MAX_MS && has_spare_words(&clips) {
             report(format!("takes {:.0} ms", total_ms(&clips)));
         }
-        if clips.iter().any(|it| it.narrator() != Narrator::Title) {
+        if clips.iter().any(|it| it.narration_source() != NarrationSource::Title) {
             report("speaks early".to_string());
         }
         if let Some(frames) = frames(&session, &clips, room).filter(|_| !clips.is_empty()) {
@@ -246,7 +247,7 @@ fn only_an_unchanged_run_says_what_it_fast_forwards() {
 
 #[test]
 fn with_reduced_motion_each_move_is_a_still_picture() {
-    let viewing = Viewing { reduces_motion: true, ..LAPTOP };
+    let viewing = ViewOptions { reduces_motion: true, ..LAPTOP };
     let start = at("failure-detector");
     let (clips, _) = watch_in(viewing, &start, Action::NextPart);
     assert!(clips.len() > 1 && total_ms(&clips) <= WAY_MAX_MS);

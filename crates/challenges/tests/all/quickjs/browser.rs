@@ -15,7 +15,7 @@ fn the_verdict_that_browsers_must_give_is_the_native_one() {
     install_engine();
     let test = Test::new(Challenge::ChargeOnce, &solution(Challenge::ChargeOnce, "wrong-1"));
     let Verdict::Failed(failed) = test.finish() else { panic!("a wrong solution passes") };
-    let link = format!("#{}", Link { at: None, ..failed.link.clone() }.address());
+    let link = format!("#{}", Link { cursor_event: None, ..failed.link.clone() }.to_url_safe());
     let mut lines = vec![link, failed.heading(), failed.title, failed.text];
     lines.extend(failed.exhibits.iter().map(|it| format!("{}{}", it.label, it.value)));
     let text = lines.join("\n") + "\n";

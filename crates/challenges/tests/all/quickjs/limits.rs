@@ -36,11 +36,12 @@ pub fn check_floods_and_busy_timers() {
         "every(1, () => { for (let i = 0; i < 20000; i++); });",
         "every(1, () => { for (;;); });",
     ] {
-        let link = Link { at: Some("60s".to_string()), ..opening_link(LikeCounter, source) };
+        let link =
+            Link { cursor_event: Some("60s".to_string()), ..opening_link(LikeCounter, source) };
         let trace = lesson().run(&link);
         let violation = failure(&trace).expect(source).violation;
         assert_eq!(violation.guarantee, NO_ERROR, "{source}");
-        assert!(violation.time.0 < 200_000 && !trace.live().unwrap().is_full, "{violation}");
+        assert!(violation.time.0 < 200_000 && !trace.live().unwrap().reached_limit, "{violation}");
     }
 }
 

@@ -3,7 +3,7 @@
 use crate::{install_engine, solution};
 use challenges::Challenge::{self, *};
 use challenges::guarantees::*;
-use challenges::{failure, handled, lesson, opening_link};
+use challenges::{failure, handler_report_at, lesson, opening_link};
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
@@ -12,8 +12,11 @@ use lesson::run::trace::VerdictStatus;
 pub(super) fn play(challenge: Challenge, source: &str, interventions: &str) -> Trace {
     install_engine();
     let interventions = interventions.split_whitespace().map(String::from).collect();
-    let link =
-        Link { interventions, at: Some("3.5s".to_string()), ..opening_link(challenge, source) };
+    let link = Link {
+        interventions,
+        cursor_event: Some("3.5s".to_string()),
+        ..opening_link(challenge, source)
+    };
     let trace = lesson().run(&link);
     assert_eq!(trace.complaints, []);
     trace
@@ -173,8 +176,8 @@ fn only_workers_reach_the_store_and_it_refuses_old_tokens() {
         const token = me === 'A' ? 2 : 1;
         on('start', () => { if (me !== 'C') send('store', 'get', { token, id: me }); });";
     let trace = play(FencedLease, code, "");
-    let last = handled(&trace, trace.last()).unwrap();
-    assert_eq!((last.name, last.what.as_str()), ("Worker B", "refused"));
+    let last = handler_report_at(&trace, trace.last()).unwrap();
+    assert_eq!((last.server_name, last.handler_name.as_str()), ("Worker B", "refused"));
     assert_eq!(last.effects, [(1, challenges::Effect::Logged("B".to_string()))]);
 }
 
@@ -186,6 +189,9 @@ fn a_failure_points_at_the_line_that_sent_the_wrong_answer() {
     let failure = failure(&trace).unwrap();
     let requests: Vec<_> = failure.violation.exhibits.iter().map(|it| it.request).collect();
     assert_eq!((failure.violation.guarantee, requests), (UNIQUE, vec![Some(1), Some(2)]));
-    let step = handled(&trace, failure.decisive_event).unwrap();
-    assert_eq!((step.name, step.lines, step.effects[0].0), ("Checkout B", Some((1, 3)), 2));
+    let step = handler_report_at(&trace, failure.decisive_event).unwrap();
+    assert_eq!(
+        (step.server_name, step.line_range, step.effects[0].0),
+        ("Checkout B", Some((1, 3)), 2)
+    );
 }

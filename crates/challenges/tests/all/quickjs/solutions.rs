@@ -2,7 +2,7 @@
 
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, *};
-use challenges::check::{Cost, Failed, RUNS, Test, Verdict, Version};
+use challenges::check::{Cost, FailedRun, RUNS_WITH_FAULTS, Test, Verdict, Version};
 use challenges::guarantees::*;
 use fault_search::Scenario;
 use lesson::link::Link;
@@ -32,7 +32,9 @@ fn reasons(challenge: Challenge) -> [Reason; 4] {
             (&[NEVER_FALLS], ANY),
             (&[NEVER_FALLS, CONVERGES], CRASH),
         ],
-        Gossip => [(&[SPREADS], ANY), (&[BUDGET], NONE), (&[SPREADS], CRASH), (&[SPREADS], ANY)],
+        Gossip => {
+            [(&[SPREADS], ANY), (&[OVER_BUDGET_ID], NONE), (&[SPREADS], CRASH), (&[SPREADS], ANY)]
+        }
         FailureDetector => [
             (&[ACCURATE], ANY),
             (&[ACCURATE], &["delay"]),
@@ -42,7 +44,7 @@ fn reasons(challenge: Challenge) -> [Reason; 4] {
         OwnWrites => [
             (&[NEVER_BACK, CATCHES_UP], ANY),
             (&[NEVER_BACK], ANY),
-            (&[BUDGET], NONE),
+            (&[OVER_BUDGET_ID], NONE),
             (&[CATCHES_UP], ANY),
         ],
         FencedLease => {
@@ -87,7 +89,7 @@ const SUBTLE: [(Challenge, &str, Reason); 11] = [
 /// Tests a solution that must pass, and returns its costs.
 fn costs_of(challenge: Challenge, name: &str, version: Version) -> Vec<Cost> {
     install_engine();
-    let runs = effort::by_level(3, RUNS, RUNS);
+    let runs = effort::by_level(3, RUNS_WITH_FAULTS, RUNS_WITH_FAULTS);
     let test = Test::new(challenge, &solution(challenge, name)).with_version(version);
     let verdict = test.with_seeds(1..=runs).finish();
     let Verdict::Passed { runs: passed, costs } = &verdict else {
@@ -122,11 +124,11 @@ fn wrong_solutions_fail(challenge: Challenge) {
         let is_expected = guarantees.contains(&failed.guarantee.as_str())
             && (verbs.is_empty() || verbs.iter().any(has))
             && (name != "starter" || failed.seed.is_some());
-        let is_short = failed.guarantee == BUDGET || failed.requests + failed.faults <= 12;
+        let is_short = failed.guarantee == OVER_BUDGET_ID || failed.requests + failed.faults <= 12;
         if !is_expected || !is_short {
             problems.push(format!("{name}: {failed} {:?}", failed.link.interventions));
         }
-        if failed.guarantee != BUDGET {
+        if failed.guarantee != OVER_BUDGET_ID {
             assert_replays(&failed);
         }
     }
@@ -134,8 +136,8 @@ fn wrong_solutions_fail(challenge: Challenge) {
 }
 
 /// Asserts that the failing link, after being shared, shows the same verdict in the lab.
-pub(crate) fn assert_replays(failed: &Failed) {
-    let trace = challenges::lesson().run(&Link::parse(&failed.link.address()));
+pub(crate) fn assert_replays(failed: &FailedRun) {
+    let trace = challenges::lesson().run(&Link::parse(&failed.link.to_url_safe()));
     assert_eq!(trace.complaints, []);
     for (time, intervention) in
         Scenario::parse(challenges::lesson(), &failed.link, &trace.cast).interventions
@@ -147,7 +149,7 @@ pub(crate) fn assert_replays(failed: &Failed) {
     let failure = challenges::failure(&trace).expect("the link fails");
     let violation = &failure.violation;
     if violation.exhibits.iter().any(|it| it.request.is_some()) {
-        assert!(challenges::blamed_step(&trace, &failure).is_some(), "{failed}");
+        assert!(challenges::blamed_handler(&trace, &failure).is_some(), "{failed}");
     }
     assert!(violation.exhibits.iter().all(|it| it.value.parse::<f64>().is_err()), "{failed}");
     assert_eq!((violation.guarantee, &violation.text), (failed.guarantee.as_str(), &failed.text));
@@ -167,14 +169,17 @@ fn lazy_solutions_fail(challenge: Challenge) {
     let state = |suspects: &str, leader: &str| {
         format!("disk = {{ term: 1 }}; memory = {{ suspects: {suspects}, leader: {leader} }};")
     };
-    let sources = if challenge.is_watched() {
+    let sources = if challenge.is_judged_by_state() {
         [state("[]", "null"), state("peers", "me"), state("[\"C\"]", "\"C\"")]
     } else {
         [handlers(""), handlers("refuse(msg);"), handlers(answer)]
     };
     for source in sources {
         let failed = failure_of(challenge, &source);
-        assert!(![NO_ERROR, WELL_FORMED, LIMIT].contains(&&*failed.guarantee), "{source}{failed}");
+        assert!(
+            ![NO_ERROR, WELL_FORMED, OVER_LIMIT_ID].contains(&&*failed.guarantee),
+            "{source}{failed}"
+        );
     }
     assert!([NO_ERROR, WELL_FORMED].contains(&&*failure_of(challenge, "").guarantee));
 }

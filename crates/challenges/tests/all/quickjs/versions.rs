@@ -4,7 +4,7 @@
 use crate::quickjs::solutions::assert_replays;
 use crate::{failure_of, install_engine, solution};
 use challenges::Challenge::{self, ChargeOnce, Election, OrderNumbers, OwnWrites, Transfer};
-use challenges::check::{Failed, Task, Test, Verdict, Version};
+use challenges::check::{FailedRun, Task, Test, Verdict, Version};
 use challenges::guarantees::{ANSWERS, CHARGED_ONCE, ELECTS};
 
 fn first_version(challenge: Challenge, name: &str, runs: u32) -> Test {
@@ -18,7 +18,7 @@ fn failure_of_edit(
     (challenge, version): (Challenge, Version),
     (old, new): (&str, &str),
     runs: u32,
-) -> Option<Failed> {
+) -> Option<FailedRun> {
     install_engine();
     let source = solution(challenge, "reference").replace(old, new);
     let mut test = Test::new(challenge, &source).with_version(version).with_seeds(1..=runs);
@@ -37,7 +37,7 @@ fn version_1_makes_its_released_number_of_requests_and_faults() {
         while let Some(task) = test.next_task() {
             test.record(task.run());
         }
-        test.tried().iter().map(|(_, count)| count).sum()
+        test.counts_by_kind().iter().map(|(_, count)| count).sum()
     };
     let counts: Vec<u32> = Challenge::ALL.iter().map(count).collect();
     assert_eq!(counts, [61, 70, 46, 122, 78, 132, 125, 128, 191, 67, 123, 111]);

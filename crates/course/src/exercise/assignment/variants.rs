@@ -62,7 +62,8 @@ impl<'d> Variants<'d> {
         sizes.reduce(u32::saturating_mul).unwrap_or(0)
     }
 
-    /// Builds the variant with this index. An error in its templates is added to `Exercise::wrong`.
+    /// Builds the variant with this index. An error in its templates is added to
+    /// `Exercise::definition_errors`.
     pub(super) fn exercise(&self, pattern: &str, index: u32) -> Exercise {
         let Section { id, title, lines } = self.section;
         let (assigned, error) = match self.assigned_lines(index) {
@@ -77,7 +78,7 @@ impl<'d> Variants<'d> {
         let lines =
             kept.chain(assigned.iter().map(|(keyword, text)| (*keyword, &**text))).collect();
         let mut exercise = Section { id, title, lines }.exercise(pattern, None);
-        exercise.wrong.extend(error);
+        exercise.definition_errors.extend(error);
         exercise
     }
 

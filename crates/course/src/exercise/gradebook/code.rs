@@ -5,7 +5,7 @@ use super::entry::{Attempt, Task};
 use super::{Grade, Grader, Status};
 use crate::catalog::Catalog;
 use crate::challenge::{self, Tested};
-use crate::exercise::Altered;
+use crate::exercise::AlteredParts;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
 use crate::worksheet::{Answer, Submission};
 use lesson::link::Link;
@@ -24,7 +24,7 @@ pub(super) fn check_name(catalog: &Catalog, link: &Link) -> Result<(), String> {
 }
 
 fn address(link: &Link) -> String {
-    link.address().trim_start_matches('/').to_string()
+    link.to_url_safe().trim_start_matches('/').to_string()
 }
 
 impl Task {
@@ -75,7 +75,7 @@ impl Task {
             link: shown.map(address).unwrap_or_default(),
             ..Grade::new(status, &self.item, hand_in.line, reason.trim_end())
         };
-        (grade, Judgment { row, altered: Altered::default(), made_for: None, solution: None })
+        (grade, Judgment { row, altered: AlteredParts::default(), made_for: None, solution: None })
     }
 
     fn tested(&self, attempt: &Attempt) -> Option<&Tested> {

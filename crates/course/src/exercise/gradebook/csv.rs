@@ -6,13 +6,13 @@
 //! earlier hand-in that is identical or a near copy.
 
 use super::{Gradebook, Grader, Status, Student, code, points_text};
-use crate::exercise::hand_in::{HEAD, Row};
+use crate::exercise::hand_in::{CSV_HEADER, Row};
 use crate::worksheet::{Item, Kind};
-use export::csv::{prose, table};
+use export::csv::{normalize_bullets, table};
 
 /// The summary columns of the table with one row per student. They follow the points of each item.
 const SUMMARY_COLUMNS: [&str; 5] = ["total", "possible", "ungraded", "reasons", "flags"];
-/// The last columns of the table with one row per hand-in. They follow those of [`HEAD`].
+/// The last columns of the table with one row per hand-in. They follow those of [`CSV_HEADER`].
 const EXTRA_COLUMNS: [&str; 3] = ["student_id", "copy_of", "flags"];
 /// Maximum length of an item's title in a heading, in characters.
 const TITLE_MAX: usize = 60;
@@ -42,7 +42,7 @@ impl Gradebook {
                 records
                     .iter_mut()
                     .zip(comments)
-                    .for_each(|(cells, row)| cells.push(prose(row[at])));
+                    .for_each(|(cells, row)| cells.push(normalize_bullets(row[at])));
             }
         }
         table(std::iter::once(head).chain(records))
@@ -55,10 +55,10 @@ impl Gradebook {
             .extend(student.grades.iter().map(|it| it.points.map(points_text).unwrap_or_default()));
         cells.extend([
             student.total_text().unwrap_or_default(),
-            self.possible().to_string(),
+            self.max_points().to_string(),
             student.ungraded().to_string(),
             self.reasons(student).join(" "),
-            student.flags.join(" "),
+            student.cheating_flags.join(" "),
         ]);
         let manual = grades().filter(|((_, item), _)| is_graded_by_hand(item));
         cells.extend(manual.map(|(_, grade)| grade.answer.clone()));
@@ -70,7 +70,7 @@ impl Gradebook {
         let grades = self.items.iter().zip(&student.grades);
         let lost = grades.filter(|(_, it)| {
             matches!(it.status, Status::Wrong | Status::Missing)
-                || it.overruled.is_some()
+                || it.overridden_auto_points.is_some()
                 || it.is_stuck()
         });
         let lost: Vec<(usize, String)> =
@@ -104,7 +104,7 @@ impl Grader {
         }
         let challenge = self.tasks.first().filter(|task| task.challenge().is_some());
         let code_columns = challenge.into_iter().flat_map(|_| code::COLUMNS);
-        let head = HEAD.split(',').chain(EXTRA_COLUMNS).chain(code_columns);
+        let head = CSV_HEADER.split(',').chain(EXTRA_COLUMNS).chain(code_columns);
         let head = head.map(str::to_string).collect();
         let records =
             self.entries.iter().zip(&self.list.hand_ins).filter_map(|(entry, hand_in)| {

@@ -83,7 +83,7 @@ impl Entry {
 /// hand-in, or a link to a student's variant of an exercise.
 pub(super) fn claimed_student_id(text: &str) -> Option<String> {
     if Submission::is_link(text) {
-        return normalize_id(&Submission::from_link(text).ok()?.student).ok();
+        return normalize_id(&Submission::from_link(text).ok()?.student_id).ok();
     }
     claimed_id(text)
 }
@@ -122,7 +122,7 @@ impl Grader {
                     link.parse(catalog, |it| judges().any(|judge| judge.understands(catalog, it))),
                 );
             } else if let Err(why) = self.judge_submission(catalog, &hand_in, at, &mut entry) {
-                let place = self.place(hand_in.line);
+                let place = self.hand_in_location(hand_in.line);
                 entry.remarks.push(format!("The hand-in in {place} is not graded: {why}."));
                 let is_damaged = Submission::from_link(&link.text).is_err();
                 entry.hold(self.tasks.len(), if is_damaged { DAMAGED } else { FOREIGN });
@@ -156,7 +156,7 @@ impl Grader {
         for link in links {
             // A challenge may be graded once with each test.
             let challenges = [true, false].map(|is_first| {
-                let has_test = |task: &Task| task.item.has_first_test() == is_first;
+                let has_test = |task: &Task| task.item.uses_legacy_test() == is_first;
                 self.tasks.iter().position(|task| task.is_challenge_of(&link) && has_test(task))
             });
             if challenges.iter().any(Option::is_some) {
@@ -216,7 +216,7 @@ impl Grader {
         {
             return Err("it answers another worksheet, or another version of this one".to_string());
         }
-        let claim = normalize_id(&submission.student)?;
+        let claim = normalize_id(&submission.student_id)?;
         let ownership = if self.checks_ids {
             self.owners.ownership(&claim, &entry.identity.key)
         } else {
@@ -264,7 +264,7 @@ impl Grader {
 /// Returns a remark about a link that fits no task, or `None` if the link names neither a pattern
 /// nor a worksheet.
 fn stray_remark(catalog: &Catalog, link: &Link, place: &str) -> Option<String> {
-    let description = if link.pattern == worksheet::NAME {
+    let description = if link.pattern == worksheet::PAGE_NAME {
         "a worksheet's link, not a hand-in".to_string()
     } else if let Some(name) = challenge::name(link) {
         let name: String = name.chars().take(60).collect();

@@ -4,7 +4,7 @@
 use super::{Grade, Gradebook, Grader, Status, Student, points_text};
 use crate::challenge;
 use crate::worksheet::Item;
-use export::csv::{prose, table};
+use export::csv::{normalize_bullets, table};
 use lesson::link::Link;
 
 const NO_POINTS_YET: &str = "Points: not given yet";
@@ -12,7 +12,7 @@ const NO_POINTS_YET: &str = "Points: not given yet";
 impl Gradebook {
     /// Returns a CSV file for a mail merge, with each student's columns, total and feedback.
     /// `feedback` returns the text for the student with an index. A total is empty if it is not
-    /// final, or if the student has one of the [`Grader::notices`].
+    /// final, or if the student has one of the [`Grader::feedback_notices`].
     pub fn feedback_csv(
         &self,
         notices: &[Option<&str>],
@@ -22,7 +22,7 @@ impl Gradebook {
         let records = self.students.iter().enumerate().map(|(at, student)| {
             let is_final = notices[at].is_none() && student.ungraded() == 0;
             let total = student.total_text().filter(|_| is_final).unwrap_or_default();
-            let cells = [total, self.possible().to_string(), prose(&feedback(at))];
+            let cells = [total, self.max_points().to_string(), normalize_bullets(&feedback(at))];
             [&student.cells[..], &cells].concat()
         });
         table(std::iter::once([&self.headings[..], &added].concat()).chain(records))
@@ -31,11 +31,12 @@ impl Gradebook {
     /// Returns the feedback for the student with this index. `comments` has one text per item.
     /// `site` is the lab's address, for the links to failing runs.
     pub fn feedback(&self, index: usize, comments: &[&str], title: &str, site: &str) -> String {
-        self.feedback_with(None, index, comments, title, site)
+        self.feedback_with_notice(None, index, comments, title, site)
     }
 
-    /// Like [`Gradebook::feedback`], with one of the [`Grader::notices`] in place of all points.
-    pub fn feedback_with(
+    /// Like [`Gradebook::feedback`], with one of the [`Grader::feedback_notices`] in place of all
+    /// points.
+    pub fn feedback_with_notice(
         &self,
         notice: Option<&str>,
         index: usize,
@@ -83,7 +84,7 @@ impl Gradebook {
     fn total_line(&self, student: &Student) -> String {
         let Some(total) = student.total_text() else { return NO_POINTS_YET.to_string() };
         let so_far = if student.ungraded() > 0 { " so far" } else { "" };
-        format!("Points{so_far}: {total} of {}", self.possible())
+        format!("Points{so_far}: {total} of {}", self.max_points())
     }
 }
 

@@ -108,7 +108,8 @@ impl Grader {
 
     /// Names the student of an entry: "Ada (line 2)".
     pub(super) fn student_label(&self, at: usize) -> String {
-        let (entry, place) = (&self.entries[at], self.place(self.list.hand_ins[at].line));
+        let (entry, place) =
+            (&self.entries[at], self.hand_in_location(self.list.hand_ins[at].line));
         let name = Some(&entry.name).filter(|it| !it.is_empty()).or(entry.identity.id.as_ref());
         name.map(|name| format!("{name} ({place})")).unwrap_or(place)
     }

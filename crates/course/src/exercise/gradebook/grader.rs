@@ -192,7 +192,7 @@ impl Grader {
     /// holds nothing but links to exercises, its name without the extension is taken as the
     /// student's name. The error is a message for the user.
     pub fn load_file(&mut self, name: &str, text: &str) -> Result<(), String> {
-        check_text(name, text)?;
+        check_is_plain_text(name, text)?;
         if self.files.back().is_some_and(|it| !it.trim().is_empty()) {
             self.files.push_back(String::new());
         }
@@ -362,7 +362,7 @@ impl Grader {
 }
 
 /// Rejects a spreadsheet, archive or PDF that was given in place of a text file.
-pub fn check_text(name: &str, text: &str) -> Result<(), String> {
+pub fn check_is_plain_text(name: &str, text: &str) -> Result<(), String> {
     if ["PK\u{3}\u{4}", "%PDF-"].iter().any(|magic| text.starts_with(magic)) {
         return Err(format!("the file {name} is not text; export it as CSV, or unpack it first"));
     }

@@ -40,11 +40,11 @@ struct Extra<'b> {
 impl Gradebook {
     /// Returns the `results.json` of the student with this index.
     pub fn gradescope(&self, index: usize) -> String {
-        self.gradescope_with(index, &[])
+        self.gradescope_with_comments(index, &[])
     }
 
     /// Like [`Gradebook::gradescope`], with the lecturer's comment on each item.
-    pub fn gradescope_with(&self, index: usize, comments: &[&str]) -> String {
+    pub fn gradescope_with_comments(&self, index: usize, comments: &[&str]) -> String {
         let student = &self.students[index];
         let mut remarks = student.remarks.clone();
         if student.grades.iter().any(|it| it.is_stuck() && it.points.is_none()) {
@@ -54,7 +54,7 @@ impl Gradebook {
             score: student.total(),
             output: remarks.join("\n"),
             tests: self.items.iter().zip(&student.grades).map(test).collect(),
-            extra_data: Extra { student_id: &student.id, flags: &student.flags },
+            extra_data: Extra { student_id: &student.id, flags: &student.cheating_flags },
         };
         for (test, comment) in results.tests.iter_mut().zip(comments).filter(|it| !it.1.is_empty())
         {
@@ -77,7 +77,7 @@ fn test<'b>(((number, item), grade): (&'b (usize, Item), &Grade)) -> Test<'b> {
         status: match grade.status {
             // The lecturer has overridden the points. Omit the status, so that Gradescope derives
             // it from the score.
-            _ if grade.overruled.is_some() => None,
+            _ if grade.overridden_auto_points.is_some() => None,
             Status::Right => Some("passed"),
             Status::Wrong | Status::Missing => Some("failed"),
             Status::Manual => None,

@@ -10,7 +10,7 @@ use super::{Grade, Gradebook, Grader, Student, points_text};
 use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::roster::Platform;
 use crate::exercise::hand_in::table::Table;
-use export::csv::{guard_html, prose, table};
+use export::csv::{guard_html, normalize_bullets, table};
 use sim::sorted::sort_by_key;
 
 /// Grades that excuse a student from an assignment.
@@ -31,13 +31,13 @@ const TOTAL_HEADINGS: [&str; 9] = [
 
 /// The headings of the columns to fill in.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Targets {
+pub struct TargetColumns {
     pub total: Option<String>,
     pub feedback: Option<String>,
 }
 
 /// A class list with results in it.
-pub struct Filled {
+pub struct FilledClassList {
     pub csv: String,
     /// Sentences about the results that the file lacks, and about those that it replaces.
     pub warnings: Vec<String>,
@@ -63,10 +63,10 @@ impl Grader {
     }
 
     /// Returns the columns of Moodle's grading worksheet, as far as the list has them.
-    pub fn usual_targets(&self) -> Targets {
+    pub fn moodle_targets(&self) -> TargetColumns {
         let total = self.target_headings().find(|it| TOTAL_HEADINGS.contains(it));
         let feedback = self.target_headings().find(|it| it.starts_with("Feedback"));
-        Targets { total: total.map(str::to_string), feedback: feedback.map(str::to_string) }
+        TargetColumns { total: total.map(str::to_string), feedback: feedback.map(str::to_string) }
     }
 
     fn target(&self, heading: Option<&str>) -> Result<Option<usize>, String> {
@@ -87,11 +87,11 @@ impl Grader {
     pub fn filled_list(
         &self,
         book: &Gradebook,
-        targets: &Targets,
+        targets: &TargetColumns,
         feedback: &dyn Fn(usize) -> String,
-    ) -> Result<Filled, String> {
+    ) -> Result<FilledClassList, String> {
         let import = self.import(book, targets, feedback)?;
-        Ok(Filled { csv: import.csv(), warnings: import.warnings() })
+        Ok(FilledClassList { csv: import.csv(), warnings: import.warnings() })
     }
 
     /// Returns the warnings of [`Grader::filled_list`], without writing the table. Without valid
@@ -99,7 +99,7 @@ impl Grader {
     pub fn import_warnings(
         &self,
         book: &Gradebook,
-        targets: &Targets,
+        targets: &TargetColumns,
         feedback: &dyn Fn(usize) -> String,
     ) -> Vec<String> {
         match self.import(book, targets, feedback) {
@@ -111,7 +111,7 @@ impl Grader {
     fn import<'g>(
         &'g self,
         book: &'g Gradebook,
-        targets: &Targets,
+        targets: &TargetColumns,
         feedback: &'g dyn Fn(usize) -> String,
     ) -> Result<Import<'g>, String> {
         let total_column = self.target(targets.total.as_deref())?;
@@ -130,7 +130,7 @@ impl Grader {
             Some(Platform::Canvas) => table.is_canvas_identity(*at),
             _ => self.list.columns[*at].is_about_student(),
         };
-        let usual = self.usual_targets();
+        let usual = self.moodle_targets();
         let usual_column = |heading: Option<String>| self.list.column_named(&heading?).ok();
         let mut import = Import {
             book,
@@ -251,7 +251,7 @@ impl<'g> Import<'g> {
         } else if self.is_html(column) {
             html(&(self.feedback)(row.index))
         } else {
-            prose(&(self.feedback)(row.index))
+            normalize_bullets(&(self.feedback)(row.index))
         };
         if self.is_html(column) { guard_html(&text) } else { text }
     }

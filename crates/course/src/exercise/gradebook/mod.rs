@@ -48,9 +48,9 @@ mod csv;
 use crate::worksheet::Item;
 
 #[cfg(not(target_arch = "wasm32"))]
-pub use grader::check_text;
+pub use grader::check_is_plain_text;
 pub use grader::{Grader, Ids};
-pub use import::{Filled, Targets};
+pub use import::{FilledClassList, TargetColumns};
 pub use plan::Plan;
 pub use points::{Grade, Status, points_text};
 pub use repeats::Repeats;
@@ -77,7 +77,7 @@ pub struct Gradebook {
 
 impl Gradebook {
     /// Returns the highest possible total.
-    pub fn possible(&self) -> u32 {
+    pub fn max_points(&self) -> u32 {
         self.items.iter().map(|(_, item)| item.points).sum()
     }
 }

@@ -14,16 +14,16 @@ pub(super) struct Source {
 
 impl Grader {
     /// Words flags, remarks and warnings for the page. Call it before [`Grader::advance`].
-    pub fn word_for_page(&mut self) {
+    pub fn use_page_wording(&mut self) {
         self.is_for_page = true;
     }
 
     /// Names the hand-in that starts on `line`: "ada.js", "line 3 of class.csv" or "line 3".
-    pub fn place(&self, line: u32) -> String {
+    pub fn hand_in_location(&self, line: u32) -> String {
         self.place_with(line, "", "line")
     }
 
-    /// Like [`Grader::place`], for the start of a sentence.
+    /// Like [`Grader::hand_in_location`], for the start of a sentence.
     pub(super) fn place_as_subject(&self, line: u32) -> String {
         self.place_with(line, "The file ", "Line")
     }

@@ -26,7 +26,7 @@ pub struct Grade {
     /// The link that opens the student's run. Empty if there is none.
     pub link: String,
     /// The automatic points, if the lecturer has replaced them.
-    pub overruled: Option<f64>,
+    pub overridden_auto_points: Option<f64>,
 }
 
 /// The kind of a [`Grade`].
@@ -50,24 +50,34 @@ impl Grade {
             Status::Manual => (item.points == 0).then_some(0.0),
         };
         let (answer, link) = (String::new(), String::new());
-        Grade { status, points, line, reason: reason.to_string(), answer, link, overruled: None }
+        Grade {
+            status,
+            points,
+            line,
+            reason: reason.to_string(),
+            answer,
+            link,
+            overridden_auto_points: None,
+        }
     }
 
     /// Sets the points that the lecturer gives. `None` restores the automatic points. If the answer
     /// can only be graded by hand, `None` makes it ungraded again.
-    pub fn give(&mut self, points: Option<f64>) {
+    pub fn set_manual_points(&mut self, points: Option<f64>) {
         if self.status == Status::Manual {
             self.points = points;
             return;
         }
-        let automatic = self.overruled.or(self.points);
+        let automatic = self.overridden_auto_points.or(self.points);
         self.points = points.or(automatic);
-        self.overruled = automatic.filter(|_| self.points != automatic);
+        self.overridden_auto_points = automatic.filter(|_| self.points != automatic);
     }
 
     /// Returns the reason, followed by the lecturer's change to the points if there is one.
     pub fn explanation(&self) -> String {
-        let Some((old, new)) = self.overruled.zip(self.points) else { return self.reason.clone() };
+        let Some((old, new)) = self.overridden_auto_points.zip(self.points) else {
+            return self.reason.clone();
+        };
         let (old, new) = (points_text(old), points_text(new));
         format!("{} The points were changed by hand from {old} to {new}.", self.reason)
     }

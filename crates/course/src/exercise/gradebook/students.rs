@@ -21,7 +21,7 @@ pub struct Student {
     /// Sentences about the student's hand-ins as a whole.
     pub remarks: Vec<String>,
     /// Sentences about signs of copying or forgery. They are hints, not proof.
-    pub flags: Vec<String>,
+    pub cheating_flags: Vec<String>,
 }
 
 impl Student {
@@ -44,7 +44,8 @@ impl Student {
 
     /// Whether the student has an answer to any item, or points from the lecturer.
     pub fn has_work(&self) -> bool {
-        let is_answered = |it: &Grade| it.status != Status::Missing || it.overruled.is_some();
+        let is_answered =
+            |it: &Grade| it.status != Status::Missing || it.overridden_auto_points.is_some();
         self.grades.iter().any(is_answered) && !self.grades.iter().any(Grade::is_awaited)
     }
 
@@ -159,7 +160,7 @@ impl Grader {
             cells: kept.iter().map(cell).collect(),
             grades,
             remarks,
-            flags: distinct(entries().flat_map(|entry| &entry.flags)),
+            cheating_flags: distinct(entries().flat_map(|entry| &entry.flags)),
         }
     }
 

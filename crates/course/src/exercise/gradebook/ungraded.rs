@@ -4,7 +4,7 @@
 use super::entry::{Entry, Task};
 use super::{Grade, Gradebook, Status};
 use crate::catalog::Catalog;
-use crate::exercise::Altered;
+use crate::exercise::AlteredParts;
 use crate::exercise::hand_in::joining::{EXTENSION, UNCLEAR_DUE_DATE};
 use crate::exercise::hand_in::people::abridged;
 use crate::exercise::hand_in::{HandIn, Judgment, Row};
@@ -50,7 +50,7 @@ impl Task {
                 same_as: None,
                 link: String::new(),
             };
-            let altered = Altered::default();
+            let altered = AlteredParts::default();
             let judgment = Judgment { row, altered, made_for: None, solution: None };
             (Grade::new(Status::Manual, &self.item, line, reason), Some(judgment))
         })

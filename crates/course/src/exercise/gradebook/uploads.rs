@@ -6,7 +6,7 @@ mod paths;
 mod personal_folders;
 
 use super::entry::{Task, claimed_student_id};
-use super::grader::check_text;
+use super::grader::check_is_plain_text;
 use super::{Grader, Ids, Plan};
 use crate::challenge;
 use crate::exercise::hand_in::links::{FoundLink, find_all};
@@ -61,7 +61,7 @@ impl Upload {
     }
 
     /// Frees the memory of a file that is not text.
-    pub fn shrink(&mut self) {
+    pub fn discard_if_binary(&mut self) {
         if self.text.as_ref().is_ok_and(|text| is_binary(text)) {
             self.text = Ok("\0".to_string());
         }
@@ -118,7 +118,7 @@ impl Grader {
         if let [Upload { path, text: Ok(text) }] = uploads
             && !path.contains('/')
         {
-            check_text(path, text)?;
+            check_is_plain_text(path, text)?;
         }
         let mut files = read(uploads);
         if matches!(self.ids, Ids::Student(_)) {

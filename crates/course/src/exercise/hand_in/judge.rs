@@ -8,10 +8,10 @@ use super::solution::{Solution, event_times};
 use super::{HandIn, Row};
 use crate::catalog::Catalog;
 use crate::exercise::assignment::{base_name, is_assignment, normalize_id, student_of, variant_id};
-use crate::exercise::{Altered, Exercise, Vocabulary};
+use crate::exercise::{AlteredParts, Exercise, Vocabulary};
 use lesson::AnyLesson;
 use lesson::link::intervention::canonicalize;
-use lesson::link::{LENGTH_MAX, Link, TOO_LONG};
+use lesson::link::{LENGTH_MAX, Link, TOO_LONG_PARAM};
 use lesson::run::limits::INTERVENTIONS_MAX;
 use lesson::run::trace::{NodeInfo, Trace};
 use sim::sorted::{SortedMap, sort_by_key};
@@ -25,7 +25,7 @@ const CAST_SAMPLES: u32 = 12;
 #[derive(Clone, Debug)]
 pub(crate) struct Judgment {
     pub(crate) row: Row,
-    pub(crate) altered: Altered,
+    pub(crate) altered: AlteredParts,
     /// The student ID in the link, if it is not the ID of the student who handed the link in.
     pub(crate) made_for: Option<String>,
     /// The student's choices, if the link could be run.
@@ -74,7 +74,7 @@ impl Judge {
             Some(id) => format!("{} has no exercise “{}”", lesson.about().title, truncated(id)),
             None => "the link is not an exercise: it has neither exercise= nor goal=".to_string(),
         })?;
-        if let Some(why) = exercise.wrong.first() {
+        if let Some(why) = exercise.definition_errors.first() {
             return Err(format!("the exercise cannot be judged: {why}"));
         }
         Ok(Judge {
@@ -144,7 +144,7 @@ impl Judge {
             link.exercise.as_deref().and_then(student_of).is_some() && is_assignment(id),
             link.exercise.is_some() != self.exercise.is_custom(),
             link.goal.is_some() && link.goal == self.definition.goal,
-            link.may.is_some() && link.may == self.definition.may,
+            link.budget.is_some() && link.budget == self.definition.budget,
             link.task.is_some() && link.task == self.definition.task,
             start.given.iter().all(is_given),
             start.params.iter().all(|pair| link.params.contains(pair)),
@@ -185,7 +185,7 @@ impl Judge {
             link: String::new(),
         };
         let mut judgment =
-            Judgment { row, altered: Altered::default(), made_for: None, solution: None };
+            Judgment { row, altered: AlteredParts::default(), made_for: None, solution: None };
         // Reversed so that the first link wins a tie, because `max_by_key` returns the last
         // maximum.
         let Some(typed) = links.into_iter().rev().max_by_key(|link| self.relevance(link)) else {
@@ -198,7 +198,7 @@ impl Judge {
                 if self.accepts(&typed) && is_assignment(&self.exercise.id) {
                     let claim = typed.exercise.as_deref().and_then(student_of);
                     judgment.made_for = claim.and_then(|id| normalize_id(id).ok());
-                    judgment.row.link = typed.address().trim_start_matches('/').to_string();
+                    judgment.row.link = typed.to_url_safe().trim_start_matches('/').to_string();
                 }
             }
         }
@@ -217,7 +217,7 @@ impl Judge {
         typed: &Link,
         student: Option<&str>,
     ) -> Result<Exercise, String> {
-        if typed.param(TOO_LONG).is_some() {
+        if typed.param(TOO_LONG_PARAM).is_some() {
             return Err(format!("the link is longer than {} KB", LENGTH_MAX / 1_024));
         }
         // Look up only the other pattern's title, because its engine may not be loaded.
@@ -248,17 +248,17 @@ impl Judge {
         }
         typed.given = canonical(self.lesson, &exercise.start, &typed.given);
         let altered = exercise.altered_by(&typed);
-        let mut run = Link { at: None, run: None, ..exercise.run(&typed) };
+        let mut run = Link { cursor_event: None, run: None, ..exercise.run(&typed) };
         if exercise.is_custom() {
             // The link in the results must open the lecturer's definition of the exercise, not the
             // student's possibly altered one.
-            let Link { goal, may, task, .. } = self.definition.clone();
+            let Link { goal, budget, task, .. } = self.definition.clone();
             let goal = Some(goal.into_iter().chain(altered.record()).collect::<Vec<_>>().join("~"));
-            run = Link { goal, may, task, ..run };
+            run = Link { goal, budget, task, ..run };
         }
         // Build the memoization key before sorting the interventions, because the order of
         // simultaneous ones can change the run.
-        let mut normalized = run.experiment();
+        let mut normalized = run.run_inputs();
         let key = format!("{}{normalized}", exercise.id);
         let outcome = self.outcomes.get(&key).cloned().unwrap_or_else(|| self.run(exercise, &run));
         self.outcomes.insert(key, outcome.clone());
@@ -271,7 +271,7 @@ impl Judge {
         row.interventions = Some(outcome.count);
         row.reason = outcome.failure.unwrap_or_default();
         row.same_as = first.filter(|_| outcome.count > 0);
-        row.link = exercise.brief(&run).address().trim_start_matches('/').to_string();
+        row.link = exercise.hand_in_link(&run).to_url_safe().trim_start_matches('/').to_string();
         (judgment.altered, judgment.solution) = (altered, outcome.solution);
     }
 
@@ -281,14 +281,14 @@ impl Judge {
         let params = self.lesson.params();
         let commands = self.lesson.commands(&params.resolve(&link.params).0);
         let vocabulary = Vocabulary { params: &params, commands: &commands, cast: &start.cast };
-        let spent = exercise.spent(link, &vocabulary);
+        let spent = exercise.budget_used(link, &vocabulary);
         let complaint = start.complaints.first().map(|it| format!("not understood: {it}"));
-        if let Some(reason) = complaint.or(spent.refused.into_iter().next()) {
+        if let Some(reason) = complaint.or(spent.violations.into_iter().next()) {
             return Outcome { count: spent.count, failure: Some(reason), solution: None };
         }
         let baseline = self.baseline(exercise, &vocabulary);
         let trace = self.lesson.run(link);
-        let mut missing = exercise.judge(link, &trace, &vocabulary).missing;
+        let mut missing = exercise.judge(link, &trace, &vocabulary).unsolved_reason;
         // Reject a practice variant that is solved without any intervention. The lab never offers
         // such a variant, so the student must have edited the link.
         if baseline.is_solved

@@ -4,7 +4,7 @@
 use export::csv::{escape, table};
 
 /// The header row of the CSV output.
-pub const HEAD: &str = "line,name,solved,interventions,reason,same_as,link";
+pub const CSV_HEADER: &str = "line,name,solved,interventions,reason,same_as,link";
 
 /// The result for one hand-in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,7 +28,7 @@ pub struct Row {
 }
 
 impl Row {
-    /// Returns the cells of the columns in [`HEAD`].
+    /// Returns the cells of the columns in [`CSV_HEADER`].
     pub(crate) fn cells(&self) -> Vec<String> {
         let Row { line, name, solved, interventions, reason, same_as, link } = self.clone();
         let number = |it: Option<u32>| it.map_or_else(String::new, |it| it.to_string());
@@ -39,12 +39,12 @@ impl Row {
 
 /// Escapes a CSV field. Text that a spreadsheet would evaluate as a formula gets a leading
 /// apostrophe.
-pub fn cell(text: &str) -> String {
+pub fn escape_csv_field(text: &str) -> String {
     escape(text)
 }
 
 /// Returns the rows as a CSV file, which starts with a byte order mark.
 pub fn csv(rows: &[Row]) -> String {
-    let head = HEAD.split(',').map(str::to_string).collect();
+    let head = CSV_HEADER.split(',').map(str::to_string).collect();
     table(std::iter::once(head).chain(rows.iter().map(Row::cells)))
 }

@@ -7,8 +7,8 @@
 //! pick the same event time or round number, but hardly the same arbitrary number.
 
 use lesson::link::Link;
-use lesson::link::intervention::{message, split_time};
-use lesson::run::trace::{Source, Trace};
+use lesson::link::intervention::{split_time, targeted_message};
+use lesson::run::trace::{InterventionSource, Trace};
 use sim::sorted::{SortedSet, sort_by_key};
 use sim::time::parse_us;
 
@@ -100,7 +100,9 @@ impl Solution {
 /// Returns the times of the events that are not the student's own interventions, in microseconds
 /// and in ascending order.
 pub(super) fn event_times(trace: &Trace) -> Vec<u64> {
-    let is_own = |index: u32| matches!(trace.interventions[index as usize].source, Source::Link(_));
+    let is_own = |index: u32| {
+        matches!(trace.interventions[index as usize].source, InterventionSource::Link(_))
+    };
     let others = trace.records.iter().filter(|record| !record.intervention.is_some_and(is_own));
     let mut times: Vec<u64> = others.map(|record| record.time.0).collect();
     times.dedup();
@@ -113,17 +115,17 @@ fn effective_interventions(link: &Link, trace: &Trace) -> Vec<(u64, String)> {
     let was_sent = |name: &str| {
         let Some((ends, ordinal)) = name.split_once('.') else { return false };
         let Some((from, to)) = ends.split_once('-') else { return false };
-        let wanted = (trace.node(from), trace.node(to), ordinal.parse().ok());
+        let wanted = (trace.node_by_code(from), trace.node_by_code(to), ordinal.parse().ok());
         let mut names = trace.messages.iter().map(|sent| sent.name);
         names.any(|it| (Some(it.from), Some(it.to), Some(it.ordinal)) == wanted)
     };
     let applied =
         trace.interventions.iter().filter(|it| it.event.is_some() && it.no_effect.is_none());
     let all = applied.filter_map(|planned| {
-        let Source::Link(index) = planned.source else { return None };
+        let InterventionSource::Link(index) = planned.source else { return None };
         let text = link.interventions.get(index as usize)?;
         let (time, intervention) =
-            split_time(text).filter(|_| message(text).is_none_or(was_sent))?;
+            split_time(text).filter(|_| targeted_message(text).is_none_or(was_sent))?;
         // The same partition can be written in many ways in a link. Use its description from the
         // trace, which is the same for all of them.
         Some(match intervention.split_once('.') {

@@ -14,12 +14,12 @@
 //! A crash or a pause can also cause commands to be lost or reordered. And a guarantee may depend
 //! on which connections are cut.
 
-use crate::exercise::{Allowed, Exercise, Goal};
+use crate::exercise::{BudgetEntry, Exercise, Goal};
 use lesson::AnyLesson;
 use lesson::check::{Bounds, Check, DeliveryMode, Expected, Timers};
 use lesson::link::Link;
 use lesson::link::intervention::{ArgKind, CommandSpec, canonicalize, split_time};
-use lesson::run::trace::{NodeInfo, Source, Trace};
+use lesson::run::trace::{InterventionSource, NodeInfo, Trace};
 use sim::sorted::sort_by_key;
 
 /// Maximum number of checks in a proof.
@@ -36,7 +36,7 @@ pub(super) struct Interleavings<'e> {
     /// The commands that the exercise itself provides (`given=` in its link), in order of time.
     given: Vec<String>,
     /// The kinds of command that the student may add, each with its maximum number of uses.
-    entries: Vec<(&'e Allowed, CommandSpec, u32)>,
+    entries: Vec<(&'e BudgetEntry, CommandSpec, u32)>,
 }
 
 /// The beginning of a sequence of commands.
@@ -55,9 +55,10 @@ impl<'e> Interleavings<'e> {
         let values = lesson.params().resolve(&exercise.start.params).0;
         let Trace { verdicts, interventions, complaints, cast, .. } =
             lesson.run_within(&exercise.start, 1);
-        let has_script =
-            interventions.iter().any(|it| matches!(it.source, Source::Script(_)) && !it.skipped);
-        if has_script || !complaints.is_empty() || !exercise.wrong.is_empty() {
+        let has_script = interventions
+            .iter()
+            .any(|it| matches!(it.source, InterventionSource::Script(_)) && !it.skipped);
+        if has_script || !complaints.is_empty() || !exercise.definition_errors.is_empty() {
             return None;
         }
         // A check can prove only invariants, not guarantees about the end of a run. Its network
@@ -85,11 +86,12 @@ impl<'e> Interleavings<'e> {
         sort_by_key(&mut given, |(time, _)| *time);
         let given = given.into_iter().map(|(_, text)| text).collect();
         let mut entries = Vec::new();
-        for one in exercise.may.iter().filter(|one| !MESSAGE_FAULTS.contains(&one.verb.as_str())) {
+        for one in exercise.budget.iter().filter(|one| !MESSAGE_FAULTS.contains(&one.verb.as_str()))
+        {
             let spec = spec(&one.verb)?;
             let is_text = |kind| matches!(kind, ArgKind::Word(_) | ArgKind::Row(..));
             let is_countable = !spec.args.iter().any(|arg| is_text(arg.kind));
-            entries.push((one, spec, one.most.filter(|_| is_countable)?));
+            entries.push((one, spec, one.max_uses.filter(|_| is_countable)?));
         }
         Some(Interleavings { exercise, guarantee: verdict.name, cast, given, entries })
     }
@@ -140,7 +142,11 @@ impl<'e> Interleavings<'e> {
             title: "With fewer interventions",
             params,
             commands: commands.leak(),
-            bounds: Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM },
+            bounds: Bounds {
+                delivery_mode: DeliveryMode::Redeliverable,
+                timers: Timers::Any,
+                ..Bounds::NO_FAULTS_OR_TIMERS
+            },
             guarantee: self.guarantee,
             expected: Expected::Holds(0),
         };
@@ -148,11 +154,13 @@ impl<'e> Interleavings<'e> {
     }
 
     /// Returns every command that the entry `allowed` covers, or `None` if there are too many.
-    fn commands(&self, allowed: &Allowed, spec: &CommandSpec) -> Option<Vec<&'static str>> {
+    fn commands(&self, allowed: &BudgetEntry, spec: &CommandSpec) -> Option<Vec<&'static str>> {
         let codes = |kind: &'static str| {
             self.cast.iter().filter(move |it| it.kind == kind).map(|it| it.code.clone())
         };
-        let is_allowed = |code: &String| allowed.only.is_empty() || allowed.only.contains(code);
+        let is_allowed = |code: &String| {
+            allowed.allowed_targets.is_empty() || allowed.allowed_targets.contains(code)
+        };
         let mut all: Vec<String> =
             codes(spec.to).filter(is_allowed).map(|code| format!("{}.{code}", spec.verb)).collect();
         for arg in spec.args {

@@ -2,9 +2,9 @@
 //! every combination of changes, in up to 5,000 runs. It works only for exercises that allow
 //! nothing but changes of settings.
 
-use crate::exercise::{Allowed, Exercise, Vocabulary};
+use crate::exercise::{BudgetEntry, Exercise, Vocabulary};
 use lesson::AnyLesson;
-use lesson::check::{CheckResult, Checked, Checking, Counterexample};
+use lesson::check::{AnyRunningCheck, CheckResult, Checked, Counterexample};
 use lesson::link::Link;
 use lesson::link::params::{Kind, Param, Value, Values};
 
@@ -18,8 +18,8 @@ pub(super) fn applies(lesson: &dyn AnyLesson, exercise: &Exercise) -> bool {
         params.get(name).is_some_and(|it| matches!(it.kind, Kind::Number { .. } | Kind::Choice(_)))
     };
     let is_setting =
-        |one: &Allowed| one.verb == "set" && one.settings().all(|it| is_countable(it.0));
-    exercise.wrong.is_empty() && exercise.may.iter().all(is_setting)
+        |one: &BudgetEntry| one.verb == "set" && one.settings().all(|it| is_countable(it.0));
+    exercise.definition_errors.is_empty() && exercise.budget.iter().all(is_setting)
 }
 
 /// Returns a link for every way to change at most `count` settings, or `None` if there are too
@@ -34,7 +34,7 @@ pub(super) fn links(lesson: &dyn AnyLesson, exercise: &Exercise, count: u32) -> 
     for param in params.iter() {
         let original_value = original.get(param.name);
         let may_change =
-            exercise.may.iter().flat_map(Allowed::settings).any(|it| it.0 == param.name);
+            exercise.budget.iter().flat_map(BudgetEntry::settings).any(|it| it.0 == param.name);
         for (link, changes_left) in std::mem::take(&mut links) {
             let values = params.resolve(&link.params).0;
             let with = |value| link.clone().with_param(param.name, Some(&param.text(value)));
@@ -69,7 +69,11 @@ fn all_values(param: &Param, values: &Values) -> impl Iterator<Item = Value> {
 
 /// Grades `link` as a hand-in, which is one case of the proof. The result is `Holds` if the link
 /// does not solve `exercise`, and a counterexample if it does.
-pub(super) fn grade(lesson: &dyn AnyLesson, exercise: &Exercise, link: Link) -> Box<dyn Checking> {
+pub(super) fn grade(
+    lesson: &dyn AnyLesson,
+    exercise: &Exercise,
+    link: Link,
+) -> Box<dyn AnyRunningCheck> {
     let (params, trace) = (lesson.params(), lesson.run(&link));
     let commands = lesson.commands(&params.resolve(&link.params).0);
     let vocabulary = Vocabulary { params: &params, commands: &commands, cast: &trace.cast };
@@ -87,8 +91,8 @@ pub(super) fn grade(lesson: &dyn AnyLesson, exercise: &Exercise, link: Link) -> 
 /// A case that consists of one graded run.
 struct GradedCase(CheckResult);
 
-impl Checking for GradedCase {
-    fn go(&mut self, _more: u32) -> Checked {
+impl AnyRunningCheck for GradedCase {
+    fn advance(&mut self, _more: u32) -> Checked {
         Checked { states: 1, depth: 0, found: Some(self.0.clone()) }
     }
 }

@@ -10,7 +10,7 @@
 //! the first range, and so on, so a worker tends to get the successors of its own earlier states.
 
 use super::{AnyWorker, NO_PANIC};
-use sim::search::tree::{Batch, Ending, Tree};
+use sim::search::tree::{Batch, SearchEndReason, VisitedTree};
 use std::ops::Range;
 use std::sync::atomic::{AtomicU32, Ordering::Relaxed};
 use std::sync::{Mutex, MutexGuard};
@@ -23,7 +23,7 @@ const CHUNK: u32 = 8;
 
 /// The data that the threads share.
 pub(super) struct Round {
-    tree: Tree,
+    tree: VisitedTree,
     /// Maximum number of states in `tree`, which holds all states found so far.
     states_max: u32,
     /// The ids of the states to expand.
@@ -43,12 +43,12 @@ struct Queue(Mutex<Range<u32>>);
 
 impl Round {
     /// Creates an empty round that precedes the first.
-    pub(super) fn new(tree: Tree, states_max: u32) -> Round {
+    pub(super) fn new(tree: VisitedTree, states_max: u32) -> Round {
         let cutoff = AtomicU32::new(u32::MAX);
         Round { tree, states_max, states: 0..0, states_at_start: 0, queues: Vec::new(), cutoff }
     }
 
-    pub(super) fn tree(&self) -> &Tree {
+    pub(super) fn tree(&self) -> &VisitedTree {
         &self.tree
     }
 
@@ -57,7 +57,7 @@ impl Round {
     /// Near the state limit, the round shrinks so that the search does not overshoot by much. Its
     /// size is estimated from the last round's growth.
     pub(super) fn advance(&mut self) -> usize {
-        let known = self.tree.states();
+        let known = self.tree.state_count();
         let (remaining, found) =
             (self.states_max.saturating_sub(known), known - self.states_at_start);
         let needed = u64::from(remaining) * self.states.len() as u64 / u64::from(found.max(1));
@@ -85,7 +85,7 @@ impl Round {
                 return;
             }
             chunk.for_each(|id| worker.expand(&self.tree, id, batch));
-            if let Some(finding) = &batch.finding {
+            if let Some(finding) = &batch.violation {
                 self.cutoff.fetch_min(finding.parent, Relaxed);
             }
         }
@@ -112,7 +112,7 @@ impl Round {
     }
 
     /// Adds the workers' results to the tree. Returns the reason if the search is over.
-    pub(super) fn merge(&mut self, batches: &mut [Batch]) -> Option<Ending> {
+    pub(super) fn merge(&mut self, batches: &mut [Batch]) -> Option<SearchEndReason> {
         self.tree.merge(self.states.clone(), batches, self.states_max)
     }
 }

@@ -29,7 +29,7 @@ pub fn bubble(key: &str, slot: Rect, label: &str, color: Color, tail: Tail) -> I
     let height = 14.0 + LINE * lines.len() as f64;
     let frame = match tail {
         Tail::Left | Tail::Right => Rect::around(slot.center(), slot.width, height),
-        Tail::Down => slot.part(0.0, slot.height - height, slot.width, height),
+        Tail::Down => slot.sub_rect(0.0, slot.height - height, slot.width, height),
     };
     let tail = match tail {
         Tail::Left => Shape::path(frame.at(1.0, height / 2.0), TAILS[0]),

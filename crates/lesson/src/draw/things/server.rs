@@ -12,7 +12,7 @@ use sim::Status;
 pub const TITLE_HEIGHT: f64 = 32.0;
 
 /// Returns the word, color and sign of a node that is not running.
-pub fn outage(status: Status) -> Option<(&'static str, Color, Sign)> {
+pub fn outage_label(status: Status) -> Option<(&'static str, Color, Sign)> {
     match status {
         Status::Up => None,
         Status::Paused => Some(("paused", Color::Warn, Sign::Pause)),
@@ -25,7 +25,7 @@ pub fn outage(status: Status) -> Option<(&'static str, Color, Sign)> {
 /// The status is spelled out if it fits beside the name. Otherwise only its sign is shown, and the
 /// caller should add the word below.
 pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) -> Item {
-    let outage = outage(status);
+    let outage = outage_label(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |(_, it, _)| (it, Dash::Dashed));
     let title_fill = match color {
         _ if outage.is_some() => edge.tint(),
@@ -39,8 +39,9 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
     Item::new(key, frame)
         .shapes([
             Shape::rect(frame, 12.0).solid(body),
-            Shape::rect(frame.part(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0).solid(title_fill),
-            Shape::rect(frame.part(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
+            Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, TITLE_HEIGHT), 12.0)
+                .solid(title_fill),
+            Shape::rect(frame.sub_rect(0.0, 16.0, frame.width, TITLE_HEIGHT - 16.0), 0.0)
                 .solid(title_fill),
             Shape::line(&divider).stroke(edge, 1.0),
             Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
@@ -53,7 +54,7 @@ pub fn server(key: &str, frame: Rect, name: &str, color: Color, status: Status) 
 /// to the left of `end`.
 fn status_light(end: Point, max_width: f64, status: Status) -> Item {
     let frame = |width: f64| Rect::new(end.x - width, end.y - 11.0, width, 22.0);
-    let Some((word, color, sign)) = outage(status) else {
+    let Some((word, color, sign)) = outage_label(status) else {
         let light = Shape::circle(end.offset(-17.0, 0.0), 4.5).solid(Color::Answer);
         let vents = Shape::path(end, "M-54-4h22M-54 4h22").stroke(Color::Edge, 2.0);
         return Item::new("running", frame(26.0))

@@ -3,7 +3,7 @@
 
 use super::figure::wait_until;
 use super::{Figure, Source, Unit, has_fact};
-use crate::lesson::{Direction, Lesson, Shot, Value, Values};
+use crate::lesson::{Lesson, SceneOptions, Shot, Value, Values};
 use crate::run::trace::{Trace, VerdictStatus};
 
 /// The settings before and after a change. Pairs are in that order.
@@ -36,7 +36,7 @@ impl Change<'_> {
     }
 
     /// Returns both keywords of a choice.
-    pub fn words(&self, name: &str) -> [&'static str; 2] {
+    pub fn keywords(&self, name: &str) -> [&'static str; 2] {
         [self.before, self.now].map(|values| match values.get(name) {
             Value::Choice(word) => word,
             _ => "",
@@ -44,24 +44,24 @@ impl Change<'_> {
     }
 
     /// Whether the choice `name` is `word` on either side.
-    pub fn involves(&self, name: &str, word: &str) -> bool {
-        self.words(name).contains(&word)
+    pub fn either_side_is(&self, name: &str, word: &str) -> bool {
+        self.keywords(name).contains(&word)
     }
 }
 
 /// The moment of the learner's run that the scene shows after a change.
 #[derive(Copy, Clone)]
-pub struct Screen<'s> {
+pub struct SceneAfterChange<'s> {
     pub change: Change<'s>,
     pub trace: &'s Trace,
     pub event: u32,
-    pub direction: &'s Direction,
+    pub scene_options: &'s SceneOptions,
 }
 
-impl Screen<'_> {
+impl SceneAfterChange<'_> {
     /// Calls `read` with the input of the scene. Returns `None` if the run is not one of `L`.
     pub fn read<L: Lesson, T>(&self, read: impl FnOnce(&L, &Shot<'_, L>) -> T) -> Option<T> {
-        self.trace.with_directed_shot(self.event, self.direction, read)
+        self.trace.with_directed_shot(self.event, self.scene_options, read)
     }
 }
 
@@ -69,9 +69,10 @@ impl Screen<'_> {
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     pub all: Vec<Effect>,
-    pub gain: Option<String>,
-    pub price: Option<String>,
-    /// Whether `gain` and `price` are shown while a question of the story is open.
+    pub fallback_gain: Option<String>,
+    pub fallback_price: Option<String>,
+    /// Whether `fallback_gain` and `fallback_price` are shown while a question of the story is
+    /// open.
     pub is_spoiler_free: bool,
 }
 
@@ -83,12 +84,12 @@ impl Effects {
     /// Sets the sentence for a gain that no run can show, such as "Only simplicity: …" or "Nothing
     /// yet: …". No run checks it, so it must be true for every change that it is declared for.
     pub fn or_gain(self, text: impl Into<String>) -> Effects {
-        Effects { gain: Some(text.into()), ..self }
+        Effects { fallback_gain: Some(text.into()), ..self }
     }
 
     /// Like [`or_gain`](Self::or_gain), for the price.
     pub fn or_price(self, text: impl Into<String>) -> Effects {
-        Effects { price: Some(text.into()), ..self }
+        Effects { fallback_price: Some(text.into()), ..self }
     }
 
     /// Declares that the sentences of [`or_gain`](Self::or_gain) and [`or_price`](Self::or_price)
@@ -99,7 +100,7 @@ impl Effects {
 }
 
 /// Says how one side of a demonstration ends.
-pub type Tell = fn(&Played<'_>) -> Outcome;
+pub type OutcomeFn = fn(&Played<'_>) -> Outcome;
 
 /// One thing that a change may improve or worsen.
 ///
@@ -115,17 +116,17 @@ pub struct Effect {
     /// losses, duplicates and workload.
     pub queries: [String; 2],
     pub figure: Figure,
-    pub tell: Tell,
+    pub tell: OutcomeFn,
     /// The sentence if the figure is better now.
-    pub better: Option<String>,
+    pub text_if_better: Option<String>,
     /// The sentence if the figure is worse now.
-    pub worse: Option<String>,
+    pub text_if_worse: Option<String>,
     /// Returns the same claim with the figures of the learner's scene, if that scene has them.
-    pub on_screen: Option<fn(&Screen<'_>) -> Option<String>>,
+    pub on_screen: Option<fn(&SceneAfterChange<'_>) -> Option<String>>,
     /// Whether the scenes stop at the earlier of the two outcomes, and not at the later one.
     pub stops_early: bool,
     /// The story parts whose question the sentences would answer. They wait while it is open.
-    pub answers: &'static [&'static str],
+    pub spoiled_parts: &'static [&'static str],
 }
 
 impl Effect {
@@ -135,20 +136,32 @@ impl Effect {
         title: impl Into<String>,
         query: impl Into<String>,
         figure: Figure,
-        tell: Tell,
+        tell: OutcomeFn,
     ) -> Effect {
         let (title, query) = (title.into(), query.into());
-        let (queries, better, worse, on_screen) = ([query.clone(), query], None, None, None);
-        let (stops_early, answers) = (false, &[][..]);
-        Effect { id, title, queries, figure, tell, better, worse, on_screen, stops_early, answers }
+        let (queries, text_if_better, text_if_worse, on_screen) =
+            ([query.clone(), query], None, None, None);
+        let (stops_early, spoiled_parts) = (false, &[][..]);
+        Effect {
+            id,
+            title,
+            queries,
+            figure,
+            tell,
+            text_if_better,
+            text_if_worse,
+            on_screen,
+            stops_early,
+            spoiled_parts,
+        }
     }
 
     pub fn better(self, text: impl Into<String>) -> Effect {
-        Effect { better: Some(text.into()), ..self }
+        Effect { text_if_better: Some(text.into()), ..self }
     }
 
     pub fn worse(self, text: impl Into<String>) -> Effect {
-        Effect { worse: Some(text.into()), ..self }
+        Effect { text_if_worse: Some(text.into()), ..self }
     }
 
     /// Sets one sentence for both directions: "A write takes **{now}**, not {before}."
@@ -158,18 +171,18 @@ impl Effect {
     }
 
     /// Sets [`Effect::on_screen`](#structfield.on_screen).
-    pub fn on_screen(self, sentence: fn(&Screen<'_>) -> Option<String>) -> Effect {
+    pub fn on_screen(self, sentence: fn(&SceneAfterChange<'_>) -> Option<String>) -> Effect {
         Effect { on_screen: Some(sentence), ..self }
     }
 
     /// Gives each side its own query, for settings under which the nodes have other names.
-    pub fn per_side(self, queries: [String; 2]) -> Effect {
+    pub fn queries_per_side(self, queries: [String; 2]) -> Effect {
         Effect { queries, ..self }
     }
 
-    /// Sets [`Effect::answers`](#structfield.answers).
-    pub fn answering(self, answers: &'static [&'static str]) -> Effect {
-        Effect { answers, ..self }
+    /// Sets [`Effect::spoiled_parts`](#structfield.answers).
+    pub fn spoiling_parts(self, spoiled_parts: &'static [&'static str]) -> Effect {
+        Effect { spoiled_parts, ..self }
     }
 
     pub fn stopping_early(self) -> Effect {
@@ -183,14 +196,14 @@ pub struct Outcome {
     /// The event at which the scene shows it.
     pub event: u32,
     /// One to three words for the timeline: "fails".
-    pub mark: String,
+    pub timeline_label: String,
     /// The sentence below the scene: "Fails after 100 ms: the fifth ACK never comes."
     pub text: String,
 }
 
 impl Outcome {
     pub fn new(event: u32, mark: impl Into<String>, text: impl Into<String>) -> Outcome {
-        Outcome { event, mark: mark.into(), text: text.into() }
+        Outcome { event, timeline_label: mark.into(), text: text.into() }
     }
 }
 
@@ -228,7 +241,7 @@ impl Played<'_> {
     }
 
     /// Returns the event at which this guarantee breaks.
-    pub fn broken(&self, guarantee: &str) -> Option<u32> {
+    pub fn violation_event(&self, guarantee: &str) -> Option<u32> {
         match self.trace.verdicts.iter().find(|it| it.name == guarantee)?.status {
             VerdictStatus::Broken(event, _) => Some(event),
             _ => None,
@@ -241,7 +254,7 @@ impl Played<'_> {
     }
 
     /// Returns the time from the last intervention before `event` to it, as in "11 ms".
-    pub fn wait(&self, event: u32) -> String {
+    pub fn wait_text(&self, event: u32) -> String {
         Unit::Millis.text(Some(wait_until(self.trace, event)))
     }
 }

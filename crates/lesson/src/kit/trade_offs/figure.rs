@@ -56,7 +56,7 @@ impl Source {
             Source::Bytes => Some(trace.costs.bytes as f64),
             Source::Facts(id) => {
                 let notes = trace.records.iter().flat_map(|record| &record.notes);
-                Some(notes.filter(|note| note.fact == id).count() as f64)
+                Some(notes.filter(|note| note.fact_id == id).count() as f64)
             }
             Source::WaitFor(id) => {
                 let event = (0..=trace.last()).find(|event| has_fact(trace, *event, id))?;
@@ -183,7 +183,7 @@ impl Figure {
         Figure { is_more_better: true, ..self }
     }
 
-    pub fn times(self, factor: f64) -> Figure {
+    pub fn scaled_by(self, factor: f64) -> Figure {
         Figure { factor, ..self }
     }
 

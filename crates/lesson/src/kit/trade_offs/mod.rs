@@ -10,9 +10,9 @@ mod effect;
 mod figure;
 mod picture;
 
-pub use effect::{Change, Effect, Effects, Outcome, Played, Screen, Tell};
+pub use effect::{Change, Effect, Effects, Outcome, OutcomeFn, Played, SceneAfterChange};
 pub use figure::{Figure, Source, Unit};
-pub use picture::{Assumption, Column, Failure, Need, Picture, Statistic};
+pub use picture::{Assumption, Column, FailureDemo, Picture, Statistic, UseCase};
 
 use crate::lesson::Values;
 use crate::run::Trace;
@@ -23,7 +23,7 @@ pub struct TradeOffs {
     /// The settings. **Measure** opens with the picture of the first one that applies.
     pub settings: &'static [Setting],
     /// What **Your run** looks for, the most important first. Broken guarantees need no entry.
-    pub happenings: &'static [Happening],
+    pub happenings: &'static [BadEvent],
 }
 
 impl TradeOffs {
@@ -47,10 +47,10 @@ pub struct Setting {
     pub picture: fn(&Values) -> Picture,
     /// Whether the setting is a condition, such as a lag, and not a choice of the designer. The
     /// card then says what changes, and speaks of neither gain nor price.
-    pub is_input: bool,
+    pub is_condition: bool,
     /// For a setting that affects only the next action of free play: returns the link query with
     /// which its effects start from the state after an event of the learner's run.
-    pub state: Option<fn(&Trace, u32) -> Option<String>>,
+    pub start_query: Option<fn(&Trace, u32) -> Option<String>>,
 }
 
 impl Setting {
@@ -60,37 +60,37 @@ impl Setting {
         effects: fn(&Change<'_>) -> Effects,
         picture: fn(&Values) -> Picture,
     ) -> Setting {
-        Setting { name, effects, picture, is_input: false, state: None }
+        Setting { name, effects, picture, is_condition: false, start_query: None }
     }
 
-    /// Marks the setting as [an input](Setting::is_input).
-    pub const fn input(self) -> Setting {
-        Setting { is_input: true, ..self }
+    /// Marks the setting as [an input](Setting::is_condition).
+    pub const fn as_condition(self) -> Setting {
+        Setting { is_condition: true, ..self }
     }
 
-    /// Sets [`Setting::state`](#structfield.state).
+    /// Sets [`Setting::start_query`](#structfield.state).
     pub const fn starting_from(self, state: fn(&Trace, u32) -> Option<String>) -> Setting {
-        Setting { state: Some(state), ..self }
+        Setting { start_query: Some(state), ..self }
     }
 }
 
 /// Something bad that can happen in the learner's own run, in a story or in free play.
 #[derive(Copy, Clone, Debug)]
-pub struct Happening {
+pub struct BadEvent {
     /// Whether it happens at this event.
-    pub is_at: fn(&Trace, u32) -> bool,
+    pub occurs_at: fn(&Trace, u32) -> bool,
     /// A statement in lowercase and without a period: "a write fails".
-    pub happens: &'static str,
+    pub occurred_text: &'static str,
     /// Its negation: "no write fails".
-    pub absent: &'static str,
+    pub absent_text: &'static str,
 }
 
 /// Whether a node reports the [fact](crate::lesson::Lesson::fact) `id` at `event`.
 pub fn has_fact(trace: &Trace, event: u32, id: &str) -> bool {
-    trace.record(event).notes.iter().any(|note| note.fact == id)
+    trace.record(event).notes.iter().any(|note| note.fact_id == id)
 }
 
 /// Whether `event` is the first to break the guarantee with this id.
-pub fn breaks(trace: &Trace, event: u32, id: &str) -> bool {
+pub fn first_breaks_at(trace: &Trace, event: u32, id: &str) -> bool {
     trace.record(event).breaks.iter().any(|index| trace.verdicts[*index as usize].name == id)
 }

@@ -1,29 +1,29 @@
 //! A [`Picture`] declares what **All values** measures for a setting. A number gets a curve for
 //! each column, a choice gets a row for each option, and two numbers get a grid.
 
-use super::{Figure, Tell};
+use super::{Figure, OutcomeFn};
 use crate::lesson::Values;
 
 /// The measurements of one setting over its range.
 ///
 /// The link of a run is built in this order: the learner's settings as for an
-/// [effect](super::Effect::queries), `base`, the assumptions that the learner has changed, the
-/// value, and the column's query.
+/// [effect](super::Effect::queries), `base_query`, the assumptions that the learner has changed,
+/// the value, and the column's query.
 #[derive(Clone, Debug)]
 pub struct Picture {
     /// The values to measure, in link syntax and in ascending order. If empty, every option of a
     /// choice, or up to nine numbers. The values before and now are always added.
-    pub values: Vec<String>,
+    pub setting_values: Vec<String>,
     /// Returns the columns for the settings of one value. Their ids do not depend on that value.
     pub columns: fn(&Values) -> Vec<Column>,
     /// A link query with the settings that all runs share.
-    pub base: String,
+    pub base_query: String,
     /// The text after the word "Assumes": "your 5 clinics and a read right after each write."
-    pub assumes: String,
+    pub assumptions_text: String,
     pub assumptions: Vec<Assumption>,
-    pub needs: Vec<Need>,
+    pub use_cases: Vec<UseCase>,
     /// For a grid, the settings of its columns and of its rows. The first of `columns` fills the
-    /// squares, and the others are [beside them](Column::along).
+    /// squares, and the others are [beside them](Column::sole_setting).
     pub grid: Option<[&'static str; 2]>,
     /// For a grid, a line around the squares that meet a condition, and its caption.
     pub boundary: Option<(Condition, String)>,
@@ -34,24 +34,24 @@ type Condition = fn(&Values) -> bool;
 impl Picture {
     pub fn new(columns: fn(&Values) -> Vec<Column>, assumes: impl Into<String>) -> Picture {
         Picture {
-            values: Vec::new(),
+            setting_values: Vec::new(),
             columns,
-            base: String::new(),
-            assumes: assumes.into(),
+            base_query: String::new(),
+            assumptions_text: assumes.into(),
             assumptions: Vec::new(),
-            needs: Vec::new(),
+            use_cases: Vec::new(),
             grid: None,
             boundary: None,
         }
     }
 
     /// Sets the values, separated by spaces. Those outside the setting's range are left out.
-    pub fn values(self, all: &str) -> Picture {
-        Picture { values: all.split(' ').map(String::from).collect(), ..self }
+    pub fn setting_values(self, all: &str) -> Picture {
+        Picture { setting_values: all.split(' ').map(String::from).collect(), ..self }
     }
 
-    pub fn base(self, query: impl Into<String>) -> Picture {
-        Picture { base: query.into(), ..self }
+    pub fn base_query(self, query: impl Into<String>) -> Picture {
+        Picture { base_query: query.into(), ..self }
     }
 
     /// Adds a control for the setting `name`, with (value in a link, display name) pairs.
@@ -65,14 +65,18 @@ impl Picture {
         self
     }
 
-    /// Adds a [`Need`].
+    /// Adds a [`UseCase`].
     pub fn need(
         mut self,
         title: &'static str,
         settings: impl Into<String>,
         reason: impl Into<String>,
     ) -> Picture {
-        self.needs.push(Need { title, settings: settings.into(), reason: reason.into() });
+        self.use_cases.push(UseCase {
+            title,
+            settings_query: settings.into(),
+            reason: reason.into(),
+        });
         self
     }
 
@@ -96,11 +100,11 @@ pub struct Assumption {
 
 /// A requirement, and the settings that meet it.
 #[derive(Clone, Debug)]
-pub struct Need {
+pub struct UseCase {
     /// "Mostly reads, never outdated".
     pub title: &'static str,
     /// A link query: `r=2&w=4`.
-    pub settings: String,
+    pub settings_query: String,
     /// "One clinic may be down."
     pub reason: String,
 }
@@ -115,7 +119,7 @@ pub enum Statistic {
     Share(fn(f64) -> bool),
     /// Number of queries, from the first, in whose every run the figure meets the condition. With
     /// one more crash in each query, that is the number of crashes survived.
-    Passes(fn(f64) -> bool),
+    LeadingPasses(fn(f64) -> bool),
 }
 
 /// One figure of each value.
@@ -125,25 +129,25 @@ pub struct Column {
     pub id: &'static str,
     /// The heading: "Outdated reads".
     pub label: &'static str,
-    /// The link queries of the runs. Only `Statistic::Passes` has more than one.
+    /// The link queries of the runs. Only `Statistic::LeadingPasses` has more than one.
     pub queries: Vec<String>,
     /// Number of runs of each query, with seeds from 1. Columns with the same query share them.
     pub runs: u32,
     pub figure: Figure,
     pub statistic: Statistic,
     /// In a grid, the only one of its two settings that the figure depends on.
-    pub along: Option<&'static str>,
-    pub failure: Option<Failure>,
+    pub sole_setting: Option<&'static str>,
+    pub failure_demo: Option<FailureDemo>,
 }
 
 /// The runs of a column that **Show one** can play.
 #[derive(Clone, Debug)]
-pub struct Failure {
+pub struct FailureDemo {
     /// Whether a run with this figure is a failure.
-    pub is_one: fn(f64) -> bool,
+    pub is_failure: fn(f64) -> bool,
     /// The sentence above the scene.
     pub title: String,
-    pub tell: Tell,
+    pub outcome_fn: OutcomeFn,
 }
 
 impl Column {
@@ -156,25 +160,42 @@ impl Column {
         figure: Figure,
     ) -> Column {
         let (queries, statistic) = (vec![query.into()], Statistic::Mean);
-        Column { id, label, queries, runs, figure, statistic, along: None, failure: None }
+        Column {
+            id,
+            label,
+            queries,
+            runs,
+            figure,
+            statistic,
+            sole_setting: None,
+            failure_demo: None,
+        }
     }
 
     pub fn statistic(self, statistic: Statistic) -> Column {
         Column { statistic, ..self }
     }
 
-    /// Replaces the query by a series, and counts how many [pass](Statistic::Passes).
-    pub fn passes(self, queries: Vec<String>, passes: fn(f64) -> bool) -> Column {
-        Column { queries, statistic: Statistic::Passes(passes), ..self }
+    /// Replaces the query by a series, and counts how many [pass](Statistic::LeadingPasses).
+    pub fn leading_passes(self, queries: Vec<String>, passes: fn(f64) -> bool) -> Column {
+        Column { queries, statistic: Statistic::LeadingPasses(passes), ..self }
     }
 
-    /// Sets [`Column::along`](#structfield.along).
-    pub fn along(self, setting: &'static str) -> Column {
-        Column { along: Some(setting), ..self }
+    /// Sets [`Column::sole_setting`](#structfield.along).
+    pub fn sole_setting(self, setting: &'static str) -> Column {
+        Column { sole_setting: Some(setting), ..self }
     }
 
-    /// Offers **Show one** for the runs whose figure meets `is_one`.
-    pub fn failing(self, is_one: fn(f64) -> bool, title: impl Into<String>, tell: Tell) -> Column {
-        Column { failure: Some(Failure { is_one, title: title.into(), tell }), ..self }
+    /// Offers **Show one** for the runs whose figure meets `is_failure`.
+    pub fn with_failure_demo(
+        self,
+        is_failure: fn(f64) -> bool,
+        title: impl Into<String>,
+        outcome_fn: OutcomeFn,
+    ) -> Column {
+        Column {
+            failure_demo: Some(FailureDemo { is_failure, title: title.into(), outcome_fn }),
+            ..self
+        }
     }
 }

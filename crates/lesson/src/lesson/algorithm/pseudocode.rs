@@ -31,7 +31,7 @@
 //! use. Lines are numbered from top to bottom, and blank lines are ignored.
 
 use super::{
-    Algorithm, Line, NEVER_HIGHLIGHTED, Named, Part, REPLACEMENT_COMMENT, Row, Rule,
+    Algorithm, Line, LineEnum, NEVER_HIGHLIGHTED, Part, REPLACEMENT_COMMENT, Row, Rule,
     SECOND_OCCURRENCE, parts,
 };
 use sim::lines::Lines;
@@ -48,7 +48,7 @@ pub struct Pseudocode<L> {
     ids: PhantomData<L>,
 }
 
-impl<L: Named> Pseudocode<L> {
+impl<L: LineEnum> Pseudocode<L> {
     /// Parses `text`. `off` is the set of lines that are switched off.
     pub fn parse(text: &str, rules: &'static [Rule], off: Lines) -> Self {
         let mut code = Pseudocode { rows: Vec::new(), rules, off, ids: PhantomData };
@@ -69,7 +69,7 @@ impl<L: Named> Pseudocode<L> {
     /// Puts `text` in place of `line`, and removes the lines tagged `+`, `~` or `-` with its id.
     pub fn replace(&mut self, line: L, text: &str) {
         let belongs = |row: &Row| match row {
-            Row::Line(it) => it.line.without(NEVER_HIGHLIGHTED) == line.into(),
+            Row::Line(it) => it.bit.without(NEVER_HIGHLIGHTED) == line.into(),
             Row::Role(..) => false,
         };
         let at = self.rows[..self.position(line)].iter().filter(|row| !belongs(row)).count();
@@ -89,23 +89,23 @@ impl<L: Named> Pseudocode<L> {
     }
 
     /// Adds `text` after the handler that holds `line`.
-    pub fn add_after(&mut self, line: L, text: &str) {
+    pub fn add_after_handler(&mut self, line: L, text: &str) {
         let end = self.handler(line).end;
         self.splice(end..end, text);
     }
 
-    /// Numbers the lines and returns the listing. `asides` are minor lines, such as sending a
+    /// Numbers the lines and returns the listing. `minor_lines` are minor lines, such as sending a
     /// reply, which become a step's current line only if it ran nothing else.
     ///
     /// A replacement line (tagged `-`) gets a number such as "4a", so switching a rule off
     /// renumbers no other line.
-    pub fn finish(mut self, asides: Lines) -> Algorithm {
+    pub fn finish(mut self, minor_lines: Lines) -> Algorithm {
         let (mut number, mut named) = (0, Lines::NONE);
         for row in &mut self.rows {
             let Row::Line(line) = row else { continue };
-            if line.is_named() {
-                assert!(!named.meets(line.line), "{} is listed twice", line.id);
-                named = named.with(line.line);
+            if line.has_id() {
+                assert!(!named.intersects(line.bit), "{} is listed twice", line.id);
+                named = named.with(line.bit);
             }
             if line.is_replacement() {
                 line.number = format!("{number}a");
@@ -114,12 +114,12 @@ impl<L: Named> Pseudocode<L> {
                 line.number = number.to_string();
             }
         }
-        Algorithm { rows: self.rows, off: self.off, asides }
+        Algorithm { rows: self.rows, off: self.off, minor_lines }
     }
 
     fn position(&self, line: L) -> usize {
         let is_target =
-            |row: &Row| matches!(row, Row::Line(it) if it.is_named() && it.line == line.into());
+            |row: &Row| matches!(row, Row::Line(it) if it.has_id() && it.bit == line.into());
         self.rows.iter().position(is_target).expect("a variant must name a line that is listed")
     }
 
@@ -144,7 +144,7 @@ impl<L: Named> Pseudocode<L> {
         }
         let (code, tag) = text.rsplit_once(" # ").unwrap_or((text, ""));
         let mut line = Line {
-            line: Lines::NONE,
+            bit: Lines::NONE,
             id: "",
             number: String::new(),
             depth: super::depth(code),
@@ -158,14 +158,14 @@ impl<L: Named> Pseudocode<L> {
         let Some(&(owner, id)) = L::ALL.iter().find(|(_, id)| *id == name) else {
             panic!("no line has the id {name}")
         };
-        line.line = owner.into();
+        line.bit = owner.into();
         match &tag[..tag.len() - name.len()] {
             "" => (line.id, line.rule) = (id, self.rules.iter().find(|rule| rule.line == id)),
             "+" => {}
-            "~" => line.line = line.line.with(NEVER_HIGHLIGHTED),
-            "^" => line.line = line.line.with(SECOND_OCCURRENCE),
-            "-" if self.off.meets(line.line) => {
-                line.line = line.line.with(NEVER_HIGHLIGHTED);
+            "~" => line.bit = line.bit.with(NEVER_HIGHLIGHTED),
+            "^" => line.bit = line.bit.with(SECOND_OCCURRENCE),
+            "-" if self.off.intersects(line.bit) => {
+                line.bit = line.bit.with(NEVER_HIGHLIGHTED);
                 line.parts.push(Part::Text(REPLACEMENT_COMMENT.to_string()));
             }
             "-" => return None,

@@ -1,6 +1,6 @@
 //! Defines `Rule`, a line of pseudocode that the learner can switch off.
 
-use super::Named;
+use super::LineEnum;
 use crate::check::Check;
 use crate::link::params::Values;
 use sim::lines::Lines;
@@ -38,8 +38,8 @@ pub const fn rule_options<const N: usize>(rules: &[Rule; N]) -> [(&'static str, 
 }
 
 /// Returns the lines that `values` switch off through [`Param::off`](crate::lesson::Param::off).
-pub fn off<L: Named>(rules: &[Rule], values: &Values) -> Lines {
-    let bits = values.several("off");
+pub fn off<L: LineEnum>(rules: &[Rule], values: &Values) -> Lines {
+    let bits = values.subset_mask("off");
     let off = rules.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
     let lines = off.filter_map(|(_, rule)| L::named(rule.line));
     lines.fold(Lines::NONE, |all, line| all.with(line.into()))

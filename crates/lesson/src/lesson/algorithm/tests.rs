@@ -87,7 +87,10 @@ fn a_line_without_an_id_is_highlighted_with_its_owner() {
     assert_eq!(highlighted(&[again]), ["9"]);
     assert_eq!(highlighted(&[again.with(Id::Start.into())]), ["3", "9"]);
     assert_eq!(highlighted(&[send, again]), ["7", "9"]);
-    assert_eq!(numbers([send, again].iter().filter_map(|it| algorithm.current(*it))), ["7", "9"]);
+    assert_eq!(
+        numbers([send, again].iter().filter_map(|it| algorithm.current_occurrence(*it))),
+        ["7", "9"]
+    );
 }
 
 #[test]
@@ -115,7 +118,10 @@ fn variants_change_a_line_its_block_or_its_handler() {
         format!("[on] Start:| x = 1| [send] X [to] all|{rest}")
     );
     assert_eq!(changed(|code| code.replace_handler(Id::Check, "a:\n  b")), format!("a:| b|{rest}"));
-    assert!(changed(|code| code.add_after(Id::Start, "a:")).ends_with(&format!("all|a:|{rest}")));
+    assert!(
+        changed(|code| code.add_after_handler(Id::Start, "a:"))
+            .ends_with(&format!("all|a:|{rest}"))
+    );
 }
 
 #[test]

@@ -5,7 +5,7 @@ use super::{Outcome, RuleOff, Run};
 use crate::lesson::Lesson;
 
 /// The parts of a story that only a run which leaves its chapter's course needs.
-pub struct Deferred<L: Lesson> {
+pub struct DeferredStory<L: Lesson> {
     pub outcomes: fn(&Run<'_, L>) -> Vec<Outcome>,
     pub meaning: Meaning<L>,
     pub rules_off: &'static [RuleOff],
@@ -16,7 +16,7 @@ pub struct Deferred<L: Lesson> {
 #[macro_export]
 macro_rules! split_story {
     ($pattern:ty, $plots:expr, $outcomes:path, $meaning:path, $rules_off:path) => {{
-        type Deferred = $crate::lesson::telling::Deferred<$pattern>;
+        type Deferred = $crate::lesson::telling::DeferredStory<$pattern>;
         const CHUNK: $crate::split::Chunk<Deferred> = $crate::chunk!(
             concat!(env!("CARGO_CRATE_NAME"), "_adaptive__outcomes"),
             Deferred,

@@ -2,10 +2,10 @@
 
 use super::Run;
 use crate::lesson::Lesson;
-use crate::run::trace::{Ending, FaultIntervalKind, Message};
+use crate::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use sim::NodeId;
 use sim::fault::MessageFault;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 /// A fault or a repair of the reader, whose [meaning](super::Story::meaning) a pattern may tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +51,7 @@ pub enum Obstacle {
 
 impl<L: Lesson> Run<'_, L> {
     /// Returns the crash or the pause that has stopped `node` right after `event`.
-    pub fn stoppage(&self, node: NodeId, event: u32) -> Option<Obstacle> {
+    pub fn crash_or_pause(&self, node: NodeId, event: u32) -> Option<Obstacle> {
         if self.has_fault(event, &|kind| *kind == FaultIntervalKind::Down(node)) {
             return Some(Obstacle::Down(node));
         }
@@ -70,21 +70,21 @@ impl<L: Lesson> Run<'_, L> {
     /// Returns why `message` has not been received by `event`, or `None` if it has.
     pub fn obstacle_of(&self, message: &Message, event: u32) -> Option<Obstacle> {
         let (from, to) = (message.name.from, message.name.to);
-        match message.ending {
-            Ending::Arrived(at) if at <= event => None,
-            Ending::Lost(at, loss) if at <= event => Some(match loss {
-                Loss::Down => Obstacle::Down(to),
-                Loss::Cut => Obstacle::Cut(from, to),
-                Loss::Dropped | Loss::Weather => Obstacle::Lost(from, to),
+        match message.outcome {
+            MessageOutcome::Arrived(at) if at <= event => None,
+            MessageOutcome::Lost(at, loss) if at <= event => Some(match loss {
+                LossReason::Down => Obstacle::Down(to),
+                LossReason::Cut => Obstacle::Cut(from, to),
+                LossReason::Dropped | LossReason::Random => Obstacle::Lost(from, to),
             }),
-            _ => self.stoppage(to, event).or(Some(Obstacle::Late(from, to))),
+            _ => self.crash_or_pause(to, event).or(Some(Obstacle::Late(from, to))),
         }
     }
 
     /// Returns the slow disk for which `node` is waiting right after `event`.
     pub fn slow_disk(&self, node: NodeId, event: u32) -> Option<Obstacle> {
-        let is_waiting = self.has_fault(event, &|kind| *kind == FaultIntervalKind::Slow(node))
-            && self.at(event, |shot| !shot.world.slot(node).forcing.is_empty());
+        let is_waiting = self.has_fault(event, &|kind| *kind == FaultIntervalKind::SlowDisk(node))
+            && self.at(event, |shot| !shot.world.slot(node).pending_fsyncs.is_empty());
         is_waiting.then_some(Obstacle::SlowDisk(node))
     }
 
@@ -98,7 +98,10 @@ impl<L: Lesson> Run<'_, L> {
     }
 
     fn has_fault(&self, event: u32, is_wanted: &dyn Fn(&FaultIntervalKind) -> bool) -> bool {
-        let mut begun = self.trace.fault_intervals.iter().filter(|interval| interval.from <= event);
-        begun.any(|interval| interval.to.is_none_or(|to| to > event) && is_wanted(&interval.kind))
+        let mut begun =
+            self.trace.fault_intervals.iter().filter(|interval| interval.start_event <= event);
+        begun.any(|interval| {
+            interval.end_event.is_none_or(|to| to > event) && is_wanted(&interval.kind)
+        })
     }
 }

@@ -1,6 +1,6 @@
 //! Declares a further run, and lists its parts after those of its chapter.
 
-use super::{ELSEWHERE, Script, Tell, Telling, label};
+use super::{OTHER_RUN_EVENT, ScriptOverride, Tell, Telling, intern_label};
 use crate::lesson::Lesson;
 
 /// One or more parts that are shown in a run of their own, such as the remedy for their chapter's
@@ -9,7 +9,7 @@ pub struct Further<L: Lesson> {
     pub(super) id: &'static str,
     pub(super) entry: Entry,
     pub(super) tell: Tell<L>,
-    pub(super) scripts: &'static [Script<L>],
+    pub(super) scripts: &'static [ScriptOverride<L>],
     pub(super) opening: Option<&'static str>,
 }
 
@@ -42,11 +42,11 @@ impl<L: Lesson> Further<L> {
         query: &'static str,
         tell: Tell<L>,
     ) -> Self {
-        Further::new(id, ELSEWHERE, button, query, tell)
+        Further::new(id, OTHER_RUN_EVENT, button, query, tell)
     }
 
-    /// Sets the [scripts for other settings](super::Plot::scripts).
-    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
+    /// Sets the [scripts for other settings](super::Plot::scripts_for_settings).
+    pub const fn scripts(self, scripts: &'static [ScriptOverride<L>]) -> Self {
         Further { scripts, ..self }
     }
 
@@ -66,11 +66,11 @@ impl Entry {
         for (index, mut part) in told.parts.into_iter().enumerate() {
             let mut query = format!("{}&at={}", self.query, part.event);
             // Without a note, the link would show the part that has a place.
-            if index < last && self.event != ELSEWHERE {
+            if index < last && self.event != OTHER_RUN_EVENT {
                 query += &format!("&note=chapter.{number}.{first}");
             }
-            part.runs.insert(0, (self.button, label(query)));
-            part.event = if index < last { ELSEWHERE } else { self.event };
+            part.run_buttons.insert(0, (self.button, intern_label(query)));
+            part.event = if index < last { OTHER_RUN_EVENT } else { self.event };
             chapter.parts.push(part);
         }
     }

@@ -17,13 +17,13 @@ pub struct KeyMoment {
     /// Whether it also plays if a change gives the part another title or focus.
     pub fits_any_run: bool,
     /// The id of the part with which a short film of it ends. By default, that is its own.
-    pub film_end: &'static str,
+    pub film_end_part: &'static str,
 }
 
 impl KeyMoment {
     /// Creates a key moment for the part with this id.
     pub const fn new(part: &'static str, groups: &'static [&'static str]) -> KeyMoment {
-        KeyMoment { part, groups, fits_any_run: false, film_end: part }
+        KeyMoment { part, groups, fits_any_run: false, film_end_part: part }
     }
 
     /// Lets it play whatever the part says. Its keys must then name no particular node.
@@ -32,8 +32,8 @@ impl KeyMoment {
     }
 
     /// Lets a short film go on to the later part with this id, which shows the result.
-    pub const fn filmed_until(self, film_end: &'static str) -> KeyMoment {
-        KeyMoment { film_end, ..self }
+    pub const fn filmed_until(self, film_end_part: &'static str) -> KeyMoment {
+        KeyMoment { film_end_part, ..self }
     }
 }
 

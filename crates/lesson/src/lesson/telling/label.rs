@@ -25,11 +25,11 @@ fn intern<T: Ord + ?Sized>(pool: &'static LocalKey<Pool<T>>, value: Box<T>) -> &
 /// Returns `text` for a title, a question, an option or a focus. Each distinct text is stored once
 /// and never freed, so it may contain names and small counts, but no amounts or durations.
 #[inline(never)]
-pub fn label(text: impl Into<Box<str>>) -> &'static str {
+pub fn intern_label(text: impl Into<Box<str>>) -> &'static str {
     intern(&TEXTS, text.into())
 }
 
-/// Returns a list of [labels](label).
-pub fn labels(texts: impl IntoIterator<Item = impl AsRef<str>>) -> &'static [&'static str] {
-    intern(&LISTS, texts.into_iter().map(|text| label(text.as_ref())).collect())
+/// Returns a list of [labels](intern_label).
+pub fn intern_all(texts: impl IntoIterator<Item = impl AsRef<str>>) -> &'static [&'static str] {
+    intern(&LISTS, texts.into_iter().map(|text| intern_label(text.as_ref())).collect())
 }

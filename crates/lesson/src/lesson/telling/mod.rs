@@ -26,35 +26,35 @@ mod part;
 mod run;
 mod story;
 
-pub use deferred::Deferred;
+pub use deferred::DeferredStory;
 pub use faults::Obstacle;
 pub use faults::{Disturbance, RuleOff};
 pub use further::Further;
 pub use key_moment::{ChangeOrder, KeyMoment};
-pub use label::{label, labels};
-pub use order::Order;
+pub use label::{intern_all, intern_label};
+pub use order::PlannedCommand;
 pub use outcome::Outcome;
-pub use outcome::{Harm, Holdup, Measure, Row};
+pub use outcome::{FaultDelay, Harm, Row, RowFigure};
 pub use part::ToldQuestion;
 pub use part::{Question, ToldPart};
 pub use run::Run;
 pub(crate) use story::link_params;
-pub use story::{AnyStory, Repetition};
-pub use story::{Plot, Script, Story, Tell};
+pub use story::{AnyStory, RepeatedEvents};
+pub use story::{Plot, ScriptOverride, Story, Tell};
 
 pub(super) use part::pieces;
 
-use super::direction::Direction;
+use super::direction::SceneOptions;
 use super::storyboard::{Chapter, Storyboard};
 use crate::link::Link;
 use crate::run::trace::{self, StoryPart};
 
 /// The start of the ids of the session's parts about the reader's faults. They may stand between a
 /// question and its answer.
-pub const ADDED_FAULTS: &str = "fault-added";
+pub const FAULT_PART_PREFIX: &str = "fault-added";
 
 /// The event of a part that is shown only in another run.
-pub const ELSEWHERE: u32 = u32::MAX;
+pub const OTHER_RUN_EVENT: u32 = u32::MAX;
 
 /// A chapter as one run tells it. The fields are those of [`Chapter`].
 #[derive(Clone, Debug, PartialEq)]
@@ -67,11 +67,11 @@ pub struct Telling {
     pub hides_mechanism: bool,
     pub parts: Vec<ToldPart>,
     /// The ids of the further runs that the chapter's function has offered.
-    pub offered: Vec<&'static str>,
+    pub offered_run_ids: Vec<&'static str>,
     /// Whether the chapter had words for its whole run.
     pub fits: bool,
     /// Whether the reader has added a fault or a request, or switched off a rule.
-    pub has_what_if: bool,
+    pub has_user_changes: bool,
     /// Whether it needs the story's outcomes, and their chunk has not loaded. It must not be shown.
     pub lacks_outcomes: bool,
 }
@@ -79,7 +79,7 @@ pub struct Telling {
 impl From<&Chapter> for Telling {
     fn from(chapter: &Chapter) -> Telling {
         let Chapter { title, query, cues, hidden_settings, hides_mechanism, parts } = *chapter;
-        let told = |(index, part)| ToldPart { origin: Some(index), ..ToldPart::from(part) };
+        let told = |(index, part)| ToldPart { original_index: Some(index), ..ToldPart::from(part) };
         Telling {
             title,
             query,
@@ -87,9 +87,9 @@ impl From<&Chapter> for Telling {
             hidden_settings,
             hides_mechanism,
             parts: parts.iter().enumerate().map(told).collect(),
-            offered: Vec::new(),
+            offered_run_ids: Vec::new(),
             fits: true,
-            has_what_if: false,
+            has_user_changes: false,
             lacks_outcomes: false,
         }
     }
@@ -104,7 +104,7 @@ impl Telling {
 
     /// Lets the [further run](Further) with this id follow the chapter's parts.
     pub fn offer(&mut self, further_run: &'static str) {
-        self.offered.push(further_run);
+        self.offered_run_ids.push(further_run);
     }
 
     /// Returns the link of the chapter's own run.
@@ -114,7 +114,7 @@ impl Telling {
 
     /// Returns the value of `at=` that selects the part with this index. `at=12` selects the last
     /// part at event 12, and `at=12.1` the first.
-    pub fn moment_of(&self, index: usize) -> String {
+    pub fn at_value_for_part(&self, index: usize) -> String {
         let event = self.parts[index].event;
         if self.parts[index + 1..].iter().all(|later| later.event != event) {
             return event.to_string();
@@ -124,8 +124,9 @@ impl Telling {
     }
 
     /// Returns the index of the part that answers the question of the part with this index.
-    pub fn answering(&self, index: usize) -> Option<usize> {
-        (index + 1..self.parts.len()).find(|next| !self.parts[*next].id.starts_with(ADDED_FAULTS))
+    pub fn answer_part_index(&self, index: usize) -> Option<usize> {
+        (index + 1..self.parts.len())
+            .find(|next| !self.parts[*next].id.starts_with(FAULT_PART_PREFIX))
     }
 
     /// Returns the part whose text is shown at `event`. If several parts share that event, it is
@@ -141,52 +142,52 @@ impl Telling {
     /// A part's text stays on the page until the next part, and so do its highlights and named
     /// nodes. Its cues normally apply only at its own event, because a cue may hide messages or
     /// show a value that is true only at that event. A cue stays set if the part is
-    /// [lasting](ToldPart::lasting) or if the next part has the same cue.
-    pub fn direction(&self, storyboard: &Storyboard, event: u32, id: &str) -> Direction {
+    /// [lasting](ToldPart::keep_cues) or if the next part has the same cue.
+    pub fn scene_options(&self, storyboard: &Storyboard, event: u32, id: &str) -> SceneOptions {
         let earlier = self.parts.iter().rfind(|part| part.event < event);
-        let mut direction = Direction {
+        let mut direction = SceneOptions {
             cues: self.cues.to_vec(),
             losses_after: Some(earlier.map_or(0, |earlier| earlier.event)),
-            ..Direction::default()
+            ..SceneOptions::default()
         };
         let Some(shown) = self.part_at(event, id) else { return direction };
         let next = self.parts.iter().find(|part| part.event > event);
         let lasts = |cue: &&&str| {
             let is_shared = next.is_some_and(|next| next.cues.contains(cue));
-            shown.event == event || shown.is_lasting || is_shared
+            shown.event == event || shown.has_lasting_cues || is_shared
         };
         direction.cues.extend(shown.cues.iter().filter(lasts));
-        let marked = shown.pieces().filter(|(_, is_marked)| *is_marked);
+        let marked = shown.text_segments().filter(|(_, is_marked)| *is_marked);
         let nodes = marked.filter_map(|(text, _)| Some(storyboard.word(text)?.node));
         let named = nodes.filter(|node| !node.is_empty()).collect();
-        Direction { focus: shown.focus, named, ..direction }
+        SceneOptions { focus: shown.focus, named, ..direction }
     }
 
     /// Converts the parts to the type in which a trace stores its story.
-    pub fn narrated(&self) -> Vec<StoryPart> {
+    pub fn to_story_parts(&self) -> Vec<StoryPart> {
         let narrate = |(index, part): (usize, &ToldPart)| StoryPart {
             name: part.id,
             title: part.title,
-            text: part.pieces().map(|(piece, _)| piece).collect(),
-            at: (part.event != ELSEWHERE).then_some(part.event),
-            place: index as u32,
-            question: part.question.as_ref().filter(|_| part.event != ELSEWHERE).map(|question| {
-                trace::Question {
+            text: part.text_segments().map(|(piece, _)| piece).collect(),
+            at: (part.event != OTHER_RUN_EVENT).then_some(part.event),
+            declared_index: index as u32,
+            question: part.question.as_ref().filter(|_| part.event != OTHER_RUN_EVENT).map(
+                |question| trace::Question {
                     question: question.question.to_string(),
                     options: question.options.to_vec(),
                     answer: self
-                        .answering(index)
+                        .answer_part_index(index)
                         .map(|next| (question.answer, self.parts[next].event)),
                     alternate_answers: Vec::new(),
                     explanation: None,
-                }
-            }),
+                },
+            ),
         };
         self.parts.iter().enumerate().map(narrate).collect()
     }
 
     /// Drops the parts from the one with this index on, and the question that it answers.
-    pub fn cut_at(&mut self, index: usize) {
+    pub fn truncate_parts(&mut self, index: usize) {
         if index >= self.parts.len() {
             return;
         }
@@ -202,7 +203,7 @@ impl Telling {
     fn finish(&mut self) {
         let disorder = self.parts.windows(2).position(|pair| pair[1].event < pair[0].event);
         if let Some(index) = disorder {
-            self.cut_at(index + 1);
+            self.truncate_parts(index + 1);
         }
         for index in 1..self.parts.len() {
             let answered = self.parts[index].answered.take();

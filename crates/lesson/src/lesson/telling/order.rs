@@ -3,12 +3,12 @@
 use super::Run;
 use crate::lesson::Lesson;
 use crate::run::Trace;
-use crate::run::trace::{PlannedIntervention, Source};
+use crate::run::trace::{InterventionSource, PlannedIntervention};
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Time};
 
 /// A command of the script or the link, whether or not its node takes it.
-pub struct Order<'t, L: Lesson> {
+pub struct PlannedCommand<'t, L: Lesson> {
     /// Its description and its number among equal ones, which no fault or later addition changes.
     pub key: String,
     pub intervention: &'t PlannedIntervention,
@@ -19,26 +19,26 @@ pub struct Order<'t, L: Lesson> {
     /// The event at which it reaches its node, unless that stays paused.
     pub event: Option<u32>,
     /// Its own event if that is on time, or else the last event by that time.
-    pub due: u32,
+    pub due_event: u32,
 }
 
-impl<'t, L: Lesson> Order<'t, L> {
+impl<'t, L: Lesson> PlannedCommand<'t, L> {
     /// Returns the orders by their times. Those that are never due come last.
-    pub fn all(trace: &'t Trace) -> Vec<Self> {
-        let mut all = Self::listed(trace);
+    pub fn all_by_time(trace: &'t Trace) -> Vec<Self> {
+        let mut all = Self::all_as_listed(trace);
         sort_by_key(&mut all, |order| order.time.unwrap_or(Time(u64::MAX)));
         all
     }
 
     /// Returns the orders of the script, and then those of the link.
-    pub fn listed(trace: &'t Trace) -> Vec<Self> {
+    pub fn all_as_listed(trace: &'t Trace) -> Vec<Self> {
         let Some(replay) = trace.replay::<L>() else { return Vec::new() };
         let mut all: Vec<Self> = Vec::new();
         for is_from_link in [false, true] {
             for &(index, node, ref command) in &replay.commands {
                 let intervention = &trace.interventions[index as usize];
                 if intervention.skipped
-                    || matches!(intervention.source, Source::Link(_)) != is_from_link
+                    || matches!(intervention.source, InterventionSource::Link(_)) != is_from_link
                 {
                     continue;
                 }
@@ -46,14 +46,14 @@ impl<'t, L: Lesson> Order<'t, L> {
                     all.iter().filter(|it| it.intervention.text == intervention.text).count();
                 let key = format!("{} {}", intervention.text, repeats + 1);
                 let due = due_event(trace, intervention);
-                all.push(Order {
+                all.push(PlannedCommand {
                     key,
                     intervention,
                     node,
                     command,
                     time: intervention.time,
                     event: intervention.event,
-                    due,
+                    due_event: due,
                 });
             }
         }
@@ -68,8 +68,8 @@ fn due_event(trace: &Trace, intervention: &PlannedIntervention) -> u32 {
 }
 
 impl<'r, L: Lesson> Run<'r, L> {
-    /// Returns [the orders](Order::all) by their times.
-    pub fn orders(&self) -> Vec<Order<'r, L>> {
-        Order::all(self.trace)
+    /// Returns [the orders](PlannedCommand::all) by their times.
+    pub fn orders(&self) -> Vec<PlannedCommand<'r, L>> {
+        PlannedCommand::all_by_time(self.trace)
     }
 }

@@ -18,12 +18,12 @@ pub struct Outcome {
     pub row: Option<Row>,
     pub harm: Harm,
     /// The waits for faults. One is told only if the result is later than in the other run.
-    pub holdups: Vec<Holdup>,
+    pub fault_delays: Vec<FaultDelay>,
 }
 
 /// The time that a result has spent waiting for one obstacle.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Holdup {
+pub struct FaultDelay {
     pub obstacle: Obstacle,
     pub wait: Span,
     pub sentence: String,
@@ -31,7 +31,7 @@ pub struct Holdup {
 
 /// A figure of a row, of which less is better.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Measure {
+pub struct RowFigure {
     pub amount: u64,
     /// The largest difference between two runs that is no change.
     pub tolerance: u64,
@@ -43,7 +43,7 @@ pub struct Measure {
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Harm {
     /// Number of wrong or missing results.
-    pub failures: usize,
+    pub failed_results: usize,
     /// A lesser cost in any unit, such as a wait or the number of idle servers.
     pub cost: u64,
 }
@@ -53,26 +53,27 @@ pub struct Harm {
 pub struct Row {
     pub key: String,
     pub subject: String,
-    pub cell: String,
+    pub cell_text: String,
     /// The value by which runs are compared.
-    pub value: String,
+    pub compared_value: String,
     /// The figure by which runs with the same value are compared.
-    pub measure: Option<Measure>,
+    pub measure: Option<RowFigure>,
     /// Whether it describes the state in which the run ends, and not a request.
-    pub is_lasting: bool,
+    pub is_final_state: bool,
 }
 
 impl Row {
     /// Whether the result differs from the `usual` one.
     pub fn differs_from(&self, usual: &Row) -> bool {
-        self.value != usual.value || self.changed_amounts(usual).is_some()
+        self.compared_value != usual.compared_value || self.changed_amounts(usual).is_some()
     }
 
     /// Returns the `usual` figure and this row's, if they alone tell the two results apart.
     pub fn changed_amounts(&self, usual: &Row) -> Option<[u64; 2]> {
         let (before, now) = usual.measure.zip(self.measure)?;
         let is_beyond = before.amount.abs_diff(now.amount) > before.tolerance;
-        (is_beyond && self.value == usual.value).then_some([before.amount, now.amount])
+        (is_beyond && self.compared_value == usual.compared_value)
+            .then_some([before.amount, now.amount])
     }
 }
 
@@ -85,7 +86,7 @@ impl Outcome {
             cause: String::new(),
             row: None,
             harm: Harm::default(),
-            holdups: Vec::new(),
+            fault_delays: Vec::new(),
         }
     }
 
@@ -104,10 +105,10 @@ impl Outcome {
         let row = Row {
             key: key.to_string(),
             subject: subject.to_string(),
-            cell: cell.to_string(),
-            value: cell.to_string(),
+            cell_text: cell.to_string(),
+            compared_value: cell.to_string(),
             measure: None,
-            is_lasting: false,
+            is_final_state: false,
         };
         Outcome { row: Some(row), ..self }
     }
@@ -117,7 +118,7 @@ impl Outcome {
     #[inline(never)]
     pub fn compared_as(mut self, value: &str) -> Outcome {
         if let Some(row) = &mut self.row {
-            row.value = value.to_string();
+            row.compared_value = value.to_string();
         }
         self
     }
@@ -125,7 +126,7 @@ impl Outcome {
     /// Marks the row as the state in which the run ends, such as the locks that are still held.
     pub fn lasting(mut self) -> Outcome {
         if let Some(row) = &mut self.row {
-            row.is_lasting = true;
+            row.is_final_state = true;
         }
         self
     }
@@ -136,16 +137,16 @@ impl Outcome {
     /// `tolerance` is a change. [`compared_as`](Self::compared_as) may follow, to tell kinds of
     /// result apart.
     pub fn measured(self, amount: u64, tolerance: u64) -> Outcome {
-        self.compared_as("").with_measure(Measure { amount, tolerance, is_wait: false })
+        self.compared_as("").with_measure(RowFigure { amount, tolerance, is_wait: false })
     }
 
     /// Sets the wait for the row's result, which its texts leave out. If the other run has the
     /// same result, and the waits differ by more than `tolerance`, the card tells both.
     pub fn waited(self, wait: Span, tolerance: Span) -> Outcome {
-        self.with_measure(Measure { amount: wait.0, tolerance: tolerance.0, is_wait: true })
+        self.with_measure(RowFigure { amount: wait.0, tolerance: tolerance.0, is_wait: true })
     }
 
-    fn with_measure(mut self, measure: Measure) -> Outcome {
+    fn with_measure(mut self, measure: RowFigure) -> Outcome {
         if let Some(row) = &mut self.row {
             row.measure = Some(measure);
         }
@@ -154,12 +155,12 @@ impl Outcome {
 
     /// Marks the result as wrong or missing.
     pub fn failed(self) -> Outcome {
-        self.failures(1)
+        self.failed_results(1)
     }
 
     /// Sets the number of wrong or missing results.
-    pub fn failures(mut self, count: usize) -> Outcome {
-        self.harm.failures = count;
+    pub fn failed_results(mut self, count: usize) -> Outcome {
+        self.harm.failed_results = count;
         self
     }
 

@@ -1,6 +1,6 @@
 //! One part of a [`Telling`](super::Telling), and the methods with which a chapter writes it.
 
-use super::label::label;
+use super::label::intern_label;
 use crate::draw::Color;
 use crate::lesson::storyboard::{ChapterQuestion, Part};
 use crate::link::Link;
@@ -15,15 +15,15 @@ pub struct ToldPart {
     pub text: Cow<'static, str>,
     pub focus: &'static [&'static str],
     pub cues: &'static [&'static str],
-    pub is_lasting: bool,
+    pub has_lasting_cues: bool,
     /// The question that this part asks.
     pub question: Option<ToldQuestion>,
     pub detail: Cow<'static, str>,
-    pub runs: Vec<(&'static str, &'static str)>,
+    pub run_buttons: Vec<(&'static str, &'static str)>,
     /// The colors of the marked words that the storyboard does not list.
-    pub words: Vec<(String, Color)>,
+    pub word_colors: Vec<(String, Color)>,
     /// The index of the part of the unchanged chapter that this one stands for.
-    pub origin: Option<usize>,
+    pub original_index: Option<usize>,
     /// The keys of the **What if** card's rows whose results it tells.
     pub rows: Vec<String>,
     /// The question that this part answers, until the part before it takes it.
@@ -58,10 +58,10 @@ impl From<&Part> for ToldPart {
             text: part.text.into(),
             focus: part.focus,
             cues: part.cues,
-            is_lasting: part.is_lasting,
+            has_lasting_cues: part.has_lasting_cues,
             question: part.question.map(asked),
             detail: part.detail.into(),
-            runs: part.runs.to_vec(),
+            run_buttons: part.run_buttons.to_vec(),
             ..ToldPart::new(part.id, part.event, part.title)
         }
     }
@@ -102,27 +102,27 @@ impl ToldPart {
     }
 
     /// Keeps the part's cues set until the next part.
-    pub fn lasting(&mut self) -> &mut Self {
-        self.is_lasting = true;
+    pub fn keep_cues(&mut self) -> &mut Self {
+        self.has_lasting_cues = true;
         self
     }
 
     /// Offers another run as a button. `query` is its link without the pattern's name.
     pub fn button(&mut self, text: &'static str, query: &'static str) -> &mut Self {
-        self.runs.push((text, query));
+        self.run_buttons.push((text, query));
         self
     }
 
     /// Colors a marked word of this part, such as an amount.
     #[inline(never)]
     pub fn word(&mut self, text: impl Into<String>, color: Color) -> &mut Self {
-        self.words.push((text.into(), color));
+        self.word_colors.push((text.into(), color));
         self
     }
 
     /// Lets the part before this one ask `question`, whose right answer in this run is `option`.
     #[inline(never)]
-    pub fn answers(
+    pub fn answer_question(
         &mut self,
         question: Question,
         option: &str,
@@ -136,13 +136,14 @@ impl ToldPart {
     }
 
     /// Splits the text into pieces, each with whether it is a marked word.
-    pub fn pieces(&self) -> impl Iterator<Item = (&str, bool)> {
+    pub fn text_segments(&self) -> impl Iterator<Item = (&str, bool)> {
         pieces(&self.text)
     }
 
-    /// Returns the link of the part's [further run](Part::runs), and the event that it shows.
+    /// Returns the link of the part's [further run](Part::run_buttons), and the event that it
+    /// shows.
     pub fn further_run(&self, pattern: &str) -> Option<(Link, u32)> {
-        crate::lesson::storyboard::further_run(&self.runs, pattern)
+        crate::lesson::storyboard::further_run(&self.run_buttons, pattern)
     }
 
     /// Returns this part for a storyboard. Its memory is never freed.
@@ -151,19 +152,19 @@ impl ToldPart {
             question,
             options,
             answer,
-            reason: label(reason),
+            reason: intern_label(reason),
         };
         Part {
             id: self.id,
             event: self.event,
             title: self.title,
-            text: label(self.text),
+            text: intern_label(self.text),
             focus: self.focus,
             cues: self.cues,
-            is_lasting: self.is_lasting,
+            has_lasting_cues: self.has_lasting_cues,
             question: self.question.map(asked),
-            detail: label(self.detail),
-            runs: self.runs.leak(),
+            detail: intern_label(self.detail),
+            run_buttons: self.run_buttons.leak(),
         }
     }
 }

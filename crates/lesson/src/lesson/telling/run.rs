@@ -49,7 +49,7 @@ impl<'r, L: Lesson> Run<'r, L> {
     }
 
     /// Reads the cluster as it was just before `event`.
-    pub fn before<T>(&self, event: u32, read: impl FnOnce(&World<L>) -> T) -> T {
+    pub fn with_world_before<T>(&self, event: u32, read: impl FnOnce(&World<L>) -> T) -> T {
         self.at(event, |shot| read(shot.before))
     }
 

@@ -3,7 +3,7 @@
 use super::{
     ChangeOrder, Disturbance, Further, KeyMoment, Outcome, RuleOff, Run, Telling, ToldPart,
 };
-use crate::lesson::storyboard::{Chapter, Part, Storyboard, Word};
+use crate::lesson::storyboard::{Chapter, ColoredWord, Part, Storyboard};
 use crate::lesson::{Lesson, Params, Values};
 use crate::link::Link;
 use crate::link::params::Outline;
@@ -21,7 +21,7 @@ pub type Tell<L> = fn(&Run<'_, L>, &mut Telling) -> Option<()>;
 
 /// Returns the `do=` and `skip=` with which a run makes its point under these settings, or `None`
 /// if its own do.
-pub type Script<L> = fn(&L) -> Option<String>;
+pub type ScriptOverride<L> = fn(&L) -> Option<String>;
 
 pub(super) type Meaning<L> = fn(&Run<'_, L>, &Disturbance, u32) -> Option<String>;
 type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
@@ -29,14 +29,14 @@ type Requests<L> = fn(&Run<'_, L>) -> Vec<(u32, String)>;
 /// Events that only repeat what the reader has seen: the id of the part that they lead to, their
 /// numbers in its unchanged run, and a clause that says what happens in them. `3..7` leads from the
 /// picture of event 3 to that of event 7.
-pub type Repetition = (&'static str, Range<u32>, &'static str);
+pub type RepeatedEvents = (&'static str, Range<u32>, &'static str);
 
 /// A chapter: its prepared run, and the function that tells it or any change of it.
 pub struct Plot<L: Lesson> {
     /// The chapter without its parts.
     chapter: Chapter,
     tell: Tell<L>,
-    scripts: &'static [Script<L>],
+    scripts: &'static [ScriptOverride<L>],
     further: &'static [Further<L>],
 }
 
@@ -74,7 +74,7 @@ impl<L: Lesson> Plot<L> {
 
     /// Sets the scripts for other settings. A change of a setting writes the first into the link.
     /// The others are those of earlier releases, which still count as the chapter's.
-    pub const fn scripts(self, scripts: &'static [Script<L>]) -> Self {
+    pub const fn scripts_for_settings(self, scripts: &'static [ScriptOverride<L>]) -> Self {
         Plot { scripts, ..self }
     }
 
@@ -122,7 +122,7 @@ pub struct Story<L: Lesson> {
     /// The storyboard without its chapters.
     storyboard: Storyboard,
     layout_cues: Texts,
-    repetitions: &'static [Repetition],
+    repetitions: &'static [RepeatedEvents],
     key_moments: &'static [KeyMoment],
     change_order: ChangeOrder,
     chapters: OnceLock<Storyboard>,
@@ -142,8 +142,8 @@ impl<L: Lesson> Story<L> {
             chapters: &[],
             settings: &[],
             value_names: &[],
-            words: &[],
-            suggested: &[],
+            colored_words: &[],
+            suggested_experiments: &[],
         };
         Story {
             plots,
@@ -207,15 +207,15 @@ impl<L: Lesson> Story<L> {
         self
     }
 
-    /// Sets the [colored words](Storyboard::words).
-    pub const fn words(mut self, words: &'static [Word]) -> Self {
-        self.storyboard.words = words;
+    /// Sets the [colored words](Storyboard::colored_words).
+    pub const fn colored_words(mut self, words: &'static [ColoredWord]) -> Self {
+        self.storyboard.colored_words = words;
         self
     }
 
-    /// Sets the [experiments to try first](Storyboard::suggested).
-    pub const fn suggested(mut self, ids: Texts) -> Self {
-        self.storyboard.suggested = ids;
+    /// Sets the [experiments to try first](Storyboard::suggested_experiments).
+    pub const fn suggested_experiments(mut self, ids: Texts) -> Self {
+        self.storyboard.suggested_experiments = ids;
         self
     }
 
@@ -227,7 +227,7 @@ impl<L: Lesson> Story<L> {
 
     /// Sets the events that playback fast-forwards, whatever their weight in the narration table. A
     /// part may have several ranges.
-    pub const fn fast_forwarding(mut self, repetitions: &'static [Repetition]) -> Self {
+    pub const fn fast_forwarding(mut self, repetitions: &'static [RepeatedEvents]) -> Self {
         self.repetitions = repetitions;
         self
     }
@@ -256,7 +256,7 @@ impl<L: Lesson> Story<L> {
     fn further_run(&self, (index, part): Place) -> Option<&Further<L>> {
         let id = part?;
         let chapter = &self.storyboard().chapters[index];
-        let last = chapter.last_of_run(chapter.parts.iter().position(|part| part.id == id)?);
+        let last = chapter.last_part_of_run(chapter.parts.iter().position(|part| part.id == id)?);
         self.plots[index].further.iter().find(|further| further.id == chapter.parts[last].id)
     }
 }
@@ -273,25 +273,25 @@ pub trait AnyStory: Sync {
     /// Returns what the people got in `trace`.
     fn outcomes(&self, trace: &Trace) -> Vec<Outcome>;
     /// Returns the [meaning](Story::meaning) of a fault at `event`.
-    fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String>;
+    fn fault_meaning(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String>;
     /// Returns the [text](Story::rules_off) about the rule of this line.
-    fn rule_off(&self, line: &str) -> Option<&'static RuleOff>;
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOff>;
     /// Returns the [conditional requests](Story::requests) of `trace`.
-    fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)>;
+    fn conditional_requests(&self, trace: &Trace) -> Vec<(u32, String)>;
     /// Returns the [noun](Story::nouns) for the node with this name, if it needs one.
-    fn noun_of(&self, name: &str) -> Option<&'static str>;
+    fn noun_for_node(&self, name: &str) -> Option<&'static str>;
     /// Returns the cues that [only choose a layout](Story::layout_cues).
     fn layout_cues(&self) -> &'static [&'static str];
     /// Returns the events that playback [fast-forwards](Story::fast_forwarding).
-    fn repetitions(&self) -> &'static [Repetition];
+    fn fast_forwarded_events(&self) -> &'static [RepeatedEvents];
     /// Returns the [key moments](Story::key_moments) of all chapters.
     fn all_key_moments(&self) -> &'static [KeyMoment];
     /// Returns the [order](Story::changing_in) in which the items of a move change.
     fn change_order(&self) -> ChangeOrder;
     /// Returns the [statement](Further::opening_with) that opens the further run at `place`.
-    fn opening_of(&self, place: Place) -> Option<&'static str>;
-    /// Returns the [scripts](Plot::scripts) of `place` under these settings.
-    fn scripts(&self, place: Place, values: &Values) -> Vec<Option<String>>;
+    fn opening_statement(&self, place: Place) -> Option<&'static str>;
+    /// Returns the [scripts](Plot::scripts_for_settings) of `place` under these settings.
+    fn scripts_for_settings(&self, place: Place, values: &Values) -> Vec<Option<String>>;
 }
 
 impl<L: Lesson> AnyStory for Story<L> {
@@ -309,19 +309,19 @@ impl<L: Lesson> AnyStory for Story<L> {
         Run::read(trace, self.outcomes).unwrap_or_default()
     }
 
-    fn meaning_of(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String> {
+    fn fault_meaning(&self, trace: &Trace, fault: &Disturbance, event: u32) -> Option<String> {
         Run::read(trace, |run| (self.meaning)(run, fault, event))?
     }
 
-    fn rule_off(&self, line: &str) -> Option<&'static RuleOff> {
+    fn rule_off_text(&self, line: &str) -> Option<&'static RuleOff> {
         (self.rules_off)().iter().find(|rule| rule.line == line)
     }
 
-    fn requests_of(&self, trace: &Trace) -> Vec<(u32, String)> {
+    fn conditional_requests(&self, trace: &Trace) -> Vec<(u32, String)> {
         Run::read(trace, self.requests).unwrap_or_default()
     }
 
-    fn noun_of(&self, name: &str) -> Option<&'static str> {
+    fn noun_for_node(&self, name: &str) -> Option<&'static str> {
         self.nouns.iter().find(|(own, _)| *own == name).map(|(_, noun)| *noun)
     }
 
@@ -329,7 +329,7 @@ impl<L: Lesson> AnyStory for Story<L> {
         self.layout_cues
     }
 
-    fn repetitions(&self) -> &'static [Repetition] {
+    fn fast_forwarded_events(&self) -> &'static [RepeatedEvents] {
         self.repetitions
     }
 
@@ -341,11 +341,15 @@ impl<L: Lesson> AnyStory for Story<L> {
         self.change_order
     }
 
-    fn opening_of(&self, place: Place) -> Option<&'static str> {
+    fn opening_statement(&self, place: Place) -> Option<&'static str> {
         self.further_run(place)?.opening
     }
 
-    fn scripts(&self, (chapter, further): Place, values: &Values) -> Vec<Option<String>> {
+    fn scripts_for_settings(
+        &self,
+        (chapter, further): Place,
+        values: &Values,
+    ) -> Vec<Option<String>> {
         let plot = &self.plots[chapter];
         let further = self.further_run((chapter, further));
         let settings = L::new(values);

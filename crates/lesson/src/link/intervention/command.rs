@@ -46,14 +46,14 @@ pub struct CommandSpec {
 /// A command that **Break it** draws in place of another one, if the learner's link uses it or the
 /// search is for its guarantee alone.
 #[derive(Copy, Clone, Debug)]
-pub struct OptionalCommand {
+pub struct SubstituteCommand {
     pub verb: &'static str,
     pub replaces: &'static str,
     /// The guarantee that only this command can break.
     pub guarantee: &'static str,
 }
 
-impl OptionalCommand {
+impl SubstituteCommand {
     /// Whether an intervention of `link` is this command.
     pub fn is_used_in(&self, link: &Link) -> bool {
         let mut interventions = link

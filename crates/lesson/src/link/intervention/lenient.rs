@@ -7,9 +7,11 @@
 
 use super::{ArgKind, CommandSpec, Specs, VERBS};
 use crate::link::node_info::NodeInfo;
-use crate::link::spelling::amounts::{guess_durations, guess_numbers, split_number, unit};
-use crate::link::spelling::{find_equivalent, fold, normalize_text, to_halfwidth};
-use sim::time::{Exact, parse_us};
+use crate::link::spelling::amounts::{
+    canonical_time_unit, guess_durations, guess_numbers, split_number,
+};
+use crate::link::spelling::{comparison_key, find_equivalent, normalize_text, to_halfwidth};
+use sim::time::{ExactDuration, parse_us};
 
 /// Synonyms for the built-in verbs.
 const SYNONYMS: &[(&str, &[&str])] = &[
@@ -56,10 +58,11 @@ fn time_guesses(text: &str) -> Option<(Vec<String>, &str)> {
     }
     let after = after.trim_start();
     let letters = after.find(|c: char| !c.is_alphabetic()).unwrap_or(after.len());
-    let (guesses, after) = match unit(&after[..letters]) {
+    let (guesses, after) = match canonical_time_unit(&after[..letters]) {
         Some(unit) => {
             let times = guess_durations(&format!("{number}{unit}")).into_iter();
-            let exact = |text: String| parse_us(&text).map_or(text, |us| Exact(us).to_string());
+            let exact =
+                |text: String| parse_us(&text).map_or(text, |us| ExactDuration(us).to_string());
             (times.map(|it| exact(it.text)).collect(), &after[letters..])
         }
         None if number == "0" && after.starts_with('.') => (vec!["0".to_string()], after),
@@ -83,7 +86,7 @@ fn bounded_prefix(text: &str) -> &str {
 pub fn verb_of(text: &str) -> String {
     let rest = split_leading_time(text).map_or("", |(_, rest)| rest);
     let word = bounded_prefix(rest).split(|c: char| !c.is_alphanumeric()).next();
-    word.map(fold).unwrap_or_default()
+    word.map(comparison_key).unwrap_or_default()
 }
 
 /// Whether the intervention at the start of `text` may end in a free-text argument, which can
@@ -112,7 +115,7 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[NodeInfo], text: &str) -> Opti
     let verb =
         find_equivalent(word, commands).or_else(|| find_equivalent(word, VERBS.iter().copied()));
     let verb = verb.or_else(|| {
-        let folded = Some(word).filter(|word| word.len() <= PREFIX_MAX).map(fold)?;
+        let folded = Some(word).filter(|word| word.len() <= PREFIX_MAX).map(comparison_key)?;
         let (verb, _) = SYNONYMS.iter().find(|(_, others)| others.contains(&folded.as_str()))?;
         normalizer.warnings.push(format!("“{word}” is read as {verb}"));
         Some(*verb)
@@ -130,7 +133,7 @@ pub(crate) fn normalize(specs: Specs<'_>, cast: &[NodeInfo], text: &str) -> Opti
 /// Normalizes a reference to a node, an event or a message: `B`, `event.12`, `A-B.3`.
 pub fn normalize_selection(cast: &[NodeInfo], text: &str) -> String {
     let text = normalize_text(text);
-    let folded = fold(bounded_prefix(&text));
+    let folded = comparison_key(bounded_prefix(&text));
     let number = folded.strip_prefix("event").unwrap_or_default();
     if !number.is_empty() && !text.contains('-') && number.bytes().all(|byte| byte.is_ascii_digit())
     {
@@ -161,8 +164,9 @@ impl Normalizer<'_> {
             return code.to_string();
         }
         let named = find_equivalent(text, names()).and_then(by_name).or_else(|| {
-            let folded = fold(text);
-            let mut all = self.cast.iter().filter(|info| fold(&last_word(&info.name)) == folded);
+            let folded = comparison_key(text);
+            let mut all =
+                self.cast.iter().filter(|info| comparison_key(&last_word(&info.name)) == folded);
             all.next().filter(|_| all.next().is_none())
         });
         // Also accept a generic noun before a node's code, as in "node E" or "the clinic E". That

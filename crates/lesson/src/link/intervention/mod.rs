@@ -32,7 +32,7 @@ mod lenient;
 mod strict;
 
 pub use any_intervention::{AnyIntervention, Target};
-pub use command::OptionalCommand;
+pub use command::SubstituteCommand;
 pub use command::{Arg, ArgKind, ArgSpec, CommandSpec};
 pub use lenient::normalize_selection;
 pub(crate) use lenient::{may_have_free_text, split_leading_time, verb_of};
@@ -113,7 +113,7 @@ type Specs<'s> = &'s dyn Fn() -> Vec<CommandSpec>;
 
 /// Returns the name of the message that a message fault targets, such as `A-B.3`. `text` includes
 /// the time.
-pub fn message(text: &str) -> Option<&str> {
+pub fn targeted_message(text: &str) -> Option<&str> {
     let (verb, rest) = split_time(text)?.1.split_once('.')?;
     let (ends, ordinal) = rest.split_once('.')?;
     let ordinal = ordinal.split('.').next().unwrap_or_default();

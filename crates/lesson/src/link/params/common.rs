@@ -18,7 +18,7 @@ choice! {
 
 impl Latency {
     /// Returns the distribution of one-way delays with this `mean`.
-    pub fn around(self, mean: Span) -> Delay {
+    pub fn delay_with_mean(self, mean: Span) -> Delay {
         match self {
             Latency::Constant => Delay::Constant(mean),
             Latency::Uniform => Delay::Uniform(Span(mean.0 / 2), Span(mean.0 * 3 / 2)),
@@ -55,10 +55,10 @@ impl Param {
     /// [options]: crate::lesson::algorithm::rule_options
     pub fn off(rules: &'static [(&'static str, &'static str)]) -> Param {
         let phrase = phrase_by_id("off", text::SETTINGS);
-        Param::new(phrase.id, phrase.title, Kind::Several(rules))
+        Param::new(phrase.id, phrase.title, Kind::Subset(rules))
             .about(phrase.text)
             .group(Group::Mistake)
-            .default(|_| Value::Several(0))
+            .default(|_| Value::Subset(0))
     }
 
     /// Declares `mistake`, which selects a deliberately broken variant of the protocol. The default

@@ -23,8 +23,8 @@ impl Param {
 
     fn clamp(&self, value: Value, (least, most): (i64, i64)) -> Value {
         match value {
-            Value::Number(amount) => self.of(amount.min(most).max(least)),
-            Value::Span(span) => self.of(span.0.cast_signed().min(most).max(least)),
+            Value::Number(amount) => self.value_from_amount(amount.min(most).max(least)),
+            Value::Span(span) => self.value_from_amount(span.0.cast_signed().min(most).max(least)),
             _ => value,
         }
     }

@@ -26,11 +26,11 @@ impl Param {
             (Value::Span(span), _) => span.exact().to_string(),
             (Value::Choice(word), _) => word.to_string(),
             (Value::Off, _) => "off".to_string(),
-            (Value::Several(bits), Kind::Several(options)) if bits != 0 => {
+            (Value::Subset(bits), Kind::Subset(options)) if bits != 0 => {
                 let chosen = options.iter().enumerate().filter(|(at, _)| bits >> at & 1 == 1);
                 chosen.map(|(_, (word, _))| *word).collect::<Vec<&str>>().join("~")
             }
-            (Value::Several(_), _) => EMPTY_SET.to_string(),
+            (Value::Subset(_), _) => EMPTY_SET.to_string(),
         }
     }
 }

@@ -38,7 +38,7 @@ pub enum Value {
     /// Switched off, for parameters that allow it.
     Off,
     /// A subset of the declared options, as a bit mask.
-    Several(u64),
+    Subset(u64),
 }
 
 /// The type of a parameter.
@@ -51,7 +51,7 @@ pub enum Kind {
     /// One of these options, each a keyword with its description.
     Choice(&'static [(&'static str, &'static str)]),
     /// Any subset of these options.
-    Several(&'static [(&'static str, &'static str)]),
+    Subset(&'static [(&'static str, &'static str)]),
 }
 
 /// The section of the form that shows a parameter.
@@ -158,12 +158,12 @@ impl Param {
     }
 
     /// Gives the slider a fixed scale, although the range depends on other parameters.
-    pub fn scale(self, scale: (i64, i64)) -> Param {
+    pub fn slider_scale(self, scale: (i64, i64)) -> Param {
         Param { scale: Some(scale), ..self }
     }
 
     /// Returns the ends of the slider under `values`.
-    pub fn scale_for(&self, values: &Values) -> (i64, i64) {
+    pub fn slider_scale_for(&self, values: &Values) -> (i64, i64) {
         self.scale.unwrap_or_else(|| self.range_for(values))
     }
 
@@ -174,13 +174,13 @@ impl Param {
 
     /// Sets when the parameter applies, as a function of the parameters declared earlier. If it
     /// does not apply, the form hides it, and its value must not affect the run.
-    pub fn when(self, applies: fn(&Values) -> bool) -> Param {
+    pub fn applies_when(self, applies: fn(&Values) -> bool) -> Param {
         Param { applies, ..self }
     }
 
     /// Sets which options of a choice are available. `offers` gets the parameters declared earlier
     /// and an option's keyword. The default must always be available.
-    pub fn offering(self, offers: fn(&Values, &str) -> bool) -> Param {
+    pub fn offers_when(self, offers: fn(&Values, &str) -> bool) -> Param {
         Param { offers, ..self }
     }
 
@@ -214,7 +214,7 @@ impl Param {
 
     /// Converts `amount` to a value of this parameter's type. `amount` is in microseconds for a
     /// duration, and in units of the last decimal place for a number.
-    pub fn of(&self, amount: i64) -> Value {
+    pub fn value_from_amount(&self, amount: i64) -> Value {
         match self.kind {
             Kind::Span => Value::Span(Span(amount.unsigned_abs())),
             _ => Value::Number(amount),
@@ -230,7 +230,7 @@ pub struct Params(Vec<Param>, Option<&'static str>, Outline);
 impl Params {
     /// Declares that the link's part `name` holds free text, such as a program. It is not a
     /// setting: forms do not show it, and `Values::text` returns it unchecked.
-    pub fn with_text(self, name: &'static str) -> Params {
+    pub fn with_free_text(self, name: &'static str) -> Params {
         Params(self.0, Some(name), self.2)
     }
 
@@ -240,7 +240,7 @@ impl Params {
     }
 
     /// Returns the parameters that apply under `values`.
-    pub fn applying(&self, values: &Values) -> impl Iterator<Item = &Param> {
+    pub fn applicable(&self, values: &Values) -> impl Iterator<Item = &Param> {
         self.0.iter().filter(|param| param.applies(values))
     }
 
@@ -250,7 +250,7 @@ impl Params {
     }
 
     /// Returns the values that differ from their defaults, as name and text pairs for a link.
-    pub fn differing(&self, values: &Values) -> Vec<(String, String)> {
+    pub fn non_default_pairs(&self, values: &Values) -> Vec<(String, String)> {
         let text = self.1.filter(|_| !values.text().is_empty());
         self.0
             .iter()

@@ -5,16 +5,22 @@
 
 use super::{Kind, Param, Params, Value, Values};
 use crate::link::complaint::Complaint;
-use crate::link::spelling::fold;
+use crate::link::spelling::comparison_key;
 
 type Change<'p> = (&'p Param, Value);
 
 impl Params {
     /// Returns a notice for each of the `typed` pairs that has no effect under `values`.
-    pub fn without_effect(&self, typed: &[(String, String)], values: &Values) -> Vec<Complaint> {
+    pub fn no_effect_complaints(
+        &self,
+        typed: &[(String, String)],
+        values: &Values,
+    ) -> Vec<Complaint> {
         let mut notices = Vec::new();
         for param in self.iter() {
-            let names_it = |name: &str| self.meant_by(name).is_some_and(|it| it.name == param.name);
+            let names_it = |name: &str| {
+                self.find_by_any_spelling(name).is_some_and(|it| it.name == param.name)
+            };
             let Some((name, text)) = typed.iter().rfind(|(name, _)| names_it(name)) else {
                 continue;
             };
@@ -23,7 +29,8 @@ impl Params {
             if !has_effect((param, value), values) {
                 let needs = self.needs((param, value), values);
                 let why = needs.map_or("with these settings".into(), |it| format!("without {it}"));
-                let other = self.main_setting(&fold(name)).filter(|other| *other != param.name);
+                let other =
+                    self.main_setting(&comparison_key(name)).filter(|other| *other != param.name);
                 let hint = other.map(|other| format!(" (did you mean {other}?)"));
                 let why = format!("it has no effect {why}{}", hint.unwrap_or_default());
                 notices.push(Complaint::new(&format!("{name}={text}"), &why));
@@ -65,8 +72,10 @@ fn candidates<'p>(param: &'p Param, values: &Values) -> Vec<Change<'p>> {
     let (least, most) = param.range_for(values);
     let mut all: Vec<Value> = match param.kind {
         Kind::Choice(options) => options.iter().map(|(word, _)| Value::Choice(word)).collect(),
-        Kind::Number { .. } | Kind::Span => vec![param.of(least), param.of(most)],
-        Kind::Several(_) => Vec::new(),
+        Kind::Number { .. } | Kind::Span => {
+            vec![param.value_from_amount(least), param.value_from_amount(most)]
+        }
+        Kind::Subset(_) => Vec::new(),
     };
     all.extend(param.can_be_off.then_some(Value::Off));
     all.into_iter().map(|value| (param, value)).collect()

@@ -4,8 +4,8 @@
 
 use super::Params;
 use super::value_names::ValueNames;
-use crate::kit::words::listed;
-use crate::link::spelling::fold;
+use crate::kit::words::english_list;
+use crate::link::spelling::comparison_key;
 
 /// Shorter words of a label, such as "on" and "at", name nothing.
 const NAME_MIN: usize = 4;
@@ -25,7 +25,7 @@ impl Outline {
             return String::new();
         }
         let names: Vec<&str> = self.settings.iter().map(|(name, _)| *name).collect();
-        format!("; its main settings are {}", listed(&names))
+        format!("; its main settings are {}", english_list(&names))
     }
 
     /// Says why `chapter=text` has not opened a chapter.
@@ -61,7 +61,7 @@ fn has_words(label: &str, words: &str) -> bool {
     for word in label.split(' ') {
         phrases.push(String::new());
         for phrase in &mut phrases {
-            phrase.push_str(&fold(word));
+            phrase.push_str(&comparison_key(word));
             if phrase.trim_end_matches('s') == words.trim_end_matches('s') {
                 return true;
             }

@@ -7,7 +7,7 @@ use super::{Kind, Param, Value, Values};
 use crate::link::complaint::truncate_input;
 use crate::link::spelling::amounts::{Guess, guess_durations, guess_numbers};
 use crate::link::spelling::{
-    OFF_SYNONYMS, ON_SYNONYMS, did_you_mean, expand_abbreviation, find_equivalent, fold,
+    OFF_SYNONYMS, ON_SYNONYMS, comparison_key, did_you_mean, expand_abbreviation, find_equivalent,
 };
 use sim::time::{Span, parse_us};
 
@@ -43,7 +43,8 @@ impl Param {
             if (min..=max).contains(&amount) {
                 return Ok(value);
             }
-            let (min, max) = (self.text(self.of(min)), self.text(self.of(max)));
+            let (min, max) =
+                (self.text(self.value_from_amount(min)), self.text(self.value_from_amount(max)));
             Err(if min == max {
                 format!("it must be {min} with these settings")
             } else {
@@ -68,8 +69,8 @@ impl Param {
                     Err(format!("it must be one of {}", options.join(", ")))
                 }
             },
-            Kind::Several(_) if text == EMPTY_SET => Ok(Value::Several(0)),
-            Kind::Several(options) => {
+            Kind::Subset(_) if text == EMPTY_SET => Ok(Value::Subset(0)),
+            Kind::Subset(options) => {
                 let bit = |one: &str| {
                     let at = options.iter().position(|(word, _)| *word == one.trim());
                     at.map(|at| 1_u64 << at).ok_or_else(|| {
@@ -86,7 +87,7 @@ impl Param {
                     })
                 };
                 let all: Result<Vec<u64>, String> = text.split('~').map(bit).collect();
-                Ok(Value::Several(all?.into_iter().fold(0, |all, bit| all | bit)))
+                Ok(Value::Subset(all?.into_iter().fold(0, |all, bit| all | bit)))
             }
         }
     }
@@ -126,7 +127,7 @@ impl Param {
 
     /// Returns the canonical texts that `text` may stand for.
     fn guesses(&self, text: &str) -> Vec<Guess> {
-        let folded = fold(text);
+        let folded = comparison_key(text);
         let is_one_of = |all: &[&str]| all.contains(&folded.as_str());
         if self.can_be_off && is_one_of(OFF_SYNONYMS) {
             return vec![Guess::sure("off")];
@@ -135,7 +136,7 @@ impl Param {
             Kind::Number { unit, .. } => return guess_numbers(text, unit),
             Kind::Span => return guess_durations(text),
             Kind::Choice(options) => options.iter().map(|(word, _)| *word),
-            Kind::Several(options) => return guess_option_list(text, options),
+            Kind::Subset(options) => return guess_option_list(text, options),
         };
         if let Some(word) = find_equivalent(text, options.clone()) {
             return vec![Guess::sure(word)];
@@ -156,7 +157,7 @@ impl Param {
     fn suggestion(&self, text: &str) -> String {
         match self.kind {
             Kind::Choice(options) => did_you_mean(text, options.iter().map(|(word, _)| *word)),
-            Kind::Several(options) => {
+            Kind::Subset(options) => {
                 let names = || options.iter().map(|(word, _)| *word);
                 let unknown = split_options(text).find(|one| !names().any(|word| word == *one));
                 unknown.map_or_else(String::new, |one| did_you_mean(one, names()))
@@ -175,7 +176,7 @@ fn split_options(text: &str) -> impl Iterator<Item = &str> {
 /// Interprets a list of options. Returns no guess unless every option is recognized.
 fn guess_option_list(text: &str, options: &'static [(&'static str, &'static str)]) -> Vec<Guess> {
     let names = || options.iter().map(|(word, _)| *word);
-    if OFF_SYNONYMS.contains(&fold(text).as_str()) {
+    if OFF_SYNONYMS.contains(&comparison_key(text).as_str()) {
         return vec![Guess::sure("none")];
     }
     let match_option =

@@ -2,25 +2,25 @@
 
 use super::{Kind, Param, Params, Value, Values};
 use rand_pcg::Pcg32;
-use sim::random::below;
+use sim::random::uniform_below;
 
 impl Param {
     /// Returns a random value for tests. It is within bounds and biased toward small values.
     pub fn draw(&self, rng: &mut Pcg32, values: &Values) -> Value {
         if let Kind::Choice(options) = self.kind {
-            return Value::Choice(options[below(rng, options.len() as u64) as usize].0);
+            return Value::Choice(options[uniform_below(rng, options.len() as u64) as usize].0);
         }
-        if let Kind::Several(options) = self.kind {
-            let one = 1 << below(rng, options.len() as u64);
-            return Value::Several(if below(rng, 3) == 0 { one } else { 0 });
+        if let Kind::Subset(options) = self.kind {
+            let one = 1 << uniform_below(rng, options.len() as u64);
+            return Value::Subset(if uniform_below(rng, 3) == 0 { one } else { 0 });
         }
-        if self.can_be_off && below(rng, 3) == 0 {
+        if self.can_be_off && uniform_below(rng, 3) == 0 {
             return Value::Off;
         }
         let (min, max) = self.range_for(values);
         let width = (max - min) as u64;
-        let reach = below(rng, width.saturating_add(1));
-        self.of(min + below(rng, reach.saturating_add(1)) as i64)
+        let reach = uniform_below(rng, width.saturating_add(1));
+        self.value_from_amount(min + uniform_below(rng, reach.saturating_add(1)) as i64)
     }
 }
 

@@ -5,8 +5,8 @@
 
 use super::{Param, Params, Value, Values};
 use crate::link::complaint::{Complaint, truncate_input};
-use crate::link::spelling::{did_you_mean, find_equivalent, fold};
-use crate::link::{CHAPTER, LENGTH_MAX, TOO_LONG};
+use crate::link::spelling::{comparison_key, did_you_mean, find_equivalent};
+use crate::link::{CHAPTER_PARAM, LENGTH_MAX, TOO_LONG_PARAM};
 
 /// Tracking parameters that sites append to posted links. The user did not type them, so they are
 /// ignored without a complaint.
@@ -106,7 +106,7 @@ impl Params {
             }
         });
         let mut known = typed.iter().map(|(name, _)| self.match_name(name).is_some());
-        let is_kept = |name: &str| !is_tracking_param(name) && name != TOO_LONG;
+        let is_kept = |name: &str| !is_tracking_param(name) && name != TOO_LONG_PARAM;
         exact.retain(|(name, _)| known.next() == Some(true) || is_kept(name));
         exact
     }
@@ -162,7 +162,8 @@ impl Params {
             }
             values.set(param.name, value);
         }
-        let is_mode = |(name, text): &(String, String)| (&**name, &**text) == crate::live::MODE;
+        let is_mode =
+            |(name, text): &(String, String)| (&**name, &**text) == crate::live::LIVE_MODE_PARAM;
         let is_text = |(name, _): &(String, String)| self.1 == Some(name);
         if let Some((_, text)) = typed.iter().rfind(|pair| is_text(pair)) {
             values.1.clone_from(text);
@@ -193,8 +194,10 @@ impl Params {
             let at = self.0.iter().position(|param| param.label == label)?;
             return Some((at, Confidence::Guessed));
         }
-        let folded = Some(name).filter(|name| name.len() < 100).map(fold)?;
-        if let Some((_, name)) = FORMER_LABELS.iter().find(|(label, _)| fold(label) == folded) {
+        let folded = Some(name).filter(|name| name.len() < 100).map(comparison_key)?;
+        if let Some((_, name)) =
+            FORMER_LABELS.iter().find(|(label, _)| comparison_key(label) == folded)
+        {
             return Some((index_of(name)?, Confidence::Guessed));
         }
         let meant = self.synonym_of(&folded).or_else(|| self.main_setting(&folded))?;
@@ -209,18 +212,18 @@ impl Params {
     }
 
     /// Returns the parameter that `name` refers to in a link, in any accepted spelling.
-    pub fn meant_by(&self, name: &str) -> Option<&Param> {
+    pub fn find_by_any_spelling(&self, name: &str) -> Option<&Param> {
         Some(&self.0[self.match_name(name)?.0])
     }
 
     fn unknown_complaint(&self, name: &str, text: &str, suggest: bool) -> Complaint {
-        if name == TOO_LONG {
+        if name == TOO_LONG_PARAM {
             let max_kb = LENGTH_MAX / 1_024;
             let why = format!("the link is longer than {max_kb} KB, so the defaults are used");
             return Complaint::new(text, &why);
         }
         let part = if text.is_empty() { name.to_string() } else { format!("{name}={text}") };
-        let chapter = (self.2.chapters > 0).then_some(CHAPTER);
+        let chapter = (self.2.chapters > 0).then_some(CHAPTER_PARAM);
         if find_equivalent(name, chapter).is_some() {
             let why = wrong_separator(name, text).map(|why| why + "; this part is ignored");
             return Complaint::new(&part, &why.unwrap_or_else(|| self.2.chapter_problem(text)));

@@ -12,7 +12,7 @@ use sim::Span;
 pub struct Values(Vec<(&'static str, Value)>, pub(super) String);
 
 impl Values {
-    /// Returns the value of the link's part that `Params::with_text` declares, or "".
+    /// Returns the value of the link's part that `Params::with_free_text` declares, or "".
     pub fn text(&self) -> &str {
         &self.1
     }
@@ -67,9 +67,9 @@ impl Values {
     }
 
     /// Returns the selected options as a bit mask, in declaration order.
-    pub fn several(&self, name: &str) -> u64 {
+    pub fn subset_mask(&self, name: &str) -> u64 {
         match self.get(name) {
-            Value::Several(bits) => bits,
+            Value::Subset(bits) => bits,
             other => panic!("{name} is {other:?}, not a list of choices"),
         }
     }

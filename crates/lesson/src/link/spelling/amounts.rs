@@ -60,7 +60,7 @@ fn guess_seconds(text: &str, unit: &str) -> Vec<Guess> {
 pub fn guess_durations(text: &str) -> Vec<Guess> {
     let text = normalize_text(text);
     let (number, rest) = split_number(&text);
-    let (units, needs_warning): (&[&str], bool) = match unit(rest) {
+    let (units, needs_warning): (&[&str], bool) = match canonical_time_unit(rest) {
         Some(unit) => (&[unit], false),
         None if rest.is_empty() => (&["ms", "s"], true),
         None if rest.eq_ignore_ascii_case("m") => (&["min", "ms"], true),
@@ -74,7 +74,7 @@ pub fn guess_durations(text: &str) -> Vec<Guess> {
 }
 
 /// Returns the canonical form of a time unit.
-pub fn unit(text: &str) -> Option<&'static str> {
+pub fn canonical_time_unit(text: &str) -> Option<&'static str> {
     Some(match text.trim().to_ascii_lowercase().as_str() {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => "us",
         "ms" | "msec" | "msecs" | "millis" | "millisecond" | "milliseconds" => "ms",

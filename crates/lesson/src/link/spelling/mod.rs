@@ -32,7 +32,7 @@ pub fn lower(text: &str) -> String {
 }
 
 /// Returns the comparison key of a word: its letters and digits, in lowercase.
-pub fn fold(text: &str) -> String {
+pub fn comparison_key(text: &str) -> String {
     let letters = normalize_text(text).chars().filter(|c| c.is_alphanumeric()).collect::<String>();
     lower(&letters)
 }
@@ -43,8 +43,9 @@ pub fn find_equivalent<'w>(
     text: &str,
     words: impl IntoIterator<Item = &'w str>,
 ) -> Option<&'w str> {
-    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
-    let mut all = words.into_iter().filter(|word| !folded.is_empty() && fold(word) == folded);
+    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(comparison_key)?;
+    let mut all =
+        words.into_iter().filter(|word| !folded.is_empty() && comparison_key(word) == folded);
     let first = all.next()?;
     all.all(|other| other == first).then_some(first)
 }
@@ -55,13 +56,13 @@ pub fn expand_abbreviation<'w>(
     text: &str,
     words: impl IntoIterator<Item = &'w str>,
 ) -> Option<&'w str> {
-    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(fold)?;
+    let folded = Some(text).filter(|text| text.len() <= 4 * WORD_MAX).map(comparison_key)?;
     let initials = |word: &str| {
         let parts = word.split(['-', '_', ' ']).filter_map(|part| part.chars().next());
         lower(&parts.collect::<String>())
     };
     let fits = |word: &&str| {
-        let begins = folded.chars().count() >= 3 && fold(word).starts_with(&folded);
+        let begins = folded.chars().count() >= 3 && comparison_key(word).starts_with(&folded);
         begins || folded.len() >= 2 && initials(word) == folded
     };
     let mut all = words.into_iter().filter(fits);
@@ -70,11 +71,11 @@ pub fn expand_abbreviation<'w>(
 }
 
 /// Returns the word in `words` of which `text` is most likely a typo.
-pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
+pub fn correct_typo<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Option<&'w str> {
     let folded: Vec<char> =
-        Some(text).filter(|text| text.len() <= WORD_MAX).map(fold)?.chars().collect();
+        Some(text).filter(|text| text.len() <= WORD_MAX).map(comparison_key)?.chars().collect();
     let edits = |word: &'w str| {
-        let other: Vec<char> = fold(word).chars().collect();
+        let other: Vec<char> = comparison_key(word).chars().collect();
         let allowed = match folded.len().min(other.len()) {
             0..=2 => 0,
             3..=4 => 1,
@@ -91,8 +92,9 @@ pub fn nearest<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> Opti
 pub fn did_you_mean<'w>(text: &str, words: impl IntoIterator<Item = &'w str>) -> String {
     let words: Vec<&str> = words.into_iter().collect();
     let search = |find: fn(&str, Vec<&'w str>) -> Option<&'w str>| find(text, words.clone());
-    let word =
-        search(find_equivalent).or_else(|| search(nearest)).or_else(|| search(expand_abbreviation));
+    let word = search(find_equivalent)
+        .or_else(|| search(correct_typo))
+        .or_else(|| search(expand_abbreviation));
     word.map(|word| format!(" (did you mean {word}?)")).unwrap_or_default()
 }
 
@@ -146,7 +148,7 @@ mod tests {
             ("of", None),
             ("colour", None),
         ] {
-            assert_eq!(nearest(text, words), expected, "{text}");
+            assert_eq!(correct_typo(text, words), expected, "{text}");
         }
         assert_eq!(did_you_mean("of", ["off", "hints"]), "");
         assert_eq!(did_you_mean("hint", ["off", "hints"]), " (did you mean hints?)");

@@ -14,7 +14,7 @@ use crate::lesson::chart::Chart;
 use crate::lesson::cuts::describe_cut;
 use crate::lesson::inspect::{Symbol, Tone};
 use crate::lesson::metric::{Costs, Metric};
-use crate::lesson::narration::ENDING;
+use crate::lesson::narration::ENDING_PART_ID;
 use crate::lesson::statement::Statements;
 use crate::link::complaint::Complaint;
 use crate::run::cache::Cache;
@@ -25,12 +25,12 @@ use crate::run::fault_kinds::FaultKind;
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::titles::Titles;
 use crate::run::trace::{
-    Ending, EventNote, FaultInterval, Message, NodeInfo, PlannedIntervention, Record, RecordKind,
-    Source, Stage, Trace, Verdict, VerdictStatus,
+    EventNote, FaultInterval, InterventionSource, Message, MessageOutcome, NodeInfo,
+    PlannedIntervention, Record, RecordKind, StateQueries, Trace, Verdict, VerdictStatus,
 };
 use sim::fault::Fault;
-use sim::machines::Devices;
-use sim::simulation::End;
+use sim::machines::DevicesByNodeKind;
+use sim::simulation::RunEndReason;
 use sim::sorted::SortedSet;
 use sim::time::{NodeId, Time};
 use sim::vector::VectorClock;
@@ -96,13 +96,13 @@ pub(super) struct FinalDetails {
     pub(super) charts: Vec<Chart>,
     pub(super) tree: Option<&'static str>,
     pub(super) estimated: &'static [&'static str],
-    pub(super) end: End,
+    pub(super) end: RunEndReason,
     pub(super) vector_clock_nodes: Vec<NodeId>,
     /// For each node, whether the story can begin without it.
     pub(super) joins_later: Vec<bool>,
     /// Whether the page opens at the first part of the story instead of at event 0.
     pub(super) opens_with_story: bool,
-    pub(super) devices: Devices,
+    pub(super) devices: DevicesByNodeKind,
     pub(super) statements: Statements,
     pub(super) story: Story,
 }
@@ -140,7 +140,7 @@ impl TraceBuilder {
     /// Adds an intervention and returns its index.
     pub(super) fn add_intervention(
         &mut self,
-        source: Source,
+        source: InterventionSource,
         text: String,
         time: Option<Time>,
     ) -> u32 {
@@ -158,14 +158,14 @@ impl TraceBuilder {
     }
 
     /// Adds an intervention whose `text` cannot be parsed, and a complaint that says `why`.
-    pub(super) fn add_invalid(&mut self, source: Source, text: &str, why: String) {
+    pub(super) fn add_invalid(&mut self, source: InterventionSource, text: &str, why: String) {
         self.complaints.push(Complaint::new(text, &format!("{why}; it is left out")));
         let number = self.add_intervention(source, text.to_string(), None);
         self.interventions[number as usize].parse_error = Some(why);
     }
 
     /// Adds a complaint if there are more than `INTERVENTIONS_MAX` interventions.
-    pub(super) fn report_excess(&mut self, interventions: &[(Source, &String)]) {
+    pub(super) fn report_excess(&mut self, interventions: &[(InterventionSource, &String)]) {
         if let Some((_, first)) = interventions.get(INTERVENTIONS_MAX) {
             let excess = match interventions.len() - INTERVENTIONS_MAX - 1 {
                 0 => "this one is".to_string(),
@@ -203,7 +203,7 @@ impl TraceBuilder {
         };
         self.fault_kinds.extend(fault_kind.map(|kind| (step.index, kind)));
         let (kind, node) = step.kind_and_node();
-        let before = match node {
+        let previous_at_node = match node {
             // Events that belong to no node, such as a partition, form their own sequence. It
             // begins with the start event.
             None => self.last_global.replace(step.index),
@@ -220,7 +220,7 @@ impl TraceBuilder {
         }
         let changed_badge =
             node.zip(details.badge).and_then(|(id, badge)| self.update_badge(id, badge));
-        let chained = self.records.last().map_or(0, |record| record.chain);
+        let chained = self.records.last().map_or(0, |record| record.running_digest);
         self.records.push(Record {
             time: step.time,
             kind,
@@ -230,7 +230,7 @@ impl TraceBuilder {
                 None => details.caption,
             },
             cause: step.cause,
-            before,
+            previous_at_node,
             message: step.message,
             sent: step.sent.to_vec(),
             notes: details.notes,
@@ -239,7 +239,7 @@ impl TraceBuilder {
             intervention: step.intervention,
             lines: step.lines,
             breaks: Vec::new(),
-            chain: extend_chain(chained, &step.facts(details.states)),
+            running_digest: extend_chain(chained, &step.facts(details.states)),
         });
     }
 
@@ -252,13 +252,19 @@ impl TraceBuilder {
     }
 
     fn update_fault_intervals(&mut self, step: &StepSummary<'_>) {
-        for interval in self.fault_intervals.iter_mut().filter(|interval| interval.to.is_none()) {
+        for interval in
+            self.fault_intervals.iter_mut().filter(|interval| interval.end_event.is_none())
+        {
             if step.ends(&interval.kind) {
-                interval.to = Some(step.index);
+                interval.end_event = Some(step.index);
             }
         }
         if let Some(kind) = step.started_fault() {
-            self.fault_intervals.push(FaultInterval { from: step.index, to: None, kind });
+            self.fault_intervals.push(FaultInterval {
+                start_event: step.index,
+                end_event: None,
+                kind,
+            });
         }
     }
 
@@ -274,7 +280,7 @@ impl TraceBuilder {
     }
 
     /// Builds the trace. Marks the events that violated a guarantee.
-    pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn Stage>) -> Trace {
+    pub(super) fn build(mut self, details: FinalDetails, stage: Rc<dyn StateQueries>) -> Trace {
         for (number, verdict) in (0..).zip(&details.verdicts) {
             if let VerdictStatus::Broken(event, _) = verdict.status {
                 self.records[event as usize].breaks.push(number);
@@ -282,11 +288,14 @@ impl TraceBuilder {
         }
         let (parts, story) = details.story.into_parts();
         let FinalDetails { messages, allowed_connections: allowed, .. } = details;
-        let lost = messages.iter().filter(|message| matches!(message.ending, Ending::Lost(..)));
+        let lost =
+            messages.iter().filter(|message| matches!(message.outcome, MessageOutcome::Lost(..)));
         let costs = Costs { lost: lost.count() as u64, ..details.costs };
         let links = topology::connections(&allowed, self.cast.len(), &messages);
-        let first = parts.iter().filter(|part| part.name != ENDING).find_map(|part| part.at);
-        let opening = self.opening.or(first).filter(|_| details.opens_with_story).unwrap_or(0);
+        let first =
+            parts.iter().filter(|part| part.name != ENDING_PART_ID).find_map(|part| part.at);
+        let opening_event =
+            self.opening.or(first).filter(|_| details.opens_with_story).unwrap_or(0);
         let entrances = entrances(&details.joins_later, &self.records, &messages);
         Trace {
             pattern: details.pattern,
@@ -304,12 +313,12 @@ impl TraceBuilder {
             complaints: truncate_complaints(self.complaints),
             algorithm: details.algorithm,
             charts: details.charts,
-            tree: details.tree,
-            estimated: details.estimated,
+            tree_name: details.tree,
+            estimated_metrics: details.estimated,
             costs,
             metrics: details.metrics,
-            end: details.end,
-            opening,
+            end_reason: details.end,
+            opening_event,
             entrances,
             corrections: self.corrections,
             symbols: self.symbols,

@@ -40,13 +40,13 @@ impl CostCounter {
                     self.costs.messages += 1;
                     self.costs.bytes += L::bytes(message);
                 }
-                Effect::Force(_) => self.costs.forced_writes += 1,
+                Effect::Fsync(_) => self.costs.forced_writes += 1,
                 Effect::Note(note) => {
                     if let Some(milestone) = lesson.milestone(note) {
                         self.record_milestone(milestone, &step);
                     }
                 }
-                Effect::Arm { .. } | Effect::Disarm(_) => {}
+                Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
             }
         }
         self.times.push(step.time);

@@ -10,7 +10,7 @@ use crate::lesson::Lesson;
 use crate::lesson::story::Moment;
 use crate::lesson::text;
 use crate::run::titles::Titles;
-use crate::run::trace::{Ending, EventNote, Message};
+use crate::run::trace::{EventNote, Message, MessageOutcome};
 use sim::fingerprint::fingerprint;
 use sim::simulation::{DeliveryStatus, Envelope};
 use sim::time::NodeId;
@@ -40,14 +40,17 @@ impl<L: Lesson> Recorder<'_, L> {
             _ => None,
         };
         let cast = &self.builder.cast;
-        let cuts = world.cuts().as_slice();
-        let caption = lesson
-            .caption(moment)
-            .unwrap_or_else(|| step.default_caption(cast, L::devices(), cuts, title()));
+        let cuts = world.cut_links().as_slice();
+        let caption = lesson.caption(moment).unwrap_or_else(|| {
+            step.default_caption(cast, L::devices_by_node_kind(), cuts, title())
+        });
         let crash = step.crashed.map(|id| {
             let name = |id: NodeId| cast[id.index()].name.as_str();
             let recipients: Vec<&str> = moment.sent().map(|it| name(it.name.to)).collect();
-            text::crashes_mid_step(&cast[id.index()].machine(L::devices()), &recipients)
+            text::crashes_mid_step(
+                &cast[id.index()].machine(L::devices_by_node_kind()),
+                &recipients,
+            )
         });
         for symbol in moment.notes().flat_map(|(_, note)| lesson.symbols(note)) {
             if !self.builder.symbols.contains(symbol) {
@@ -57,7 +60,7 @@ impl<L: Lesson> Recorder<'_, L> {
         let verbs = |note| if crash.is_some() { L::sending_verbs(note) } else { &[] };
         let notes = moment.notes().map(|(node, note)| EventNote {
             node,
-            fact: lesson.fact(note),
+            fact_id: lesson.fact(note),
             text: text::as_intention(lesson.note_text(world, note), verbs(note)),
             flag: lesson.flag(note),
             tone: lesson.flag_tone(note),
@@ -89,7 +92,7 @@ pub(super) fn messages<L: Lesson>(
     mut past: Vec<Message>,
 ) -> Vec<Message> {
     for (message, envelope) in past.iter_mut().zip(envelopes) {
-        (message.held, message.ending) = (envelope.held, ending(envelope.journey));
+        (message.held_at, message.outcome) = (envelope.first_held_at, ending(envelope.status));
     }
     past.extend(envelopes[past.len()..].iter().map(to_message));
     past
@@ -101,19 +104,19 @@ fn to_message<L: Lesson>(envelope: &Envelope<L>) -> Message {
         label: envelope.message.to_string(),
         role: L::role(&envelope.message),
         is_routine: L::is_routine(&envelope.message),
-        sent_by: envelope.sent_by,
-        sent: envelope.sent,
-        held: envelope.held,
+        sent_by: envelope.sent_in_step,
+        sent_at: envelope.sent,
+        held_at: envelope.first_held_at,
         copy_of: envelope.copy_of,
-        ending: ending(envelope.journey),
+        outcome: ending(envelope.status),
     }
 }
 
-fn ending(status: DeliveryStatus) -> Ending {
+fn ending(status: DeliveryStatus) -> MessageOutcome {
     match status {
-        DeliveryStatus::Arrived(event) => Ending::Arrived(event),
-        DeliveryStatus::Lost(event, loss) => Ending::Lost(event, loss),
-        DeliveryStatus::Due(due) => Ending::Open(Some(due)),
-        DeliveryStatus::Held | DeliveryStatus::Waiting => Ending::Open(None),
+        DeliveryStatus::Arrived(event) => MessageOutcome::Arrived(event),
+        DeliveryStatus::Lost(event, loss) => MessageOutcome::Lost(event, loss),
+        DeliveryStatus::Due(due) => MessageOutcome::InFlight(Some(due)),
+        DeliveryStatus::Held | DeliveryStatus::QueuedAtPausedNode => MessageOutcome::InFlight(None),
     }
 }

@@ -7,8 +7,8 @@ use crate::lesson::Lesson;
 use crate::lesson::phrase::find;
 use crate::lesson::story::Moment;
 use crate::run::trace::{Verdict, VerdictStatus};
-use sim::protocol::{GuaranteeCheck, Scope, When};
-use sim::simulation::{End, Step};
+use sim::protocol::{GuaranteeCheck, GuaranteeScope, When};
+use sim::simulation::{RunEndReason, Step};
 use sim::world::{Event, World};
 use std::cell::Cell;
 
@@ -81,7 +81,7 @@ impl<'l, L: Lesson> GuaranteeMonitor<'l, L> {
         for (at, (guarantee, verdict)) in
             self.guarantee_checks.iter().zip(&self.verdicts).enumerate()
         {
-            let is_affected = guarantee.scope == Scope::World || history_changed;
+            let is_affected = guarantee.scope == GuaranteeScope::World || history_changed;
             let is_undecided = match guarantee.when {
                 When::Always => verdict.status == VerdictStatus::Held,
                 When::Sometimes => verdict.status == VerdictStatus::NeverReached,
@@ -113,7 +113,7 @@ impl<'l, L: Lesson> GuaranteeMonitor<'l, L> {
 
     /// Evaluates the guarantees that can only be decided when the run ends. `last` is the last
     /// event.
-    pub(super) fn close(&mut self, world: &World<L>, end: End, last: u32) {
+    pub(super) fn close(&mut self, world: &World<L>, end: RunEndReason, last: u32) {
         for (at, (guarantee, verdict)) in
             self.guarantee_checks.iter().zip(&mut self.verdicts).enumerate()
         {
@@ -140,7 +140,7 @@ impl<'l, L: Lesson> GuaranteeMonitor<'l, L> {
                 self.excused.push(at);
             }
             if let (VerdictStatus::Held, Err(why)) =
-                (&verdict.status, (guarantee.judged)(self.lesson, world))
+                (&verdict.status, (guarantee.check_limit)(self.lesson, world))
             {
                 verdict.status = VerdictStatus::Unjudged(why);
             }
@@ -155,7 +155,7 @@ pub(crate) fn initial_verdicts<L: Lesson>(lesson: &L) -> Vec<Verdict> {
 
 /// Whether a message in flight may still restore `guarantee`.
 fn may_be_restored<L: Lesson>(moment: &Moment<'_, L>, guarantee: &'static str) -> bool {
-    let mut in_flight = moment.envelopes.iter().filter(|envelope| envelope.journey.is_in_flight());
+    let mut in_flight = moment.envelopes.iter().filter(|envelope| envelope.status.is_in_flight());
     in_flight.any(|envelope| {
         moment.protocol.may_restore(moment.world, guarantee, envelope.name.to, &envelope.message)
     })
@@ -167,7 +167,7 @@ fn apply_exemption<L: Lesson>(lesson: &L, world: &World<L>, verdict: &mut Verdic
     if verdict.promised.is_err() {
         return false;
     }
-    verdict.promised = lesson.excuse(world, verdict.name).map_or(Ok(()), Err);
+    verdict.promised = lesson.broken_assumption(world, verdict.name).map_or(Ok(()), Err);
     verdict.promised.is_err()
 }
 
@@ -181,11 +181,11 @@ fn initial_verdict<L: Lesson>(lesson: &L, guarantee: &GuaranteeCheck<L>) -> Verd
         }
     };
     let (name, phrases) = (guarantee.name, L::phrases());
-    let (id, exported) = phrases.export(name);
+    let (id, export_name) = phrases.export(name);
     let (title, about) = match find(name, phrases.guarantees) {
         Some(phrase) => (phrase.title, phrase.text),
         None => (name, guarantee.about),
     };
-    let promised = (guarantee.promised)(lesson);
-    Verdict { name, id, exported, title, about, when, promised, status }
+    let promised = (guarantee.check_promised)(lesson);
+    Verdict { name, id, export_name, title, about, when, promised, status }
 }

@@ -26,7 +26,8 @@ impl StateIntervals {
         let all = &mut self.all;
         let open = self.open.entry(node).or_default();
         // Fast path: usually nothing has changed.
-        let is_unchanged = |(index, state): (&u32, &NodeState)| all[*index as usize].what == *state;
+        let is_unchanged =
+            |(index, state): (&u32, &NodeState)| all[*index as usize].state == *state;
         if open.len() == states.len() && open.iter().zip(&states).all(is_unchanged) {
             return;
         }
@@ -34,23 +35,23 @@ impl StateIntervals {
             let interval = &mut all[*index as usize];
             // Close an interval whose expiry time has passed, even if the node now reports the same
             // state with a later expiry.
-            let has_expired = interval.what.until.is_some_and(|until| until < time);
+            let has_expired = interval.state.until.is_some_and(|until| until < time);
             let continued =
-                states.iter().find(|state| !has_expired && interval.what.is_same_state(state));
+                states.iter().find(|state| !has_expired && interval.state.is_same_state(state));
             match continued {
-                Some(state) => interval.what.until = state.until,
-                None => interval.to = Some(at),
+                Some(state) => interval.state.until = state.until,
+                None => interval.end_event = Some(at),
             }
             continued.is_some()
         });
         let still_open = std::mem::take(open);
         for state in states {
-            let index = still_open.iter().find(|index| all[**index as usize].what == state);
+            let index = still_open.iter().find(|index| all[**index as usize].state == state);
             if index.is_none() && state.until.is_some_and(|until| until <= time) {
                 continue;
             }
             open.push(index.copied().unwrap_or_else(|| {
-                all.push(StateInterval { node, from: at, to: None, what: state });
+                all.push(StateInterval { node, start_event: at, end_event: None, state });
                 all.len() as u32 - 1
             }));
         }

@@ -11,7 +11,7 @@ use crate::lesson::text::describe_intervention;
 use crate::link::Link;
 use crate::link::complaint::Complaint;
 use crate::run::limits::INTERVENTIONS_MAX;
-use crate::run::trace::Source;
+use crate::run::trace::InterventionSource;
 use sim::fault::Intervention;
 use sim::simulation::{Priority, Simulation, Step};
 use sim::time::{Span, Time, parse_us};
@@ -35,7 +35,7 @@ pub(super) fn take_triggered<L: Lesson>(
     moment: &Moment<'_, L>,
 ) -> Vec<TriggeredCue<L>> {
     let mut due = Vec::new();
-    waiting.retain(|waiting| match waiting.cue.due(moment) {
+    waiting.retain(|waiting| match waiting.cue.triggered_by(moment) {
         Some((intervention, delay)) => {
             due.push((intervention, delay, waiting.number));
             false
@@ -66,7 +66,7 @@ fn fixed_time(text: &str) -> Option<(u32, Time)> {
 /// Returns the script of `lesson`, with the fixed times that `link` gives to its lines.
 pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
     let mut script = lesson.script();
-    for (line, time) in link.skips.iter().filter_map(|text| fixed_time(text)) {
+    for (line, time) in link.skipped_script_lines.iter().filter_map(|text| fixed_time(text)) {
         if let Some(cue) = script.get_mut((line as usize).wrapping_sub(1))
             && let Cue::At(_, intervention) | Cue::Once(_, _, intervention) = cue
         {
@@ -77,7 +77,12 @@ pub(super) fn timed_script<L: Lesson>(lesson: &L, link: &Link) -> Vec<Cue<L>> {
 }
 
 impl<L: Lesson> Recorder<'_, L> {
-    fn plan(&mut self, source: Source, intervention: &Intervention<L>, time: Option<Time>) -> u32 {
+    fn plan(
+        &mut self,
+        source: InterventionSource,
+        intervention: &Intervention<L>,
+        time: Option<Time>,
+    ) -> u32 {
         let text = describe_intervention(intervention, &self.builder.cast);
         let index = self.builder.add_intervention(source, text, time);
         self.replay.plan(index, intervention);
@@ -85,15 +90,21 @@ impl<L: Lesson> Recorder<'_, L> {
     }
 
     pub(super) fn plan_link(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
-        let given = (0..).map(Source::Given).zip(&link.given);
-        let all: Vec<_> = given.chain((0..).map(Source::Link).zip(&link.interventions)).collect();
+        let given = (0..).map(InterventionSource::Given).zip(&link.given);
+        let all: Vec<_> =
+            given.chain((0..).map(InterventionSource::Link).zip(&link.interventions)).collect();
         for (source, text) in all.iter().copied().take(INTERVENTIONS_MAX) {
             match intervention::parse_with_warning(self.lesson, &self.builder.cast, text) {
                 Ok((time, intervention, warning)) => {
                     let warning = warning.map(|warning| Complaint::new(text, &warning));
                     self.builder.complaints.extend(warning);
                     let number = self.plan(source, &intervention, Some(time));
-                    simulation.post((time, Priority::Person), intervention, number, None);
+                    simulation.schedule_intervention(
+                        (time, Priority::User),
+                        intervention,
+                        number,
+                        None,
+                    );
                 }
                 Err(why) => self.builder.add_invalid(source, text, why),
             }
@@ -103,9 +114,9 @@ impl<L: Lesson> Recorder<'_, L> {
 
     pub(super) fn plan_script(&mut self, link: &Link, simulation: &mut Simulation<'_, L>) {
         let script = timed_script(self.lesson, link);
-        let skipped = self.builder.skipped(&link.skips, script.len() as u32);
+        let skipped = self.builder.skipped(&link.skipped_script_lines, script.len() as u32);
         for (line, cue) in (1..).zip(script) {
-            let source = Source::Script(line);
+            let source = InterventionSource::Script(line);
             let number = match &cue {
                 Cue::At(time, intervention) => self.plan(source, intervention, Some(*time)),
                 Cue::Once(_, _, intervention) => self.plan(source, intervention, None),
@@ -117,9 +128,12 @@ impl<L: Lesson> Recorder<'_, L> {
                 _ if skipped.contains(&line) => {
                     self.builder.interventions[number as usize].skipped = true
                 }
-                Cue::At(time, intervention) => {
-                    simulation.post((time, Priority::Script), intervention, number, None)
-                }
+                Cue::At(time, intervention) => simulation.schedule_intervention(
+                    (time, Priority::Script),
+                    intervention,
+                    number,
+                    None,
+                ),
                 cue => self.waiting.push(PendingCue { number, cue: Rc::new(cue) }),
             }
         }
@@ -135,7 +149,12 @@ impl<L: Lesson> Recorder<'_, L> {
         for (intervention, delay, number) in due {
             let time = step.time.after(delay);
             self.builder.interventions[number as usize].time = Some(time);
-            simulation.post((time, Priority::Script), intervention, number, Some(step.index));
+            simulation.schedule_intervention(
+                (time, Priority::Script),
+                intervention,
+                number,
+                Some(step.index),
+            );
         }
     }
 }

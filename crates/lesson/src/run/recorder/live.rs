@@ -13,8 +13,8 @@ use crate::live::{self, Continue, LOOKAHEAD_S, LiveRun, Play, Typed};
 use crate::run::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
 use crate::run::limits::INTERVENTIONS_MAX;
 use crate::run::past::Past;
-use crate::run::trace::{Source, Trace};
-use sim::simulation::End;
+use crate::run::trace::{InterventionSource, Trace};
+use sim::simulation::RunEndReason;
 use sim::time::Time;
 use std::cell::{Cell, RefCell};
 use std::marker::PhantomData;
@@ -39,7 +39,7 @@ struct Server {
 }
 
 /// Starts recording the live run of `link`, up to the given number of events.
-pub fn derive_live<L: Lesson, P: Play<L>>(link: &Link, events: u32) -> IncrementalRun {
+pub fn start_live_recording<L: Lesson, P: Play<L>>(link: &Link, events: u32) -> IncrementalRun {
     let mailbox = Rc::new(Mailbox::default());
     let task = Box::pin(serve::<L, P>(link.clone(), events, mailbox.clone()));
     first_trace(Rc::new(Server { task: RefCell::new(task), mailbox }), link)
@@ -92,7 +92,8 @@ async fn serve<L: Lesson, P: Play<L>>(first: Link, events: u32, mailbox: Rc<Mail
     let mut present = Cursor::<L, P>::new(recorder, simulation, values.number(SEED).unsigned_abs());
     loop {
         if let Some((link, past)) = mailbox.request.take() {
-            let is_same = link.params == first.params && link.skips == first.skips;
+            let is_same = link.params == first.params
+                && link.skipped_script_lines == first.skipped_script_lines;
             let trace = if is_same && present.adopt(&link) {
                 Some(run_ahead(&mut present, &link, past, &mailbox.progress).await)
             } else {
@@ -113,7 +114,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
 ) -> Trace {
     let shown = live::shown_time(link).unwrap_or(P::SETUP.opens_at).max(present.now);
     let last_action = present.schedule.last_listed();
-    let horizon = shown.max(last_action).after(P::SETUP.screen_ms(LOOKAHEAD_S * 1_000));
+    let horizon = shown.max(last_action).after(P::SETUP.span_of_screen_ms(LOOKAHEAD_S * 1_000));
     let report = |now: Time| progress.set(now.0 as f64 / horizon.0 as f64);
     present.advance(shown, &report).await;
     let mut ahead = present.fork(past.records);
@@ -121,7 +122,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
     let Cursor { mut recorder, simulation, journal, now, limit, .. } = ahead;
     let setup = P::setup(recorder.lesson);
     recorder.report_untimed(link);
-    let end = limit.unwrap_or(End::Time);
+    let end = limit.unwrap_or(RunEndReason::TimeLimit);
     recorder.monitor.close(simulation.world(), end, recorder.builder.records.len() as u32 - 1);
     let (mut trace, replay) = recorder.finish_shared(simulation, end, past.messages);
     trace.live = Some(Box::new(LiveRun {
@@ -130,7 +131,7 @@ async fn run_ahead<L: Lesson, P: Play<L>>(
         journal,
         horizon: now,
         last_action,
-        is_full: limit.is_some(),
+        reached_limit: limit.is_some(),
         controls: Box::new(Typed::<L, P>(replay, PhantomData)),
         recorder: None,
         past_events: present.recorder.builder.records.len(),
@@ -144,7 +145,7 @@ impl<L: Lesson> Recorder<'_, L> {
     /// Reports the actions that the schedule left out: those without a time, and those beyond the
     /// limit.
     fn report_untimed(&mut self, link: &Link) {
-        let all: Vec<_> = (0..).map(Source::Link).zip(&link.interventions).collect();
+        let all: Vec<_> = (0..).map(InterventionSource::Link).zip(&link.interventions).collect();
         for (source, text) in all.iter().take(INTERVENTIONS_MAX) {
             if crate::link::intervention::split_time(text).is_none() {
                 let why = "it does not start with a time, as in 12ms.crash.A";

@@ -7,13 +7,13 @@ use crate::lesson::story::Moment;
 use crate::lesson::text::{capitalize, describe_intervention};
 use crate::link::{Complaint, Link};
 use crate::live::{
-    self, Action, AnyIntervention, Dice, Due, EntryId, Journal, Play, Schedule, Source, Style,
-    Switch,
+    self, Action, ActionSource, ActionStyle, AnyIntervention, Dice, Due, EntryId, Journal, Play,
+    Schedule, Switch,
 };
 use crate::run::incremental::{retry_until_complete, yield_now};
 use crate::run::trace::{self, Record, VerdictStatus};
 use sim::fault::Intervention;
-use sim::simulation::{End, Priority, Simulation, Step};
+use sim::simulation::{Priority, RunEndReason, Simulation, Step};
 use sim::time::{Span, Time};
 use sim::world::{Event, Outcome, Status};
 
@@ -36,7 +36,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
     /// Every event and action up to this time has been recorded.
     pub(super) now: Time,
     /// The limit that ended the run.
-    pub(super) limit: Option<End>,
+    pub(super) limit: Option<RunEndReason>,
     observer: P,
     seed: u64,
     /// Number of turns that Traffic and Chaos have taken.
@@ -49,7 +49,7 @@ pub(super) struct Cursor<'l, L: Lesson, P> {
 impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
     pub(super) fn new(recorder: Recorder<'l, L>, simulation: Simulation<'l, L>, seed: u64) -> Self {
         let mut journal = Journal::default();
-        journal.add(P::SETUP.opens_at, Style::Notice, P::setup(recorder.lesson).greeting);
+        journal.add(P::SETUP.opens_at, ActionStyle::Notice, P::setup(recorder.lesson).greeting);
         Cursor {
             recorder,
             simulation,
@@ -114,14 +114,14 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         self.journal.begin_step(step.index, step.time, entry);
         if matches!(step.event, Some(Event::Command { .. })) {
             // The command may have waited at a paused node.
-            self.journal.settle(entry);
+            self.journal.clear_pending(entry);
         }
         let (world, envelopes) = (self.simulation.world(), self.simulation.envelopes());
         let moment = Moment { protocol: self.recorder.lesson, world, step: &step, envelopes };
         self.observer.observe(&moment, &mut self.journal);
         for (delay, intervention) in std::mem::take(&mut self.journal.follow_ups) {
             if self.schedule.is_on(Switch::Traffic) {
-                self.schedule.generate(step.time.after(delay), Source::Traffic, intervention);
+                self.schedule.generate(step.time.after(delay), ActionSource::Traffic, intervention);
             }
         }
         let (event, outcome) = (step.index, step.applied.outcome);
@@ -144,7 +144,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         let (style, general) = live::title::<L, P>(&intervention, &self.recorder.builder.cast);
         // A pattern titles a fault by the node's role before it, and the step has already happened.
         let specific = matches!(intervention, Intervention::Command(..))
-            .then(|| P::title(self.recorder.lesson, self.simulation.world(), &intervention));
+            .then(|| P::feed_title(self.recorder.lesson, self.simulation.world(), &intervention));
         let title = format!("The story {}.", specific.flatten().unwrap_or(general));
         self.journal.begin_step(step.index, step.time, None);
         Some(self.journal.add(step.time, style, &title))
@@ -156,9 +156,9 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             let notes = &self.recorder.builder.records[event as usize].notes;
             match (outcome, notes.first()) {
                 (Outcome::NoEffect(why) | Outcome::Lost(why), _) => {
-                    self.journal.tell(entry, &format!("It had no effect: {why}."));
+                    self.journal.add_sentence(entry, &format!("It had no effect: {why}."));
                 }
-                (Outcome::Done, Some(note)) => self.journal.tell(entry, &note.text),
+                (Outcome::Done, Some(note)) => self.journal.add_sentence(entry, &note.text),
                 (Outcome::Done, None) => {}
             }
         }
@@ -168,8 +168,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 && !self.journal.has_incident()
             {
                 let sentence = |text: &str| format!("{}.", capitalize(text.trim_end_matches('.')));
-                let headline = L::statements().headline(verdict);
-                return self.journal.incident(&sentence(&headline), &sentence(why));
+                let headline = L::statements().violation_headline(verdict);
+                return self.journal.add_incident(&sentence(&headline), &sentence(why));
             }
         }
     }
@@ -178,7 +178,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         self.now = time;
         match self.schedule.take(time) {
             Some(Due::Turn(switch)) => self.take_turn(switch),
-            Some(Due::Generated(Source::Traffic, _)) if !self.schedule.is_on(Switch::Traffic) => {}
+            Some(Due::Generated(ActionSource::Traffic, _))
+                if !self.schedule.is_on(Switch::Traffic) => {}
             Some(Due::Generated(source, intervention)) => {
                 if let Err(why) = self.carry_out(source, None, &intervention) {
                     let builder = &mut self.recorder.builder;
@@ -188,7 +189,8 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 }
             }
             Some(Due::Listed(index, whole)) => {
-                let (source, builder) = (trace::Source::Link(index), &self.recorder.builder);
+                let (source, builder) =
+                    (trace::InterventionSource::Link(index), &self.recorder.builder);
                 let listed = builder.interventions.len() as u32;
                 let intervention = AnyIntervention::parse_live(
                     &self.recorder.lesson.commands(),
@@ -196,7 +198,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     &whole,
                 );
                 match intervention.and_then(|(_, intervention)| {
-                    self.carry_out(Source::Learner, Some(listed), &intervention)
+                    self.carry_out(ActionSource::Learner, Some(listed), &intervention)
                 }) {
                     Ok(text) => {
                         self.recorder.builder.add_intervention(source, text, Some(time));
@@ -219,26 +221,32 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     _ => self.observer.traffic(lesson, world, &mut dice),
                 };
                 let gap_ms = P::SETUP.traffic.map_or(1, |(seconds, _)| seconds.max(1)) * 1_000;
-                (Source::Traffic, gap_ms, requests.into_iter().map(|it| (Span(0), it)).collect())
+                (
+                    ActionSource::Traffic,
+                    gap_ms,
+                    requests.into_iter().map(|it| (Span(0), it)).collect(),
+                )
             }
-            Switch::Chaos => {
-                (Source::Chaos, dice.between(15_000, 25_000), P::chaos(lesson, world, &mut dice))
-            }
+            Switch::Chaos => (
+                ActionSource::Chaos,
+                dice.between(15_000, 25_000),
+                P::chaos_episode(lesson, world, &mut dice),
+            ),
         };
         for (delay, intervention) in actions {
-            if source == Source::Chaos {
-                let end = self.now.after(delay).after(P::SETUP.screen_ms(AFTERMATH_MS));
+            if source == ActionSource::Chaos {
+                let end = self.now.after(delay).after(P::SETUP.span_of_screen_ms(AFTERMATH_MS));
                 self.journal.chaos_until = self.journal.chaos_until.max(end);
             }
             self.schedule.generate(self.now.after(delay), source, intervention);
         }
-        self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.screen_ms(gap_ms))));
+        self.schedule.set_turn(switch, Some(self.now.after(P::SETUP.span_of_screen_ms(gap_ms))));
     }
 
     /// Carries out an action, and returns its description for the list of interventions.
     fn carry_out(
         &mut self,
-        by: Source,
+        by: ActionSource,
         listed: Option<u32>,
         any: &AnyIntervention,
     ) -> Result<String, String> {
@@ -247,7 +255,7 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
         match Action::read::<P>(lesson, cast, world, any)? {
             Action::One(intervention) => {
                 let (style, general) = live::title::<L, P>(&intervention, cast);
-                let title = P::title(lesson, world, &intervention).unwrap_or(general);
+                let title = P::feed_title(lesson, world, &intervention).unwrap_or(general);
                 let description = describe_intervention(&intervention, cast);
                 let paused = match &intervention {
                     Intervention::Command(node, _)
@@ -255,14 +263,14 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                     {
                         Some(format!(
                             "{} is paused. Waiting",
-                            cast[node.index()].machine(L::devices())
+                            cast[node.index()].machine(L::devices_by_node_kind())
                         ))
                     }
                     _ => None,
                 };
                 let entry = self.add_entry(by, style, &title);
                 if let Some(state) = paused {
-                    self.journal.pend(entry, &state);
+                    self.journal.set_pending(entry, &state);
                 }
                 self.post(intervention, listed, entry);
                 Ok(description)
@@ -271,16 +279,19 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
                 let lasting = live::lasting_faults::<L, P>(lesson, cast, world);
                 let resets = live::hardware_resets(world, &self.recorder.builder.clock_history);
                 let all = resets.into_iter().map(Intervention::Fault).chain(all);
-                let entry = self.add_entry(by, Style::Repair, live::repair_title(&lasting));
-                lasting.iter().for_each(|fault| self.journal.tell(entry, fault));
+                let entry = self.add_entry(by, ActionStyle::Repair, live::repair_title(&lasting));
+                lasting.iter().for_each(|fault| self.journal.add_sentence(entry, fault));
                 all.for_each(|intervention| self.post(intervention, listed, entry));
                 Ok("Everything is repaired".to_string())
             }
             Action::Switch(switch, version) => Ok(self.set_switch(switch, version)),
             Action::NoTarget(role) => {
-                let entry = self.add_entry(by, Style::Notice, &format!("aimed at the {role}"));
-                self.journal
-                    .tell(entry, &format!("Nothing happened, because there was no {role}."));
+                let entry =
+                    self.add_entry(by, ActionStyle::Notice, &format!("aimed at the {role}"));
+                self.journal.add_sentence(
+                    entry,
+                    &format!("Nothing happened, because there was no {role}."),
+                );
                 Ok(format!("There is no {role} to act on"))
             }
         }
@@ -296,19 +307,23 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             }
             Switch::Chaos => ("Chaos", 2_000, CHAOS_GAP_MS, CHAOS_ON),
         };
-        let about = about.replace("{}", &live::duration(P::SETUP.screen_ms(gap_ms)));
+        let about = about.replace("{}", &live::duration(P::SETUP.span_of_screen_ms(gap_ms)));
         let is_on = version.is_some();
         let state = if is_on { "on" } else { "off" };
-        let entry =
-            self.add_entry(Source::Learner, Style::Notice, &format!("turned {name} {state}"));
-        self.journal.tell(entry.filter(|_| is_on), &about);
-        self.schedule.set_turn(switch, is_on.then(|| self.now.after(P::SETUP.screen_ms(first_ms))));
+        let entry = self.add_entry(
+            ActionSource::Learner,
+            ActionStyle::Notice,
+            &format!("turned {name} {state}"),
+        );
+        self.journal.add_sentence(entry.filter(|_| is_on), &about);
+        self.schedule
+            .set_turn(switch, is_on.then(|| self.now.after(P::SETUP.span_of_screen_ms(first_ms))));
         let switches = [Switch::Traffic, Switch::Chaos].map(|it| self.schedule.is_on(it));
         self.journal.switches.push((self.now, switches));
         format!("{name} is turned {state}")
     }
 
-    fn add_entry(&mut self, by: Source, style: Style, title: &str) -> Option<EntryId> {
+    fn add_entry(&mut self, by: ActionSource, style: ActionStyle, title: &str) -> Option<EntryId> {
         self.journal.add_action(by, self.now, style, title)
     }
 
@@ -318,6 +333,11 @@ impl<'l, L: Lesson, P: Play<L>> Cursor<'l, L, P> {
             self.recorder.replay.plan(index, &intervention);
         }
         self.posted.push((listed, entry));
-        self.simulation.post((self.now, Priority::Person), intervention, number, None);
+        self.simulation.schedule_intervention(
+            (self.now, Priority::User),
+            intervention,
+            number,
+            None,
+        );
     }
 }

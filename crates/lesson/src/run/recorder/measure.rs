@@ -9,7 +9,7 @@ use super::guarantees::GuaranteeMonitor;
 use super::interventions::{PendingCue, TriggeredCue, skipped_lines, take_triggered, timed_script};
 use super::{SEED, cast, new_simulation};
 use crate::lesson::intervention;
-use crate::lesson::metric::Measured;
+use crate::lesson::metric::RunMeasurements;
 use crate::lesson::story::{Cue, Moment};
 use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, Run};
@@ -28,7 +28,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 /// Returns the metrics and verdicts of the run of `link`, without recording a trace.
-pub fn measure<L: Lesson>(link: &Link) -> Measured {
+pub fn measure<L: Lesson>(link: &Link) -> RunMeasurements {
     let (values, _) = link_params::<L>().resolve(&link.params);
     let lesson = L::new(&values);
     SeedRunner::new(&lesson, &values, link, EVENTS_MAX).run(values.number(SEED).unsigned_abs())
@@ -39,7 +39,7 @@ pub fn measure<L: Lesson>(link: &Link) -> Measured {
 pub fn measure_each<L: Lesson>(
     link: &Link,
     mut seeds: RangeInclusive<u32>,
-    on_result: &mut dyn FnMut(u32, Measured) -> bool,
+    on_result: &mut dyn FnMut(u32, RunMeasurements) -> bool,
 ) {
     let (mut values, _) = link_params::<L>().resolve(&link.params);
     // If the pattern's setup depends on the seed, each seed needs its own runner.
@@ -85,7 +85,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
         }
     }
 
-    fn run(&mut self, seed: u64) -> Measured {
+    fn run(&mut self, seed: u64) -> RunMeasurements {
         let SeedRunner {
             lesson,
             initial_world,
@@ -123,7 +123,7 @@ impl<'l, L: Lesson> SeedRunner<'l, L> {
             let (excused, suspects) = (monitor.excused.clone(), monitor.suspects.clone());
             block_on(self.test_excuses(seed, &suspects, &excused, &mut verdicts));
         }
-        Measured { metrics, verdicts, end }
+        RunMeasurements { metrics, verdicts, end }
     }
 
     /// Withdraws each excuse that `suspects` do not justify, because the guarantee also breaks
@@ -216,7 +216,12 @@ fn post_triggered<L: Lesson>(
     for (intervention, delay, number) in due {
         let time = step.time.after(delay);
         if !omitted.contains(time, &intervention) {
-            simulation.post((time, Priority::Script), intervention, number, Some(step.index));
+            simulation.schedule_intervention(
+                (time, Priority::Script),
+                intervention,
+                number,
+                Some(step.index),
+            );
         }
     }
 }
@@ -239,13 +244,14 @@ impl<L: Lesson> Plan<L> {
             link.given.iter().chain(&link.interventions).take(INTERVENTIONS_MAX).zip(&mut numbers)
         {
             if let Ok((time, intervention)) = intervention::parse(lesson, &cast, text) {
-                interventions.push(((time, Priority::Person), intervention, number));
+                interventions.push(((time, Priority::User), intervention, number));
             }
         }
         let script = timed_script(lesson, link);
         let count = script.len() as u32;
         let is_skipped = |line| {
-            let mut skips = link.skips.iter().filter_map(|text| skipped_lines(text, count));
+            let mut skips =
+                link.skipped_script_lines.iter().filter_map(|text| skipped_lines(text, count));
             skips.any(|lines| lines.contains(&line))
         };
         for ((line, cue), number) in (1..).zip(script).zip(numbers) {
@@ -274,7 +280,7 @@ impl<L: Lesson> Plan<L> {
     ) -> Vec<PendingCue<L>> {
         for (at, intervention, number) in &self.interventions {
             if !omitted.contains(at.0, intervention) {
-                simulation.post(*at, intervention.clone(), *number, None);
+                simulation.schedule_intervention(*at, intervention.clone(), *number, None);
             }
         }
         self.waiting.clone()

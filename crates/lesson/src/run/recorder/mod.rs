@@ -32,7 +32,7 @@ use super::countdowns::Countdown;
 use super::digest::Release;
 use super::incremental::{IncrementalRun, SharedProgress, retry_until_complete, yield_now};
 use super::trace::{FaultInterval, FaultIntervalKind, Message, NodeInfo, Record, Trace};
-use crate::lesson::narration::Finished;
+use crate::lesson::narration::FinishedRun;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::link_params;
 use crate::lesson::{Lesson, Run};
@@ -46,7 +46,7 @@ use guarantees::GuaranteeMonitor;
 use interventions::{PendingCue, take_triggered};
 use measure::SeedRunner;
 use sim::protocol::Role;
-use sim::simulation::{End, Simulation, Step};
+use sim::simulation::{RunEndReason, Simulation, Step};
 use sim::time::{Clock, NodeId, Time};
 use std::rc::Rc;
 use step_summary::StepSummary;
@@ -54,7 +54,7 @@ use story::{AdaptiveStory, Narrate};
 
 pub(crate) use guarantees::initial_verdicts;
 pub(crate) use live::MEASURED_S;
-pub(crate) use live::derive_live;
+pub(crate) use live::start_live_recording;
 pub use measure::watch;
 pub use measure::{measure, measure_each};
 pub use probe::{OtherMessages, ProbeEvent, ProbeMessage, run_probe};
@@ -66,15 +66,15 @@ const SEED: &str = "seed";
 
 /// Simulates and records the run of `link`, up to the given number of events.
 pub fn record_within<L: Lesson>(link: &Link, events: u32) -> Trace {
-    derive::<L>(link, events).finish()
+    start_recording::<L>(link, events).finish()
 }
 
 /// Like `record_within`, but returns an incremental run, which the caller advances in time slices.
-pub fn derive<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
+pub fn start_recording<L: Lesson>(link: &Link, events: u32) -> IncrementalRun {
     derive_with::<L>(link, events, Some(AdaptiveStory::default()))
 }
 
-/// Like `derive`, but without `story` the trace has no parts.
+/// Like `start_recording`, but without `story` the trace has no parts.
 pub(crate) fn derive_with<L: Lesson>(
     link: &Link,
     events: u32,
@@ -145,7 +145,7 @@ fn new_simulation<'l, L: Lesson>(lesson: &'l L, values: &Values, events: u32) ->
     let seed = values.number(SEED).unsigned_abs();
     let limits = limits_within(lesson.settle(), events);
     let mut simulation = Simulation::new(lesson, network, seed, limits);
-    simulation.run_until_stuck();
+    simulation.enable_lookahead();
     simulation
 }
 
@@ -210,8 +210,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.builder.state_intervals.update(self.lesson.node_states(world, node), node, now);
             let timer = self.lesson.awaits(world, node);
             let countdown = timer.and_then(|timer| {
-                let (start, due) = simulation.armed(node, timer)?;
-                Some(Countdown { what: timer.to_string(), start, due })
+                let (start, due) = simulation.armed_and_due_times(node, timer)?;
+                Some(Countdown { timer_text: timer.to_string(), start, due })
             });
             self.builder.countdowns.update(countdown, node, step.index);
         }
@@ -229,19 +229,23 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             self.builder.corrections.events.push((step.index, self.lesson.corrected_in(&moment)));
         }
         self.builder.record_step(&summary, details);
-        self.builder.update_planned_cut(&summary, world.cuts().as_slice());
+        self.builder.update_planned_cut(&summary, world.cut_links().as_slice());
         if step.index == 0 {
             let clocks = (0..).map(NodeId).zip(world.slots().iter().map(|slot| &slot.clock));
             for (node, clock) in clocks.filter(|(_, clock)| **clock != Clock::default()) {
-                let kind = FaultIntervalKind::Skewed(node);
-                self.builder.fault_intervals.push(FaultInterval { from: 0, to: None, kind });
+                let kind = FaultIntervalKind::ClockSkewed(node);
+                self.builder.fault_intervals.push(FaultInterval {
+                    start_event: 0,
+                    end_event: None,
+                    kind,
+                });
                 self.builder.clock_history.set(node, (0, step.time), clock);
             }
         } else if let Some(node) = summary.clock_set() {
             self.builder.clock_history.set(node, (step.index, step.time), &world.slot(node).clock);
         }
         let due = take_triggered(&mut self.waiting, &moment);
-        self.replay.record(&moment, simulation.disturbances());
+        self.replay.record(&moment, simulation.applied_message_faults());
         self.schedule_triggered(due, &step, simulation);
     }
 
@@ -262,11 +266,11 @@ impl<'l, L: Lesson> Recorder<'l, L> {
     fn finish_shared(
         mut self,
         simulation: Simulation<'_, L>,
-        end: End,
+        end: RunEndReason,
         past: Vec<Message>,
     ) -> (Trace, Rc<Replay<L>>) {
         let world = simulation.world();
-        let finished = Finished {
+        let finished = FinishedRun {
             protocol: self.lesson,
             world,
             envelopes: simulation.envelopes(),
@@ -276,8 +280,8 @@ impl<'l, L: Lesson> Recorder<'l, L> {
         };
         let last = (self.builder.records.len() as u32).saturating_sub(1);
         let story = self.storyteller.map(|it| it.finish(finished, &self.monitor.verdicts, last));
-        self.builder.corrections.earlier_length = simulation.extended_after();
-        if end == End::Settled && simulation.has_blocked_retries() {
+        self.builder.corrections.earlier_length = simulation.steps_before_extension();
+        if end == RunEndReason::Settled && simulation.has_blocked_retries() {
             // Earlier releases went on retrying from here.
             self.builder.corrections.events.push((last, Release::V0_7));
         }
@@ -315,7 +319,7 @@ impl<'l, L: Lesson> Recorder<'l, L> {
             vector_clock_nodes,
             joins_later,
             opens_with_story: self.lesson.opens_with_story(),
-            devices: L::devices(),
+            devices: L::devices_by_node_kind(),
             statements: L::statements(),
             story: story.unwrap_or_default(),
         };

@@ -40,7 +40,7 @@ pub struct ProbeMessage {
     /// The message's name.
     pub name: MessageName,
     /// The send time.
-    pub sent: Time,
+    pub sent_at: Time,
     /// The message's label.
     pub label: String,
 }
@@ -71,7 +71,7 @@ pub fn run_probe<L: Lesson>(
     let sent = simulation.envelopes().iter().filter(|envelope| envelope.copy_of.is_none());
     let summarize = |envelope: &Envelope<L>| ProbeMessage {
         name: envelope.name,
-        sent: envelope.sent,
+        sent_at: envelope.sent,
         label: envelope.message.to_string(),
     };
     sent.map(summarize).collect()

@@ -1,7 +1,7 @@
 //! Decides a story's question: checks the condition of each answer during the rest of the run, and
 //! keeps the question only if exactly one of them held.
 
-use crate::lesson::narration::{Condition, Finished, Question};
+use crate::lesson::narration::{Condition, FinishedRun, Question};
 use crate::lesson::story::Moment;
 use crate::run::trace;
 use sim::protocol::Protocol;
@@ -59,7 +59,7 @@ impl<P: Protocol> OpenQuestion<P> {
         Findings { held, closes }
     }
 
-    pub(super) fn check_end(&self, run: &Finished<'_, P>) -> Findings {
+    pub(super) fn check_end(&self, run: &FinishedRun<'_, P>) -> Findings {
         let is_past = self.question.is_about_order && !self.tally.held.is_empty();
         if self.tally.is_closed || is_past || !run.is_complete {
             return Findings::default();

@@ -7,16 +7,16 @@
 
 use crate::draw::{Item, Room, Scene, SettingLine};
 use crate::lesson::Lesson;
-use crate::lesson::chart::{Chart, Distribution, Walk};
+use crate::lesson::chart::{Chart, Distribution, ReplayCursor};
 use crate::lesson::inspect::{Card, NodeState};
 use crate::lesson::outline::Outline;
 use crate::lesson::phrase::Phrase;
 use crate::lesson::story::Moment;
 use crate::lesson::telling::AnyStory;
-use crate::lesson::tree::{Detail, Tree};
-use crate::lesson::{Direction, Shot, has_scene};
-use crate::run::trace::{Stage, Trace};
-use sim::fault::{Disturbance, Intervention};
+use crate::lesson::tree::{OperatorDetail, Tree};
+use crate::lesson::{SceneOptions, Shot, has_scene};
+use crate::run::trace::{StateQueries, Trace};
+use sim::fault::{AppliedMessageFault, Intervention};
 use sim::random::Random;
 use sim::search::hash;
 use sim::sorted::SortedSet;
@@ -52,7 +52,7 @@ pub(crate) struct Replay<L: Lesson> {
     /// Number of events.
     length: usize,
     /// Every message fault with its event.
-    pub(crate) disturbances: Vec<(u32, Disturbance)>,
+    pub(crate) disturbances: Vec<(u32, AppliedMessageFault)>,
     /// Every planned command, with its index in `Trace::acts` and its node.
     pub(crate) commands: Vec<(u32, NodeId, L::Command)>,
     /// Every note with its event and node. Recorded only if the pattern draws scenes.
@@ -88,7 +88,11 @@ impl<L: Lesson> Replay<L> {
     }
 
     /// Records a step. `disturbances` holds all message faults up to and including that step.
-    pub(super) fn record(&mut self, moment: &Moment<'_, L>, disturbances: &[(u32, Disturbance)]) {
+    pub(super) fn record(
+        &mut self,
+        moment: &Moment<'_, L>,
+        disturbances: &[(u32, AppliedMessageFault)],
+    ) {
         self.disturbances.extend_from_slice(&disturbances[self.disturbances.len()..]);
         let (step, after) = (moment.step, moment.world);
         if has_scene::<L>() {
@@ -162,7 +166,7 @@ impl<L: Lesson> Replay<L> {
         });
         let first = self.disturbances.partition_point(|(event, _)| (*event as usize) < at);
         let own = self.disturbances[first..].iter().take_while(|(event, _)| *event as usize == at);
-        own.for_each(|(_, disturbance)| world.record_disturbance(*time, disturbance));
+        own.for_each(|(_, disturbance)| world.record_message_fault(*time, disturbance));
         has_effect
     }
 
@@ -176,7 +180,7 @@ impl<L: Lesson> Replay<L> {
         &self,
         trace: &Trace,
         at: u32,
-        direction: &Direction,
+        direction: &SceneOptions,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
         self.with_shot_at(trace, (at, trace.record(at).time), direction, draw)
@@ -187,7 +191,7 @@ impl<L: Lesson> Replay<L> {
         &self,
         trace: &Trace,
         (at, now): (u32, Time),
-        direction: &Direction,
+        direction: &SceneOptions,
         draw: impl FnOnce(&Shot<'_, L>) -> T,
     ) -> T {
         let (before, world) = (&*self.state(at.saturating_sub(1)), &*self.state(at));
@@ -208,7 +212,7 @@ impl<L: Lesson> Replay<L> {
 impl Trace {
     /// Returns the typed data, if this is a run of `L`.
     pub(crate) fn replay<L: Lesson>(&self) -> Option<&Replay<L>> {
-        self.stage().as_any()?.downcast_ref()
+        self.state_queries().as_any()?.downcast_ref()
     }
 
     /// Calls `read` with the pattern and the typed state at `event`. Returns `None` if this is not
@@ -218,14 +222,14 @@ impl Trace {
         event: u32,
         read: impl FnOnce(&L, &Shot<'_, L>) -> T,
     ) -> Option<T> {
-        self.with_directed_shot(event, &Direction::default(), read)
+        self.with_directed_shot(event, &SceneOptions::default(), read)
     }
 
     /// Like [`with_shot`](Self::with_shot), with the cues and the focus of `direction`.
     pub(crate) fn with_directed_shot<L: Lesson, T>(
         &self,
         event: u32,
-        direction: &Direction,
+        direction: &SceneOptions,
         read: impl FnOnce(&L, &Shot<'_, L>) -> T,
     ) -> Option<T> {
         let replay = self.replay::<L>()?;
@@ -254,7 +258,7 @@ impl<L: Lesson> Walker<'_, L> {
     }
 }
 
-impl<L: Lesson> Walk for Walker<'_, L> {
+impl<L: Lesson> ReplayCursor for Walker<'_, L> {
     fn step(&mut self) -> bool {
         if self.at + 1 == self.replay.length {
             return false;
@@ -267,16 +271,16 @@ impl<L: Lesson> Walk for Walker<'_, L> {
         self.replay.lesson.sample(chart, line, &self.world, now)
     }
 
-    fn jumps(&self, chart: &str, line: usize) -> bool {
+    fn may_jump_next(&self, chart: &str, line: usize) -> bool {
         self.next().is_some_and(|event| self.replay.lesson.jumps(chart, line, event))
     }
 
-    fn tick(&self, chart: &str) -> Option<usize> {
+    fn next_tick_line(&self, chart: &str) -> Option<usize> {
         self.replay.lesson.tick(chart, self.next()?)
     }
 }
 
-impl<L: Lesson> Stage for Replay<L> {
+impl<L: Lesson> StateQueries for Replay<L> {
     fn cards(&self, at: u32) -> Vec<Card> {
         self.after(at, |world| {
             let ids = world.nodes().map(|(id, _)| id);
@@ -284,7 +288,7 @@ impl<L: Lesson> Stage for Replay<L> {
         })
     }
 
-    fn glances(&self, at: u32) -> Vec<Card> {
+    fn brief_cards(&self, at: u32) -> Vec<Card> {
         self.after(at, |world| {
             let ids = world.nodes().map(|(id, _)| id);
             ids.map(|id| self.with_badge(world, id, self.lesson.glance(world, id))).collect()
@@ -299,7 +303,7 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, |world| self.lesson.node_states(world, node))
     }
 
-    fn largest_number(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {
+    fn max_command_argument(&self, at: u32, node: NodeId, verb: &str) -> Option<i64> {
         self.after(at, |world| self.lesson.largest_number(world, node, verb))
     }
 
@@ -312,12 +316,12 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, |world| world.slots().iter().map(|slot| slot.clock.local(now)).collect())
     }
 
-    fn disks(&self, at: u32) -> Vec<Option<Span>> {
-        self.after(at, |world| world.slots().iter().map(|slot| slot.disk).collect())
+    fn fsync_latencies(&self, at: u32) -> Vec<Option<Span>> {
+        self.after(at, |world| world.slots().iter().map(|slot| slot.fsync_latency).collect())
     }
 
     fn cuts(&self, at: u32) -> SortedSet<(NodeId, NodeId)> {
-        self.after(at, |world| world.cuts().clone())
+        self.after(at, |world| world.cut_links().clone())
     }
 
     fn outlines(&self, at: u32) -> Vec<Outline> {
@@ -328,8 +332,8 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, hash)
     }
 
-    fn values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>> {
-        let lines = 0..chart.lines.len();
+    fn chart_values(&self, chart: &Chart, at: u32, now: Time) -> Vec<Option<f64>> {
+        let lines = 0..chart.series.len();
         let value = |world: &World<L>, line| self.lesson.sample(chart.name, line, world, now);
         self.after(at, |world| lines.map(|line| value(world, line)).collect())
     }
@@ -343,12 +347,12 @@ impl<L: Lesson> Stage for Replay<L> {
         self.after(at, |world| self.lesson.tree(world, now))
     }
 
-    fn operator(&self, at: u32, operator: usize) -> Detail {
+    fn operator_detail(&self, at: u32, operator: usize) -> OperatorDetail {
         let now = self.time(at);
         self.after(at, |world| self.lesson.operator(operator, world, now))
     }
 
-    fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &Direction) -> Option<Scene> {
+    fn scene(&self, trace: &Trace, at: u32, room: Room, direction: &SceneOptions) -> Option<Scene> {
         self.with_shot(trace, at, direction, |shot| self.draw(shot, room))
     }
 
@@ -357,7 +361,7 @@ impl<L: Lesson> Stage for Replay<L> {
         trace: &Trace,
         moment: (u32, Time),
         room: Room,
-        direction: &Direction,
+        direction: &SceneOptions,
     ) -> Option<Scene> {
         // The event is over, and so are the highlights of what it has changed.
         let draw = |shot: &Shot<'_, L>| self.draw(&Shot { before: shot.world, ..*shot }, room);
@@ -369,17 +373,17 @@ impl<L: Lesson> Stage for Replay<L> {
         trace: &Trace,
         at: u32,
         scene: &Scene,
-        direction: &Direction,
+        direction: &SceneOptions,
     ) -> Vec<SettingLine> {
         self.with_shot(trace, at, direction, |shot| self.lesson.setting_lines(shot, scene))
     }
 
     fn poster(&self, trace: &Trace, at: u32) -> Vec<Item> {
-        self.with_shot(trace, at, &Direction::default(), |shot| self.lesson.poster(shot))
+        self.with_shot(trace, at, &SceneOptions::default(), |shot| self.lesson.poster(shot))
     }
 
     fn deciding_events(&self, trace: &Trace) -> Vec<(u32, Phrase)> {
-        let direction = Direction::default();
+        let direction = SceneOptions::default();
         self.with_shot(trace, trace.last(), &direction, |end| self.lesson.deciding_events(end))
     }
 
@@ -396,13 +400,13 @@ impl<L: Lesson> Stage for Replay<L> {
             return Some(name);
         }
         // A person's noun names their device, which is right only for a fault.
-        let is_person = trace.machine(node) != trace.name(node);
-        let noun = L::story()?.noun_of(trace.name(node))?;
+        let is_person = trace.machine_name(node) != trace.name(node);
+        let noun = L::story()?.noun_for_node(trace.name(node))?;
         (!is_person).then(|| noun.to_string())
     }
 
     fn failed_outcomes(&self, trace: &Trace) -> Vec<(u32, String)> {
-        let direction = Direction::default();
+        let direction = SceneOptions::default();
         self.with_shot(trace, trace.last(), &direction, |end| self.lesson.failed_outcomes(end))
     }
 
@@ -410,7 +414,7 @@ impl<L: Lesson> Stage for Replay<L> {
         Some(self)
     }
 
-    fn walk(&self, at: u32) -> Box<dyn Walk + '_> {
+    fn replay_cursor(&self, at: u32) -> Box<dyn ReplayCursor + '_> {
         let world = self.after(at, World::clone);
         Box::new(Walker { replay: self, world, at: (at as usize).min(self.length - 1) })
     }

@@ -11,7 +11,7 @@ use crate::run::digest::EventFacts;
 use crate::run::trace::{FaultIntervalKind, NodeInfo, RecordKind};
 use sim::fault::{Fault, MessageFault, MessageName};
 use sim::lines::Lines;
-use sim::machines::Devices;
+use sim::machines::DevicesByNodeKind;
 use sim::protocol::Protocol;
 use sim::simulation::Step;
 use sim::time::{NodeId, TRUE_RATE_PPM, Time};
@@ -63,8 +63,8 @@ impl<'m> StepSummary<'m> {
             time: step.time,
             cause: step.cause,
             intervention: step.intervention,
-            message: step.envelope,
-            sent: &step.sent,
+            message: step.envelope_index,
+            sent: &step.sent_envelopes,
             outcome: step.applied.outcome,
             crashed: step.applied.crashed,
             lines: step.applied.lines,
@@ -121,7 +121,7 @@ impl<'m> StepSummary<'m> {
     pub(super) fn default_caption(
         &self,
         cast: &[NodeInfo],
-        devices: Devices,
+        devices: DevicesByNodeKind,
         cuts: &[(NodeId, NodeId)],
         title: Option<String>,
     ) -> String {
@@ -133,7 +133,7 @@ impl<'m> StepSummary<'m> {
         match self.kind {
             StepKind::Start => text::START.to_string(),
             StepKind::Deliver(from, to, label) => {
-                let title = title.as_deref().map(text::in_sentence);
+                let title = title.as_deref().map(text::quote_title_if_needed);
                 let message = title.as_ref().map_or(label, |title| title as &dyn Display);
                 match why {
                     None => text::message_delivered(message, name(from), name(to)),
@@ -178,8 +178,8 @@ impl<'m> StepSummary<'m> {
             Fault::Crash(node) | Fault::Resume(node) => *kind == FaultIntervalKind::Paused(*node),
             Fault::Restart(node) => *kind == FaultIntervalKind::Down(*node),
             Fault::Heal => matches!(kind, FaultIntervalKind::Cut(_)),
-            Fault::Clock(node, ..) => *kind == FaultIntervalKind::Skewed(*node),
-            Fault::Disk(node, _) => *kind == FaultIntervalKind::Slow(*node),
+            Fault::Clock(node, ..) => *kind == FaultIntervalKind::ClockSkewed(*node),
+            Fault::Disk(node, _) => *kind == FaultIntervalKind::SlowDisk(*node),
             Fault::Pause(_) | Fault::Cut(_) | Fault::CrashAfter(..) => false,
         }
     }
@@ -194,9 +194,9 @@ impl<'m> StepSummary<'m> {
             Fault::Pause(node) => Some(FaultIntervalKind::Paused(*node)),
             Fault::Cut(pairs) => Some(FaultIntervalKind::Cut(pairs.clone())),
             Fault::Clock(_, 0, TRUE_RATE_PPM) => None,
-            Fault::Clock(node, ..) => Some(FaultIntervalKind::Skewed(*node)),
+            Fault::Clock(node, ..) => Some(FaultIntervalKind::ClockSkewed(*node)),
             Fault::Disk(_, None) => None,
-            Fault::Disk(node, Some(_)) => Some(FaultIntervalKind::Slow(*node)),
+            Fault::Disk(node, Some(_)) => Some(FaultIntervalKind::SlowDisk(*node)),
             Fault::Restart(_) | Fault::Resume(_) | Fault::Heal | Fault::CrashAfter(..) => {
                 self.crashed.map(FaultIntervalKind::Down)
             }

@@ -4,15 +4,15 @@
 
 use super::builder::StepDetails;
 use super::questions::{Findings, OpenQuestion, Tally};
-use crate::kit::words::{listed, pluralize};
+use crate::kit::words::{english_list, pluralize};
 use crate::lesson::Lesson;
-use crate::lesson::narration::{ENDING, Epilogue, Finished, Narration, Question};
+use crate::lesson::narration::{ENDING_PART_ID, Epilogue, FinishedRun, Narration, Question};
 use crate::lesson::phrase::{Phrases, find};
 use crate::lesson::statement::Statements;
 use crate::lesson::story::{Beat, Moment};
 use crate::run::story_details::StoryDetails;
 use crate::run::trace::{StoryPart, Verdict, VerdictStatus};
-use sim::machines::{Devices, machine_name};
+use sim::machines::{DevicesByNodeKind, fault_subject};
 use sim::protocol::Role;
 use sim::sorted::sort_by_key;
 use sim::time::{NodeId, Time};
@@ -33,7 +33,7 @@ pub(super) trait Narrate<L: Lesson> {
     fn updates(&self, moment: &Moment<'_, L>, details: &StepDetails) -> Updates<L>;
     fn apply(&mut self, updates: Updates<L>, moment: &Moment<'_, L>);
     /// Decides the questions and tells the ending at event `last`. `run` has no notes yet.
-    fn finish(self: Box<Self>, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story;
+    fn finish(self: Box<Self>, run: FinishedRun<'_, L>, verdicts: &[Verdict], last: u32) -> Story;
 }
 
 struct Storyteller<L: Lesson> {
@@ -82,7 +82,7 @@ impl<L: Lesson> Storyteller<L> {
         story.details.experiment_stops = L::experiment_stops();
         beats.append(&mut narration.parts);
         for beat in &beats {
-            story.declare(beat.title, beat.absent);
+            story.declare(beat.title, beat.text_if_absent);
         }
         Storyteller { beats, narration, questions: Vec::new(), notes: Vec::new(), story }
     }
@@ -132,8 +132,13 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
         }
     }
 
-    fn finish(mut self: Box<Self>, run: Finished<'_, L>, verdicts: &[Verdict], last: u32) -> Story {
-        let run = Finished { notes: &self.notes, ..run };
+    fn finish(
+        mut self: Box<Self>,
+        run: FinishedRun<'_, L>,
+        verdicts: &[Verdict],
+        last: u32,
+    ) -> Story {
+        let run = FinishedRun { notes: &self.notes, ..run };
         for mut question in self.questions {
             question.tally.record(question.check_end(&run), last, run.time);
             self.story.ask(question.tally);
@@ -141,9 +146,9 @@ impl<L: Lesson> Narrate<L> for Storyteller<L> {
         if let Some(ending) = self.narration.ending {
             let title = if run.is_complete { "How it ended" } else { "Where the run stops" };
             let mut epilogue = ending(&run);
-            epilogue
-                .failures
-                .extend(self.story.missed_requests(&run.protocol.cast(), L::devices()));
+            epilogue.failures.extend(
+                self.story.missed_requests(&run.protocol.cast(), L::devices_by_node_kind()),
+            );
             self.story.end((title, last), epilogue, verdicts, L::statements());
         }
         self.story
@@ -156,7 +161,14 @@ impl Story {
         let phrase = find(name, self.phrases.parts);
         let (title, absent) = phrase.map_or((name, absent), |it| (it.title, it.text));
         let text = absent.to_string();
-        self.parts.push(StoryPart { name, title, text, at: None, place: 0, question: None });
+        self.parts.push(StoryPart {
+            name,
+            title,
+            text,
+            at: None,
+            declared_index: 0,
+            question: None,
+        });
     }
 
     fn apply(&mut self, told: Vec<Telling>, event: u32) {
@@ -184,12 +196,13 @@ impl Story {
         }
     }
 
-    fn missed_requests(&self, cast: &[Role], devices: Devices) -> Option<String> {
+    fn missed_requests(&self, cast: &[Role], devices: DevicesByNodeKind) -> Option<String> {
         let nodes = (0..).map(NodeId).zip(cast).filter(|(node, _)| self.missed.contains(node));
         let names: Vec<String> =
-            nodes.map(|(_, role)| machine_name(&role.name, role.kind, devices)).collect();
+            nodes.map(|(_, role)| fault_subject(&role.name, role.kind, devices)).collect();
         let requests = pluralize(self.missed.len() as u64, "request");
-        (!names.is_empty()).then(|| format!("{} missed {requests} while down.", listed(&names)))
+        (!names.is_empty())
+            .then(|| format!("{} missed {requests} while down.", english_list(&names)))
     }
 
     fn end(
@@ -205,7 +218,7 @@ impl Story {
         sort_by_key(&mut broken, |verdict| statements.rank(verdict.name));
         let harm = |verdict: &Verdict| match harms.iter().find(|(name, _)| *name == verdict.name) {
             Some((_, sentence)) => sentence.clone(),
-            None => format!("{}.", statements.headline(verdict)),
+            None => format!("{}.", statements.violation_headline(verdict)),
         };
         for sentence in broken.into_iter().map(harm).chain(states) {
             if !sentences.contains(&sentence) {
@@ -216,7 +229,14 @@ impl Story {
             sentences.push("No guarantee was broken in this run.".to_string());
         }
         let (text, at) = (sentences.join(" "), Some(last));
-        self.parts.push(StoryPart { name: ENDING, title, text, at, place: 0, question: None });
+        self.parts.push(StoryPart {
+            name: ENDING_PART_ID,
+            title,
+            text,
+            at,
+            declared_index: 0,
+            question: None,
+        });
     }
 
     /// Returns the parts that occurred in event order, followed by those that did not.
@@ -229,7 +249,7 @@ impl Story {
         details.declared = declared.filter(|part| is_listed(part)).count() as u32;
         parts.retain(is_listed);
         for (index, part) in (0..).zip(&mut parts) {
-            part.place = index;
+            part.declared_index = index;
         }
         sort_by_key(&mut parts, |part| part.at.unwrap_or(u32::MAX));
         (parts, details)

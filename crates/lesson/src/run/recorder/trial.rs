@@ -11,9 +11,9 @@ use crate::lesson::{Lesson, intervention};
 use crate::link::Link;
 use crate::link::intervention::AnyIntervention;
 use crate::run::trace::{NodeInfo, Verdict, VerdictStatus};
-use crate::run::trial::{Breach, Observation, RunSize, Sent, Trial};
+use crate::run::trial::{Breach, Observation, ObservedMessage, RunSize, Trial};
 use sim::protocol::Effect;
-use sim::simulation::{End, Priority, Simulation, Step};
+use sim::simulation::{Priority, RunEndReason, Simulation, Step};
 use sim::time::{NodeId, Time};
 use sim::world::{Event, Outcome, World};
 use std::hash::{Hash, Hasher};
@@ -65,7 +65,7 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         &self.cast
     }
 
-    fn keeps_time(&self, node: NodeId) -> bool {
+    fn reads_wall_clock(&self, node: NodeId) -> bool {
         self.lesson.keeps_time(node)
     }
 
@@ -86,11 +86,11 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         self.excused.clear();
     }
 
-    fn post(&mut self, time: Time, any: &AnyIntervention) -> bool {
+    fn schedule(&mut self, time: Time, any: &AnyIntervention) -> bool {
         let Ok(intervention) = intervention::resolve(self.lesson, &self.cast, any) else {
             return false;
         };
-        self.simulation.post((time, Priority::Person), intervention, 0, None);
+        self.simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
         true
     }
 
@@ -112,7 +112,7 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
         &self.breaches
     }
 
-    fn excused(&self) -> &[Breach] {
+    fn excused_breaches(&self) -> &[Breach] {
         &self.excused
     }
 
@@ -122,8 +122,8 @@ impl<L: Lesson> Trial for TypedTrial<'_, L> {
             events: self.simulation.simulated_events(),
             messages: envelopes.len() as u64,
             bytes: envelopes.iter().map(|it| L::bytes(&it.message)).sum(),
-            state: count_values(&world.slots()),
-            history: count_values(world.history()),
+            state_values: count_values(&world.slots()),
+            history_values: count_values(world.history()),
         }
     }
 }
@@ -140,11 +140,11 @@ impl<L: Lesson> TypedTrial<'_, L> {
         }
         for (intervention, delay, number) in due {
             let at = (step.time.after(delay), Priority::Script);
-            self.simulation.post(at, intervention, number, Some(step.index));
+            self.simulation.schedule_intervention(at, intervention, number, Some(step.index));
         }
     }
 
-    fn close(&mut self, end: End) {
+    fn close(&mut self, end: RunEndReason) {
         self.monitor.close(self.simulation.world(), end, 0);
         for guarantee in 0..self.monitor.verdicts.len() {
             if self.monitor.verdicts[guarantee].when == "finally" {
@@ -156,10 +156,10 @@ impl<L: Lesson> TypedTrial<'_, L> {
     fn record_breach(&mut self, guarantee: usize) {
         let Verdict { name, when, status, .. } = &self.monitor.verdicts[guarantee];
         if let VerdictStatus::Broken(_, why) = status {
-            let is_excused = self.lesson.excuse(self.simulation.world(), name).is_some();
+            let is_excused = self.lesson.broken_assumption(self.simulation.world(), name).is_some();
             let list = if is_excused { &mut self.excused } else { &mut self.breaches };
-            let (time, is_final) = (self.simulation.now(), *when == "finally");
-            list.push(Breach { guarantee: name, time, is_final, why: why.clone() });
+            let (time, is_judged_at_end) = (self.simulation.now(), *when == "finally");
+            list.push(Breach { guarantee: name, time, is_judged_at_end, why: why.clone() });
         }
     }
 
@@ -184,20 +184,22 @@ impl<L: Lesson> TypedTrial<'_, L> {
             _ => None,
         };
         let arrived =
-            step.envelope.filter(|_| seen.node.is_some()).map(|id| &envelopes[id as usize]);
+            step.envelope_index.filter(|_| seen.node.is_some()).map(|id| &envelopes[id as usize]);
         seen.arrived = arrived.map(|it| (kind_of(&it.message), step.time.since(it.sent)));
-        let sent = step.sent.iter().map(|id| &envelopes[*id as usize]);
+        let sent = step.sent_envelopes.iter().map(|id| &envelopes[*id as usize]);
         let originals = sent.filter(|it| it.copy_of.is_none());
         seen.sent.clear();
-        seen.sent.extend(originals.map(|it| Sent { name: it.name, kind: kind_of(&it.message) }));
+        seen.sent.extend(
+            originals.map(|it| ObservedMessage { name: it.name, kind: kind_of(&it.message) }),
+        );
         seen.timers.clear();
         (seen.has_note, seen.has_fsync) = (false, false);
         for (_, effect) in &step.applied.effects {
             match effect {
-                Effect::Arm { most, .. } => seen.timers.push(*most),
+                Effect::SetTimer { most, .. } => seen.timers.push(*most),
                 Effect::Note(_) => seen.has_note = true,
-                Effect::Force(_) => seen.has_fsync = true,
-                Effect::Send { .. } | Effect::Disarm(_) => {}
+                Effect::Fsync(_) => seen.has_fsync = true,
+                Effect::Send { .. } | Effect::CancelTimer(_) => {}
             }
         }
     }

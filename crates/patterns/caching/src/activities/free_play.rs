@@ -6,21 +6,21 @@ use crate::engine::message::{Dollars, Note, Source};
 use crate::engine::protocol::{CACHE, DATABASE, SERVER_A, SERVER_B, database};
 use lesson::kit::names::named;
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task,
-    duration,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
+    Setup, Task, duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+use pieces::free_play::{FeedWording, Observer, RequestResult, disable_if_down};
 use sim::{Intervention, NodeId, Span, Status, Time, World};
 
 const CROWD: u32 = 8;
 /// Number of Traffic's reads from one of its writes to the next.
 const READS_PER_WRITE: u32 = 16;
 
-const HITS: ScoreName = ScoreName { id: "hits", label: "Hits" };
-const QUERIES: ScoreName = ScoreName { id: "queries", label: "Database queries" };
-const STALE: ScoreName = ScoreName { id: "stale", label: "Stale reads" };
-const SLOWEST: ScoreName = ScoreName { id: "slowest", label: "Slowest read" };
+const HITS: ScoreSpec = ScoreSpec { id: "hits", label: "Hits" };
+const QUERIES: ScoreSpec = ScoreSpec { id: "queries", label: "Database queries" };
+const STALE: ScoreSpec = ScoreSpec { id: "stale", label: "Stale reads" };
+const SLOWEST: ScoreSpec = ScoreSpec { id: "slowest", label: "Slowest read" };
 
 const GET_HITS: Task = Task {
     id: "hits",
@@ -39,43 +39,45 @@ const SHOW_STALE: Task = Task {
            price, change it, and read it again.",
 };
 
-const WORDING: Wording<Caching> = Wording {
+const WORDING: FeedWording<Caching> = FeedWording {
     crash: |_, node| match node {
         CACHE => "Its memory is erased. Reads now wait 300\u{a0}ms, and then query.".into(),
         DATABASE => "The price is safe on disk, but the queries in line are lost.".into(),
         _ => "It forgets its open reads and writes.".into(),
     },
-    recovery: |_, _| "The node handles messages again.".into(),
+    recovery_consequence: |_, _| "The node handles messages again.".into(),
     message_fault: |_, message, _| format!("The message is “{message}”."),
-    waiting: |note| match note {
+    waiting_status: |note| match note {
         Note::Writes(..) => "Waiting for the database",
         _ => "Waiting for the price",
     },
-    result,
-    lost: |now, request| {
-        let is_down = now.world.slot(request.at).status == Status::Down;
+    request_result: result,
+    loss_reason: |now, request| {
+        let is_down = now.world.slot(request.node).status == Status::Down;
         is_down.then(|| "The server crashed before it had a reply.".into())
     },
-    batch: |batch| match batch.bad {
+    batch_result: |batch| match batch.bad_count {
         0 => format!("All {} reads show the price within {}.", batch.count, duration(batch.wait)),
         bad => format!("Of {} reads, {bad} failed or showed a stale price.", batch.count),
     },
 };
 
-fn result(now: &Moment<'_, Caching>, note: &Note, wait: Span) -> Verdict {
+fn result(now: &Moment<'_, Caching>, note: &Note, wait: Span) -> RequestResult {
     let wait = duration(wait);
     match *note {
         Note::Shown(_, price, _) if now.world.history().stale_read.is_some() => {
-            Verdict::bad(format!("The page shows ${price}, which is stale."))
+            RequestResult::bad(format!("The page shows ${price}, which is stale."))
         }
         Note::Shown(_, price, Source::Cache) => {
-            Verdict::good(format!("A hit shows ${price} after {wait}."))
+            RequestResult::good(format!("A hit shows ${price} after {wait}."))
         }
         Note::Shown(_, price, Source::Database) => {
-            Verdict::good(format!("The database returns ${price} after {wait}."))
+            RequestResult::good(format!("The database returns ${price} after {wait}."))
         }
-        Note::Confirmed(_, price) => Verdict::good(format!("The database has saved ${price}.")),
-        _ => Verdict::bad(format!("The read fails after {wait}.")),
+        Note::Confirmed(_, price) => {
+            RequestResult::good(format!("The database has saved ${price}."))
+        }
+        _ => RequestResult::bad(format!("The read fails after {wait}.")),
     }
 }
 
@@ -88,53 +90,61 @@ pub(crate) struct FreePlay {
 
 impl Play<Caching> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&ttl=2s",
+        opening_query: "skip=all&ttl=2s",
         opens_at: Time(0),
         slowdown_tenths: 80,
         greeting: "The shop is open.",
         traffic: Some((2, "A shopper now reads every {}, and the price changes every 4\u{a0}s.")),
         tasks: &[GET_HITS, STAMPEDE, SHOW_STALE],
         scores: &[HITS, QUERIES, STALE, SLOWEST],
-        requests: "Wait for each request",
+        request_bars_label: "Wait for each request",
     };
 
     fn buttons(settings: &Caching, shot: &Shot<'_, Caching>) -> Vec<Button> {
-        let at = |server, button| unless_down(button, shot.status(server), shot.trace.name(server));
-        let read = Button::new("read", "Read the price", Style::Read);
-        let write = Button::new("write", "Change the price", Style::Request);
-        let crowd = Button::new("crowd", "Send a crowd", Style::Read);
+        let at =
+            |server, button| disable_if_down(button, shot.status(server), shot.trace.name(server));
+        let read = Button::new("read", "Read the price", ActionStyle::Read);
+        let write = Button::new("write", "Change the price", ActionStyle::Request);
+        let crowd = Button::new("crowd", "Send a crowd", ActionStyle::Read);
         let rush = AnyIntervention::command(SERVER_A, "rush", [Arg::Number(CROWD.into())]);
         let price = next_price(shot.world);
         vec![
-            at(SERVER_A, read.does(read_at(SERVER_A), "Ana, at Server A")),
-            at(SERVER_B, write.does(change_to(price), format!("to ${price}, at Server B"))),
-            at(SERVER_A, crowd.does(rush, format!("{CROWD} reads at Server A"))),
+            at(SERVER_A, read.with_action(read_at(SERVER_A), "Ana, at Server A")),
+            at(SERVER_B, write.with_action(change_to(price), format!("to ${price}, at Server B"))),
+            at(SERVER_A, crowd.with_action(rush, format!("{CROWD} reads at Server A"))),
             cache_button(settings, shot),
         ]
     }
 
-    fn click(_: &Caching, _: &Shot<'_, Caching>, key: &str) -> Option<Click> {
+    fn click_effect(_: &Caching, _: &Shot<'_, Caching>, key: &str) -> Option<ClickEffect> {
         let (name, server) = match key {
             "shopper-A" => ("Ana", SERVER_A),
             "shopper-B" => ("Ben", SERVER_B),
             _ => return None,
         };
-        Some(Click::Intervention(format!("Read the price as {name}"), read_at(server)))
+        Some(ClickEffect::Intervention(format!("Read the price as {name}"), read_at(server)))
     }
 
-    fn menu(_: &Caching, shot: &Shot<'_, Caching>, node: NodeId) -> Vec<Click> {
-        if node == CACHE && shot.world.reaches(SERVER_B, CACHE) {
+    fn node_menu_items(_: &Caching, shot: &Shot<'_, Caching>, node: NodeId) -> Vec<ClickEffect> {
+        if node == CACHE && shot.world.is_link_intact(SERVER_B, CACHE) {
             let block = AnyIntervention::cut([SERVER_B], [CACHE]);
-            return vec![Click::Intervention("Block the messages from Server B".into(), block)];
+            return vec![ClickEffect::Intervention(
+                "Block the messages from Server B".into(),
+                block,
+            )];
         }
         Vec::new()
     }
 
-    fn style(command: &Command) -> Style {
-        if matches!(command, Command::Write(_)) { Style::Request } else { Style::Read }
+    fn command_style(command: &Command) -> ActionStyle {
+        if matches!(command, Command::Write(_)) { ActionStyle::Request } else { ActionStyle::Read }
     }
 
-    fn title(_: &Caching, _: &World<Caching>, action: &Intervention<Caching>) -> Option<String> {
+    fn feed_title(
+        _: &Caching,
+        _: &World<Caching>,
+        action: &Intervention<Caching>,
+    ) -> Option<String> {
         let Intervention::Command(server, command) = action else { return None };
         Some(format!("asked {} to {command}", named("Server", *server)))
     }
@@ -161,30 +171,36 @@ impl Play<Caching> for FreePlay {
         let tally = history.tally.0;
         for (_, note) in now.notes() {
             match *note {
-                Note::Shown(..) if history.stale_read.is_some() => journal.task(SHOW_STALE, is_own),
-                Note::Shown(.., Source::Cache) => journal.task(GET_HITS, is_own && tally.hits >= 8),
-                Note::Queued(_, place) => journal.task(STAMPEDE, now.protocol.cache && place >= 4),
+                Note::Shown(..) if history.stale_read.is_some() => {
+                    journal.complete_task_if(SHOW_STALE, is_own)
+                }
+                Note::Shown(.., Source::Cache) => {
+                    journal.complete_task_if(GET_HITS, is_own && tally.hits >= 8)
+                }
+                Note::Queued(_, place) => {
+                    journal.complete_task_if(STAMPEDE, now.protocol.cache && place >= 4)
+                }
                 _ => {}
             }
         }
-        journal.count(HITS, tally.hits.into(), Tone::Good);
-        journal.count(QUERIES, tally.queries.into(), Tone::Plain);
-        journal.count(STALE, tally.stale_reads.into(), Tone::Bad);
-        journal.score(SLOWEST, tally.slowest.map_or(Figure::None, Figure::Span), Tone::Plain);
+        journal.set_count(HITS, tally.hits.into(), Tone::Good);
+        journal.set_count(QUERIES, tally.queries.into(), Tone::Plain);
+        journal.set_count(STALE, tally.stale_reads.into(), Tone::Bad);
+        journal.set_score(SLOWEST, tally.slowest.map_or(Figure::None, Figure::Span), Tone::Plain);
     }
 }
 
 /// Returns the button that restarts the cache in two presses: one crashes it, and one starts it.
 fn cache_button(settings: &Caching, shot: &Shot<'_, Caching>) -> Button {
-    let crash = Button::new("cache", "Crash the cache", Style::Crash);
+    let crash = Button::new("cache", "Crash the cache", ActionStyle::Crash);
     if !settings.cache {
         return crash.unavailable("there is no cache");
     }
     if shot.status(CACHE) == Status::Down {
-        let restart = Button::new("cache", "Restart the cache", Style::Repair);
-        return restart.does(AnyIntervention::restart(CACHE), "it starts empty");
+        let restart = Button::new("cache", "Restart the cache", ActionStyle::Repair);
+        return restart.with_action(AnyIntervention::restart(CACHE), "it starts empty");
     }
-    crash.does(AnyIntervention::crash(CACHE), "erases its memory")
+    crash.with_action(AnyIntervention::crash(CACHE), "erases its memory")
 }
 
 /// Returns the next price of the cycle $40, $30, $20, $10, $50.

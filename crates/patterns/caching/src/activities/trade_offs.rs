@@ -7,7 +7,7 @@ use lesson::Values;
 use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs,
 };
-use pieces::trade_offs::{Scenario, at_last};
+use pieces::trade_offs::{Scenario, outcome_at_last_note};
 use sim::{Lines, Span};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
@@ -22,7 +22,7 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
 /// Returns a run that has only `interventions`, and whose scenes stop at its last read.
 fn scenario(title: &str, interventions: &str) -> Scenario<Caching> {
     Scenario::new(title, format!("skip=all&do={interventions}"))
-        .told_by(|run| at_last::<Caching>(run, "shown"))
+        .with_outcome_fn(|run| outcome_at_last_note::<Caching>(run, "shown"))
 }
 
 fn browsing() -> Scenario<Caching> {
@@ -78,7 +78,7 @@ fn ttl(change: &Change<'_>) -> Effects {
 }
 
 fn on_write(change: &Change<'_>) -> Effects {
-    if change.involves("on_write", "nothing") {
+    if change.either_side_is("on_write", "nothing") {
         let (title, query) = ("Server B changes the price.", "skip=all&do=100ms.write.B.30");
         return Effects::of([
             (sale().metric("stale_reads"))
@@ -126,7 +126,7 @@ fn ttl_picture(_: &Values) -> Picture {
         ]
     };
     Picture::new(columns, "40 reads in 10\u{a0}s, and a sale that the cache never hears of.")
-        .values("500ms 1s 2s 3s 5s 7s 10s")
+        .setting_values("500ms 1s 2s 3s 5s 7s 10s")
 }
 
 fn on_write_picture(_: &Values) -> Picture {

@@ -1,15 +1,15 @@
 //! Remembers which messages an intervention has delayed, so that the scene can mark them.
 
 use sim::Time;
-use sim::fault::{Disturbance, MessageFault, MessageName};
+use sim::fault::{AppliedMessageFault, MessageFault, MessageName};
 
 /// The delays that were not over at the latest message fault.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Delays(Vec<Disturbance>);
+pub(crate) struct Delays(Vec<AppliedMessageFault>);
 
 impl Delays {
-    pub(crate) fn record(&mut self, now: Time, disturbance: &Disturbance) {
-        self.0.retain(|delay| delay.due >= Some(now));
+    pub(crate) fn record(&mut self, now: Time, disturbance: &AppliedMessageFault) {
+        self.0.retain(|delay| delay.arrives_at >= Some(now));
         if matches!(disturbance.fault, MessageFault::Delay(_)) {
             self.0.push(*disturbance);
         }

@@ -45,7 +45,7 @@ pub(crate) fn stale_hit(settings: &Caching, world: &World<Caching>) -> Option<St
 }
 
 pub(crate) fn has_paused_read(world: &World<Caching>) -> bool {
-    world.history().open_reads.0.ids().any(|read| world.slot(read.at).status == Status::Paused)
+    world.history().open_reads.0.ids().any(|read| world.slot(read.node).status == Status::Paused)
 }
 
 /// Excuses a read without a price.

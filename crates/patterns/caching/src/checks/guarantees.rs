@@ -7,7 +7,7 @@ use crate::engine::cache::LEASE;
 use crate::engine::protocol::{SERVER_A, SERVER_B, cache, server};
 use crate::engine::server::Phase;
 use crate::settings::OnWrite;
-use lesson::kit::guarantees::{Finding, guarantee, require};
+use lesson::kit::guarantees::{GuaranteeResult, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::{Status, World};
@@ -26,7 +26,7 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
          replaces the price, even with the same amount.",
     )
     .reported("a read showed a stale price", "no read has shown a stale price")
-    .checked(|id| guarantee(id, Always, check_fresh).of_history().given(has_no_cache)),
+    .checked(|id| guarantee(id, Always, check_fresh).of_history().promised_if(has_no_cache)),
     Guarantee::new(
         BOUNDED,
         "No hit is stale by more than the TTL plus 1\u{a0}s",
@@ -34,7 +34,7 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
          the 1\u{a0}s is allowed.",
     )
     .reported("a stale price stayed too long", "no stale price has stayed too long")
-    .checked(|id| guarantee(id, Always, check_bounded).of_history().given(has_ttl))
+    .checked(|id| guarantee(id, Always, check_bounded).of_history().promised_if(has_ttl))
     .excused(excuses::stale_hit),
     Guarantee::new(
         NO_STALE_SET,
@@ -42,7 +42,7 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
         "Once a write is saved and its Delete or Update has arrived, no older price returns.",
     )
     .reported("an old price undid a Delete or Update", "no Delete or Update has been undone")
-    .checked(|id| guarantee(id, Always, check_no_stale_set).given(has_leases_and_deletes)),
+    .checked(|id| guarantee(id, Always, check_no_stale_set).promised_if(has_leases_and_deletes)),
     Guarantee::new(
         ONE_FILL,
         "Only one miss at a time may refill the cache (no stampede)",
@@ -52,7 +52,7 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
     .exported_as("The cache sends one reader at a time to the database")
     .reported("several misses were open at once", "no two refills have overlapped")
     .ranked(1)
-    .checked(|id| guarantee(id, Always, check_one_fill).given(has_leases)),
+    .checked(|id| guarantee(id, Always, check_one_fill).promised_if(has_leases)),
     Guarantee::new(
         ANSWERED,
         "Every read gets a price, unless its server crashes",
@@ -63,21 +63,21 @@ pub(crate) const GUARANTEES: Guarantees<Caching> = guarantees![
     .excused(excuses::unanswered),
 ];
 
-fn has_no_cache(settings: &Caching) -> Finding {
+fn has_no_cache(settings: &Caching) -> GuaranteeResult {
     require(!settings.cache, "the cache learns of a write only after the database, if at all")
 }
 
-fn has_ttl(settings: &Caching) -> Finding {
+fn has_ttl(settings: &Caching) -> GuaranteeResult {
     require(settings.cache, "there is no cache")?;
     require(settings.ttl.is_some(), "without a TTL, a stale copy can stay forever")
 }
 
-fn has_leases(settings: &Caching) -> Finding {
+fn has_leases(settings: &Caching) -> GuaranteeResult {
     require(settings.cache, "there is no cache")?;
     require(settings.leases, "without leases, any reader may fill the cache at any time")
 }
 
-fn has_leases_and_deletes(settings: &Caching) -> Finding {
+fn has_leases_and_deletes(settings: &Caching) -> GuaranteeResult {
     has_leases(settings)?;
     match settings.on_write {
         OnWrite::Delete => Ok(()),
@@ -86,12 +86,12 @@ fn has_leases_and_deletes(settings: &Caching) -> Finding {
     }
 }
 
-fn check_fresh(_: &Caching, world: &World<Caching>) -> Finding {
+fn check_fresh(_: &Caching, world: &World<Caching>) -> GuaranteeResult {
     let Some(price) = world.history().stale_read else { return Ok(()) };
     Err(format!("a read showed ${price}, which a write had replaced before the read began"))
 }
 
-fn check_bounded(settings: &Caching, world: &World<Caching>) -> Finding {
+fn check_bounded(settings: &Caching, world: &World<Caching>) -> GuaranteeResult {
     let Some((price, staleness)) = world.history().latest_hit else { return Ok(()) };
     if staleness.0 <= settings.ttl.unwrap_or_default().0 + LEASE.0 {
         return Ok(());
@@ -99,13 +99,13 @@ fn check_bounded(settings: &Caching, world: &World<Caching>) -> Finding {
     Err(format!("a hit returned ${price}, which had been replaced {staleness} earlier"))
 }
 
-fn check_no_stale_set(_: &Caching, world: &World<Caching>) -> Finding {
+fn check_no_stale_set(_: &Caching, world: &World<Caching>) -> GuaranteeResult {
     let Some(copy) = cache(world).and_then(|cache| cache.entry) else { return Ok(()) };
     let Some(price) = world.history().known_replacement(copy) else { return Ok(()) };
     Err(format!("the cache was told of the write of ${price}, but holds an older copy of ${copy}"))
 }
 
-fn check_one_fill(settings: &Caching, world: &World<Caching>) -> Finding {
+fn check_one_fill(settings: &Caching, world: &World<Caching>) -> GuaranteeResult {
     let tokens = cache(world).map_or(0, |cache| cache.tokens.len());
     let stores_any_set = !settings.leases || !settings.is_on(Line::CheckToken);
     let has_overlap = tokens > 1
@@ -121,7 +121,7 @@ fn querying_misses(world: &World<Caching>) -> usize {
     phases.filter(|phase| matches!(phase, Phase::Querying(Some(_)))).count()
 }
 
-fn check_answered(_: &Caching, world: &World<Caching>) -> Finding {
+fn check_answered(_: &Caching, world: &World<Caching>) -> GuaranteeResult {
     require(!world.history().has_timeout, "a running server left a shopper without a price")
 }
 

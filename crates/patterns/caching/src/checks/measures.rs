@@ -2,14 +2,14 @@
 
 use crate::Caching;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::Span;
 
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("db_queries", Count("query", "queries"), "the database received {}"),
-    quantity("stale_reads", Count("stale read", "stale reads"), "the shoppers had {}"),
-    quantity("slowest_ms", Millis, "the slowest read took {}"),
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("db_queries", Count("query", "queries"), "the database received {}"),
+    metric_statement("stale_reads", Count("stale read", "stale reads"), "the shoppers had {}"),
+    metric_statement("slowest_ms", Millis, "the slowest read took {}"),
 ];
 
 pub(crate) fn metrics(run: &Run<'_, Caching>) -> Vec<Metric> {

@@ -60,7 +60,7 @@ impl OpenReads {
     /// Removes the reads of a crashed node, and returns their number.
     pub(crate) fn forget(&mut self, node: NodeId) -> u32 {
         let before = self.all.len();
-        self.all.retain(|read, _| read.at != node);
+        self.all.retain(|read, _| read.node != node);
         (before - self.all.len()) as u32
     }
 

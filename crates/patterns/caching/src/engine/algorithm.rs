@@ -5,7 +5,7 @@
 use crate::checks::guarantees::{BOUNDED, NO_STALE_SET, ONE_FILL};
 use crate::checks::model_checks::{NO_FAULTS, READ_AND_WRITE, TWO_READS};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::shortest;
+use lesson::kit::tables::shortest_violation;
 use lesson::{Rule, lines};
 use pieces::rule;
 
@@ -50,7 +50,13 @@ const SLOW_FILL: &str =
 /// A rule's index is its bit in the value of `off`, so new rules go at the end.
 pub(crate) static RULES: [Rule; 6] = [
     Rule {
-        check: shortest("leases=on&off=db-first", READ_AND_WRITE, NO_FAULTS, NO_STALE_SET, 10),
+        check: shortest_violation(
+            "leases=on&off=db-first",
+            READ_AND_WRITE,
+            NO_FAULTS,
+            NO_STALE_SET,
+            10,
+        ),
         ..rule(
             "db-first",
             NO_STALE_SET,
@@ -59,7 +65,7 @@ pub(crate) static RULES: [Rule; 6] = [
         )
     },
     Rule {
-        check: shortest("leases=on&off=wait", TWO_READS, NO_FAULTS, ONE_FILL, 4),
+        check: shortest_violation("leases=on&off=wait", TWO_READS, NO_FAULTS, ONE_FILL, 4),
         ..rule(
             "wait",
             ONE_FILL,
@@ -68,7 +74,13 @@ pub(crate) static RULES: [Rule; 6] = [
         )
     },
     Rule {
-        check: shortest("leases=on&off=check-token", READ_AND_WRITE, NO_FAULTS, NO_STALE_SET, 11),
+        check: shortest_violation(
+            "leases=on&off=check-token",
+            READ_AND_WRITE,
+            NO_FAULTS,
+            NO_STALE_SET,
+            11,
+        ),
         ..rule(
             "check-token",
             NO_STALE_SET,
@@ -77,7 +89,13 @@ pub(crate) static RULES: [Rule; 6] = [
         )
     },
     Rule {
-        check: shortest("leases=on&off=revoke", READ_AND_WRITE, NO_FAULTS, NO_STALE_SET, 11),
+        check: shortest_violation(
+            "leases=on&off=revoke",
+            READ_AND_WRITE,
+            NO_FAULTS,
+            NO_STALE_SET,
+            11,
+        ),
         ..rule(
             "revoke",
             NO_STALE_SET,

@@ -46,10 +46,10 @@ impl Cache {
         if let Some(price) = self.entry {
             io.line(Line::Hit);
             io.note(Note::Hit(price));
-            io.send(read.at, Message::Hit(read, price));
+            io.send(read.node, Message::Hit(read, price));
         } else if settings.leases && !self.tokens.is_empty() && io.line(Line::Wait) {
             io.note(Note::Waits(read));
-            io.send(read.at, Message::Wait(read));
+            io.send(read.node, Message::Wait(read));
         } else {
             self.miss(settings, read, io);
         }
@@ -65,7 +65,7 @@ impl Cache {
         if settings.leases {
             io.note(Note::Leased(read, token));
         }
-        io.send(read.at, Message::Miss(read, token));
+        io.send(read.node, Message::Miss(read, token));
     }
 
     fn on_set(&mut self, settings: &Caching, price: Price, token: Token, io: &mut Io<'_>) {

@@ -55,7 +55,7 @@ impl Database {
     fn answer(&mut self, io: &mut Io<'_>) {
         let Some(read) = self.queue.pop_front() else { return };
         io.line(Line::Answer);
-        io.send(read.at, Message::Row(read, self.price));
+        io.send(read.node, Message::Row(read, self.price));
         if !self.queue.is_empty() {
             io.arm(Timer::QueryDone, QUERY_TIME);
         }
@@ -66,7 +66,7 @@ impl Database {
             io.line(Line::Save);
             self.price = Price { dollars, version: self.price.version + 1 };
             io.note(Note::Saved(write, self.price));
-            io.send(write.at, Message::Saved(write, self.price));
+            io.send(write.node, Message::Saved(write, self.price));
         }
     }
 }

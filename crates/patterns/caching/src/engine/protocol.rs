@@ -8,7 +8,7 @@ use super::server::Server;
 use crate::Caching;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use sim::fault::Disturbance;
+use sim::fault::AppliedMessageFault;
 use sim::fingerprint::fingerprint;
 use sim::{Context, Fault, Input, Lines, NodeId, Protocol, Role, Status, Time, World};
 
@@ -97,7 +97,7 @@ impl Protocol for Caching {
         history.record(now, *note);
     }
 
-    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &AppliedMessageFault) {
         history.delays.0.record(now, disturbance);
     }
 

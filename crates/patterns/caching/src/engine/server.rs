@@ -109,7 +109,7 @@ impl Server {
 
     fn next_request(&mut self, io: &Io<'_>) -> OpId {
         self.requests += 1;
-        OpId { at: io.me(), number: self.requests }
+        OpId { node: io.me(), number: self.requests }
     }
 
     /// Starts the read of the first of `shoppers`, and schedules the others.

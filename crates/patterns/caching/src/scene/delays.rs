@@ -1,28 +1,29 @@
 //! Marks each delayed message: it turns amber, says so, and travels on an amber band.
 
 use super::View;
-use lesson::draw::{Color, Item, Point, Progress, Scene, Shape, Sign, Track};
+use lesson::draw::{Color, DeliveryProgress, Item, Point, Scene, Shape, Sign, Track};
 
 /// Marks the delayed messages of `scene`, and adds them to its summary.
 pub(crate) fn mark(view: &View<'_>, scene: &mut Scene) {
     let trace = view.shot.trace;
     for capsule in &mut scene.capsules {
-        let name = trace.messages[capsule.flight.id as usize].name;
-        let is_moving = matches!(capsule.flight.progress, Progress::Moving(_));
+        let name = trace.messages[capsule.message.id as usize].name;
+        let is_moving = matches!(capsule.message.progress, DeliveryProgress::Moving(_));
         if !is_moving || !view.shot.world.history().delays.0.contains(name) {
             continue;
         }
-        let message = view.shot.payloads[capsule.flight.id as usize];
+        let message = view.shot.payloads[capsule.message.id as usize];
         scene.summary += &format!(" {message} from {} is delayed.", trace.name(name.from));
         let content = &mut capsule.content;
         content.color = Some(Color::Warn);
         content.sign = Some(Sign::Wait);
-        let mut band = capsule.track.used(format!("delay-{}", capsule.flight.id), Color::GOLD);
+        let mut band =
+            capsule.track.solid_item(format!("delay-{}", capsule.message.id), Color::GOLD);
         band.shapes[0].stroke_width = 14.0;
         band.opacity = 0.45;
         scene.items.push(band);
 
-        let key = format!("delayed-{}", capsule.flight.id);
+        let key = format!("delayed-{}", capsule.message.id);
         let label = Item::of_text(key, label(view, &capsule.track));
         if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(label.bounds)) {
             scene.items.push(label);

@@ -57,9 +57,9 @@ pub(crate) fn draw(settings: &Caching, shot: &Shot<'_, Caching>, room: Room) -> 
 /// Draws the card on the home page: Ana waits while the database repeats one query.
 pub(crate) fn poster(shot: &Shot<'_, Caching>) -> Vec<Item> {
     let queries = shot.world.history().tally.0.queries as usize;
-    let frame = POSTER.part(140.0, 7.0, 166.0, 122.0);
+    let frame = POSTER.sub_rect(140.0, 7.0, 166.0, 122.0);
     let price = database(shot.world).price;
-    let speech = POSTER.part(8.0, 2.0, 110.0, 52.0);
+    let speech = POSTER.sub_rect(8.0, 2.0, 110.0, 52.0);
     let ana = (ANA_COLOR, Outfit::Casual);
     vec![
         things::bubble("speech", speech, "Why is this\nso slow?", Color::Bad, Tail::Down),

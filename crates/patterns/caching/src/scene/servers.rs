@@ -55,7 +55,7 @@ pub(super) fn items(view: &View<'_>, server: NodeId) -> Vec<Item> {
     let feet = frame.at(26.0, -26.0);
     let key = format!("shopper-{code}");
     let person = things::person(&key, feet, shopper, (shirt, Outfit::Casual), mood);
-    let slot = frame.part(64.0, -80.0, frame.width - 64.0, 52.0);
+    let slot = frame.sub_rect(64.0, -80.0, frame.width - 64.0, 52.0);
     let mut items = vec![machine.children(body(view, server, &reads)).node(server), person];
     items.extend(speech.map(|(words, color)| {
         things::bubble(&format!("speech-{code}: {words}"), slot, &words, color, Tail::Left)
@@ -85,7 +85,7 @@ fn is_turned_away(view: &View<'_>, server: NodeId) -> bool {
 fn latest_reads(view: &View<'_>, server: NodeId) -> Vec<(OpId, State)> {
     let world = view.shot.world;
     let is_down = view.shot.status(server) == Status::Down;
-    let own = world.history().reads.iter().rev().filter(|(id, _)| id.at == server);
+    let own = world.history().reads.iter().rev().filter(|(id, _)| id.node == server);
     let with_state = own.take(READS_SHOWN).map(|(id, read)| {
         let phase = protocol::server(world, server).reads.get(id).filter(|_| !is_down);
         let unfinished = phase.map_or(State::Lost, |phase| State::Open(*phase));
@@ -99,9 +99,9 @@ fn latest_reads(view: &View<'_>, server: NodeId) -> Vec<(OpId, State)> {
 /// Gives each read a cell that it keeps. Sliding tiles would overlap under heavy traffic.
 fn in_cells(view: &View<'_>, grid: Grid, reads: &Reads) -> Vec<(Rect, OpId, State)> {
     let all = view.shot.world.history().reads.keys();
-    let older = reads
-        .first()
-        .map_or(0, |(first, _)| all.filter(|read| read.at == first.at && *read < first).count());
+    let older = reads.first().map_or(0, |(first, _)| {
+        all.filter(|read| read.node == first.node && *read < first).count()
+    });
     let cells = (older..).map(|index| grid.cell(index % READS_SHOWN));
     cells.zip(reads).map(|(cell, (read, state))| (cell, *read, *state)).collect()
 }
@@ -120,7 +120,7 @@ fn body(view: &View<'_>, server: NodeId, reads: &Reads) -> Vec<Item> {
 
     let top = baseline + margin + 2.0;
     let width = frame.width - 2.0 * margin;
-    let area = frame.part(margin, top, width, frame.height - top - margin - 2.0);
+    let area = frame.sub_rect(margin, top, width, frame.height - top - margin - 2.0);
     for (cell, read, state) in in_cells(view, Grid::new(area, 2, READS_SHOWN / 2, 5.0), reads) {
         let (wordings, color) = look(state);
         let tile = Tile::text(&wordings.each_ref().map(String::as_str), color);
@@ -132,7 +132,7 @@ fn body(view: &View<'_>, server: NodeId, reads: &Reads) -> Vec<Item> {
 
 /// Returns a colored square for each read, and the shopper's words in place of a figure.
 fn narrow_body(frame: Rect, reads: &Reads, shopper: &str, speech: Option<Speech>) -> Vec<Item> {
-    let row = |top, height| frame.part(6.0, top, frame.width - 12.0, height);
+    let row = |top, height| frame.sub_rect(6.0, top, frame.width - 12.0, height);
     let line = match speech {
         Some((words, color)) => Tile::text(&[&format!("{shopper}: {words}")], color),
         None => Tile::empty(&[shopper]),
@@ -211,6 +211,6 @@ fn has_straggler(view: &View<'_>, read: OpId, time: Time) -> bool {
             Some(Outcome::Failed) => READ_TIMEOUT,
             None => return false,
         };
-        id.at == read.at && wait >= SLOW && other.began.after(wait) > time
+        id.node == read.node && wait >= SLOW && other.began.after(wait) > time
     })
 }

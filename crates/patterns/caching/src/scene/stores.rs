@@ -22,7 +22,7 @@ struct Rows {
 
 impl Rows {
     fn new(frame: Rect) -> Rows {
-        let row = |top: f64, height: f64| frame.part(10.0, top, frame.width - 20.0, height);
+        let row = |top: f64, height: f64| frame.sub_rect(10.0, top, frame.width - 20.0, height);
         if frame.height < 100.0 {
             return Rows { price: row(34.0, 24.0), gauge: row(58.0, 10.0), caption: None };
         }
@@ -108,7 +108,7 @@ fn copy(view: &View<'_>, price: Price) -> Vec<Item> {
     };
     let now = view.shot.now();
     let bar = Rect::around(rows.gauge.center(), rows.gauge.width, 8.0);
-    let left = Rect { width: bar.width * countdown.left(now), ..bar };
+    let left = Rect { width: bar.width * countdown.fraction_left(now), ..bar };
     items.push(Item::new("lifetime", bar).shapes([
         Shape::rect(bar, 4.0).solid(Color::METAL),
         Shape::rect(left, 4.0).solid(Color::Soft),
@@ -123,7 +123,7 @@ fn copy(view: &View<'_>, price: Price) -> Vec<Item> {
 fn vacancy(view: &View<'_>) -> Vec<Item> {
     let frame = view.layout.cache;
     let empty = Tile::empty(&["empty"]).dashed();
-    let last_row = frame.part(6.0, frame.height - 34.0, frame.width - 12.0, 28.0);
+    let last_row = frame.sub_rect(6.0, frame.height - 34.0, frame.width - 12.0, 28.0);
     if view.layout.is_narrow() {
         return vec![reason(view).unwrap_or(empty).item("reason", last_row)];
     }
@@ -147,7 +147,7 @@ fn reason(view: &View<'_>) -> Option<Tile> {
             Tile::new(Icon::Sign(Sign::Alert), &[&format!("{misses} misses")], Color::Bad)
         }
         (1, Note::Leased(read, token)) => {
-            let long = format!("token {token}: Server {}", letter(read.at.0));
+            let long = format!("token {token}: Server {}", letter(read.node.0));
             Tile::new(Icon::Key, &[&long, &format!("token {token}"), "leased"], Color::Warn)
         }
         (1, Note::Missed(_)) => Tile::text(&["1 miss"], Color::Warn),

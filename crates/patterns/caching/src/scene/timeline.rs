@@ -53,8 +53,8 @@ pub(super) fn item(view: &View<'_>) -> Item {
         Room::Presenting => ("Over time", "Database", 170.0, 6.0, 22.0, 4.0),
         Room::Narrow => ("", "DB", 54.0, 4.0, 20.0, 2.0),
     };
-    let upper = frame.part(indent, top, frame.width - indent - 42.0, height);
-    let lower = upper.part(0.0, height + gap, upper.width, height);
+    let upper = frame.sub_rect(indent, top, frame.width - indent - 42.0, height);
+    let lower = upper.sub_rect(0.0, height + gap, upper.width, height);
     let now = view.shot.now();
     let is_live = view.shot.has_cue(lesson::live::CUE);
     let start = if is_live { Time(now.0.saturating_sub(LIVE_WINDOW.0)) } else { Time(0) };
@@ -65,7 +65,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     };
     let baseline = [lower.at(0.0, height / 2.0), lower.at(lower.width, height / 2.0)];
     let cache_axis = Axis { frame: lower, start, now };
-    things::inset("timeline", frame, title, Color::Edge)
+    things::titled_panel("timeline", frame, title, Color::Edge)
         .shapes([
             label(upper, -8.0, name, Anchor::End),
             label(lower, -8.0, "Cache", Anchor::End),
@@ -83,7 +83,9 @@ fn steps(view: &View<'_>) -> Vec<Step> {
     let crashes =
         trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(CACHE));
     let mut events: Vec<_> = view.shot.notes().iter().map(|it| (it.0, Some(it.2))).collect();
-    events.extend(crashes.filter(|it| it.from <= view.shot.event).map(|it| (it.from, None)));
+    events.extend(
+        crashes.filter(|it| it.start_event <= view.shot.event).map(|it| (it.start_event, None)),
+    );
     sort_by_key(&mut events, |(event, note)| (*event, note.is_none()));
 
     let mut step = Step { time: Time(0), note: None, price: FIRST_PRICE, content: Content::Empty };

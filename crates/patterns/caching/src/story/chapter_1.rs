@@ -95,7 +95,7 @@ fn anas_turn(story: &mut Telling, crowd: &Crowd, ana: &Read) -> Option<()> {
     ));
     if (Span::ms(700)..Span::ms(900)).contains(&page.wait) {
         let reason = "Her query starts only when the other 7 are done.";
-        part.answers(ANAS_WAIT, "About 800\u{a0}ms", reason);
+        part.answer_question(ANAS_WAIT, "About 800\u{a0}ms", reason);
     }
     Some(())
 }

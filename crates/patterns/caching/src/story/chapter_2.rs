@@ -86,8 +86,11 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
     let (shortest, longest) = crowd.waits().filter(|_| matches!(crowd.load, Load::Hits { .. }))?;
     let bound = if shortest == longest { "" } else { "at most " };
     let wait = duration(longest);
-    let rest =
-        if run.stoppage(DATABASE, crowd.at).is_some() { "is not needed" } else { "stays idle" };
+    let rest = if run.crash_or_pause(DATABASE, crowd.at).is_some() {
+        "is not needed"
+    } else {
+        "stays idle"
+    };
     story
         .part("crowd-arrives", crowd.at, "The crowd arrives")
         .focus(&["cache"])
@@ -95,7 +98,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
             "All 8 reads find the copy in the [[cache]]. Each of these [[hits]] takes \
              {bound}{wait}, and the [[database]] {rest}."
         ))
-        .answers(QUERIES, "0 queries", "Both servers share the cache.");
+        .answer_question(QUERIES, "0 queries", "Both servers share the cache.");
     Some(())
 }
 

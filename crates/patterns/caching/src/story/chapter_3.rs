@@ -103,22 +103,30 @@ fn ben_opens(story: &mut Telling, set: &LateSet, ben: &BensRead) {
     match set.fate {
         Fate::Undoes(Notice::Delete) => part
             .say("The Set arrived after the Delete, so the [[cache]] stored $40.")
-            .answers(BENS_PRICE, "$40", "The cache does not remember the Delete."),
+            .answer_question(BENS_PRICE, "$40", "The cache does not remember the Delete."),
         Fate::Undoes(Notice::Update) => part
             .say("The Set arrived after the Update, so the [[cache]] replaced $30 with $40.")
-            .answers(BENS_PRICE, "$40", "The cache keeps the price that arrives last."),
+            .answer_question(BENS_PRICE, "$40", "The cache keeps the price that arrives last."),
         Fate::Unopposed => part
             .say("The [[cache]] stored the $40 of the Set, and never heard of the sale.")
-            .answers(BENS_PRICE, "$40", "Only the database has the new price."),
+            .answer_question(BENS_PRICE, "$40", "Only the database has the new price."),
         Fate::StillLeased => part
             .say("Nothing revoked the [[lease]] of [[Server A]], so the [[cache]] stored $40.")
-            .answers(BENS_PRICE, "$40", "The cache accepts any Set whose token is valid."),
+            .answer_question(BENS_PRICE, "$40", "The cache accepts any Set whose token is valid."),
         Fate::Unchecked => part
             .say("The [[cache]] no longer checks tokens, so it stored $40 anyway.")
-            .answers(BENS_PRICE, "$40", "Revoking a token helps only if the cache checks it."),
+            .answer_question(
+                BENS_PRICE,
+                "$40",
+                "Revoking a token helps only if the cache checks it.",
+            ),
         Fate::Rejected(_) => part
             .say("The Set arrived with a revoked [[lease]], so the [[cache]] rejected its $40.")
-            .answers(BENS_PRICE, "$30", "The cache stores a Set only if its token is valid."),
+            .answer_question(
+                BENS_PRICE,
+                "$30",
+                "The cache stores a Set only if its token is valid.",
+            ),
     };
     part.say(bens_page(&ben.sees));
     if matches!(set.fate, Fate::Undoes(_)) && ben.is_faultless {
@@ -160,7 +168,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
             if let Some(fill) = fill.filter(|_| is_asked).map(duration) {
                 let reason =
                     format!("A fill takes {fill}, and every read in that time misses too.");
-                part.answers(QUERIES, "8 queries", reason);
+                part.answer_question(QUERIES, "8 queries", reason);
             }
         }
         Load::OneLease { .. } => {
@@ -169,7 +177,7 @@ fn crowd_arrives(run: &Run, story: &mut Telling, crowd: &Crowd) -> Option<()> {
                  [[database]]. The other 7 wait, which prevents a stampede of 8 queries."
             ));
             if is_asked {
-                part.answers(QUERIES, "1 query", "The cache grants one lease at a time.");
+                part.answer_question(QUERIES, "1 query", "The cache grants one lease at a time.");
             }
         }
         Load::Hits { is_stale } => {

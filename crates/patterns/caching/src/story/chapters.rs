@@ -12,25 +12,25 @@ use crate::scene::{ANA_COLOR, BEN_COLOR};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Caching> =
     split_story!(Caching, &[PROBLEM, PATTERN, LIMIT], outcomes, meaning, RULES_OFF)
         .nouns(&[("Cache", "the cache"), ("Database", "the database")])
         .settings(&[("ttl", "Lifetime (TTL)"), ("on_write", "On a write"), ("leases", "Leases")])
-        .words(WORDS)
+        .colored_words(WORDS)
         .key_moments(KEY_MOMENTS)
-        .suggested(&["lifetime", "crossed-updates", "cold-start"]);
+        .suggested_experiments(&["lifetime", "crossed-updates", "cold-start"]);
 
-const WORDS: &[Word] = &[
-    Word::node("Ana", ANA_COLOR, "A"),
-    Word::node("Ben", BEN_COLOR, "B"),
-    Word::node("Server A", Color::Ink, "A"),
-    Word::node("Server B", Color::Ink, "B"),
-    Word::node("cache", Color::Ink, "C"),
-    Word::node("database", Color::Ink, "D"),
-    Word::new("hits", Color::Answer),
-    Word::new("stale", Color::Bad),
-    Word::new("lease", Color::Warn),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Ana", ANA_COLOR, "A"),
+    ColoredWord::node("Ben", BEN_COLOR, "B"),
+    ColoredWord::node("Server A", Color::Ink, "A"),
+    ColoredWord::node("Server B", Color::Ink, "B"),
+    ColoredWord::node("cache", Color::Ink, "C"),
+    ColoredWord::node("database", Color::Ink, "D"),
+    ColoredWord::new("hits", Color::Answer),
+    ColoredWord::new("stale", Color::Bad),
+    ColoredWord::new("lease", Color::Warn),
 ];

@@ -54,10 +54,10 @@ fn page<'s>(
     read: Read,
 ) -> Option<&'s mut ToldPart> {
     let page = read.result.ok()?;
-    let name = shopper(read.id.at);
+    let name = shopper(read.id.node);
     let wait = duration(page.wait);
     let part = story.part(id, read.ended, title);
-    part.focus(if read.id.at == SERVER_A { &["server-A"] } else { &["server-B"] });
+    part.focus(if read.id.node == SERVER_A { &["server-A"] } else { &["server-B"] });
     Some(part.say(format!("[[{name}]] gets ${} from the [[database]] after {wait}.", page.price)))
 }
 

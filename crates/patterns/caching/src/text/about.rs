@@ -2,7 +2,7 @@
 //! out, and its sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "caching",
@@ -15,11 +15,14 @@ pub(crate) const ABOUT: About = About {
               per key every 10\u{a0}s; here, a token expires after 1\u{a0}s, and a Delete frees \
               the lease at once.",
     trade_offs: &[
-        good(1, "A longer lifetime spares the database more queries."),
-        good(2, "Deletes may arrive in any order, which updates may not."),
-        bad(3, "If a Delete is lost, the copy stays stale until it expires."),
-        bad(4, "An empty cache sends every reader to the database, unless it grants leases."),
-        bad(5, "Readers have to wait for the lease holder, even if it has crashed."),
+        advantage(1, "A longer lifetime spares the database more queries."),
+        advantage(2, "Deletes may arrive in any order, which updates may not."),
+        disadvantage(3, "If a Delete is lost, the copy stays stale until it expires."),
+        disadvantage(
+            4,
+            "An empty cache sends every reader to the database, unless it grants leases.",
+        ),
+        disadvantage(5, "Readers have to wait for the lease holder, even if it has crashed."),
     ],
-    sources: &[cited("Nishtala and others", "Scaling Memcache at Facebook", 2013)],
+    sources: &[citation("Nishtala and others", "Scaling Memcache at Facebook", 2013)],
 };

@@ -66,7 +66,7 @@ fn opens_page(shopper: &str, server: NodeId) -> String {
 }
 
 fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: Message) -> String {
-    let is_ignored = now.step.applied.effects.is_empty() && !now.is_interrupted();
+    let is_ignored = now.step.applied.effects.is_empty() && !now.crashed_mid_step();
     let effect = match message {
         Message::Write(..) if is_ignored => ", but has saved that write before, so it ignores it",
         _ if is_ignored => ", but is no longer waiting for that reply, so it ignores it",
@@ -94,7 +94,7 @@ fn timer_fires(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
         Timer::QueryDone => "finishes a query",
     };
     let effect = match timer {
-        _ if now.notes().next().is_some() || now.is_interrupted() => "",
+        _ if now.notes().next().is_some() || now.crashed_mid_step() => "",
         Timer::LeaseExpiry(_) if !now.protocol.leases => ", so it stops counting that miss",
         Timer::LeaseExpiry(_) => ". Lease expiry is switched off, so the token stays valid",
         Timer::Expiry => ". Expiry is switched off, so the copy stays",

@@ -6,7 +6,7 @@ use lesson::Moment;
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, Caching>) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     let from = name(envelope.name.from);
     let to = name(envelope.name.to);
     Some(format!("“{}” from {from} to {to} {fate}.", envelope.message))

@@ -31,7 +31,7 @@ fn later_shoppers(sequel: &Sequel) -> Result<(), String> {
     let reads = ["read.A", "read.B"];
     let pages = reads.map(|read| page(&sequel.with(&[read], Span(0)), sequel.start()));
     let got = format!("A: {}, B: {}", pages[0], pages[1]);
-    let is_true = match sequel.row.cell.as_str() {
+    let is_true = match sequel.row.cell_text.as_str() {
         "Get their pages" => pages == ["fine"; 2],
         "Slow pages" => pages == ["slow"; 2],
         "Old price" => pages == ["stale"; 2],

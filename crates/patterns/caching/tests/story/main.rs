@@ -161,7 +161,7 @@ fn with_note<'t>(trace: &'t Trace, fact: &'t str) -> impl Iterator<Item = &'t Re
 }
 
 fn has_fact(record: &Record, fact: &str) -> bool {
-    record.notes.iter().any(|note| note.fact == fact)
+    record.notes.iter().any(|note| note.fact_id == fact)
 }
 
 fn has_text(record: &Record, text: &str) -> bool {
@@ -170,8 +170,9 @@ fn has_text(record: &Record, text: &str) -> bool {
 
 fn wait_of_last_read_ms(trace: &Trace) -> f64 {
     // The database answers in order, but the network may delay an earlier result past Ana’s.
-    let result = trace.messages.iter().filter(|it| Some(it.name.from) == trace.node("D")).nth(7);
-    let arrival = trace.end_time(result.expect("a result")).expect("its arrival");
+    let result =
+        trace.messages.iter().filter(|it| Some(it.name.from) == trace.node_by_code("D")).nth(7);
+    let arrival = trace.message_end_time(result.expect("a result")).expect("its arrival");
     arrival.since(with_note(trace, "reads").last().expect("a read").time).as_ms()
 }
 
@@ -188,7 +189,7 @@ fn queries_from(trace: &Trace, server: &str, event: u32) -> usize {
 }
 
 fn bens_page(trace: &Trace) -> &'static str {
-    let shown = with_note(trace, "shown").find(|record| record.node == trace.node("B"));
+    let shown = with_note(trace, "shown").find(|record| record.node == trace.node_by_code("B"));
     let price = ["$30", "$40"].into_iter().find(|it| shown.is_some_and(|at| has_text(at, it)));
     price.unwrap_or("An error")
 }
@@ -207,7 +208,7 @@ fn run(query: &str) -> Trace {
 fn remedies(query: &str) -> Vec<&'static str> {
     let telling = caching::guide::lesson().story().expect("a story").tell((2, None), &run(query));
     assert!(telling.fits, "{query}");
-    telling.offered
+    telling.offered_run_ids
 }
 
 /// Returns the results of the requests.
@@ -215,7 +216,7 @@ fn results(query: &str) -> Vec<String> {
     let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
     outcomes
         .into_iter()
-        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state))
         .map(|it| it.result)
         .collect()
 }
@@ -306,7 +307,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         let outcomes = caching::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
-        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
+        assert!(row.cell_text.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }
 

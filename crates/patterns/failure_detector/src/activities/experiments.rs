@@ -1,7 +1,7 @@
 //! The experiments and their headings, the parameter sweeps, and the defaults of the **Compare
 //! settings** and **Many runs** panels.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments, in the order of their topics.
@@ -317,12 +317,13 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "A lower threshold is faster and more often wrong",
         watch: "Delays are exponential, so heartbeats come unevenly. A lower threshold finds a \
                 crash sooner and suspects live services more often (Hayashibara and others 2004).",
-        claim: 4,
-        base: "workload=probe&action=alert&services=2&after=120s&latency=exponential&delay=250ms",
+        claim_number: 4,
+        base_query: "workload=probe&action=alert&services=2&after=120s&latency=exponential&\
+                     delay=250ms",
         over: "phi",
         values: &["0.5", "1", "2", "3", "4", "6", "8", "12"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "normal", link: "model=normal" },
             Setting { name: "logistic", link: "model=logistic" },
             Setting { name: "exponential", link: "model=exponential" },
@@ -339,12 +340,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "A member pings one other in each period, so its load is the same in a group of any \
                 size. A crash waits about 1.58 periods for its first ping. Heartbeats to all cost \
                 a message for every other member.",
-        claim: 9,
-        base: "detector=swim&workload=probe",
+        claim_number: 9,
+        base_query: "detector=swim&workload=probe",
         over: "members",
         values: &["3", "5", "8", "12", "16"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "round-robin", link: "probe=round-robin" },
             Setting { name: "random", link: "probe=random" },
             Setting { name: "everybody", link: "probe=everybody" },
@@ -357,12 +358,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What it is worth to ask others",
         watch: "Some messages are lost, and all members are alive. Each further member that is \
                 asked has its own way there and back, so fewer live members seem dead.",
-        claim: 11,
-        base: "detector=swim&workload=empty&members=20&periods=10",
+        claim_number: 11,
+        base_query: "detector=swim&workload=empty&members=20&periods=10",
         over: "k",
         values: &["0", "1", "2", "3", "4", "5"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "10 % lost", link: "loss=10%" },
             Setting { name: "20 % lost", link: "loss=20%" },
             Setting { name: "30 % lost", link: "loss=30%" },
@@ -376,12 +377,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "A service crashes, and each model notices it in its own time. With a standby, \
                 clients wait until then. Without one they also wait for the start, which takes 30 \
                 s.",
-        claim: 13,
-        base: "services=1&workload=probe&start=30s",
+        claim_number: 13,
+        base_query: "services=1&workload=probe&start=30s",
         over: "model",
         values: &["normal", "logistic", "exponential", "timeout", "adaptive"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "failover", link: "action=failover" },
             Setting { name: "restart", link: "action=restart" },
         ],
@@ -394,12 +395,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "Two of four connections are jittery, and a service on a calm or a jittery one \
                 crashes. φ = 4 is both faster and less often wrong than a timeout of 2 s only if \
                 the jitter is large and the crash is on a calm connection.",
-        claim: 5,
-        base: "workload=probe&action=alert&after=120s",
+        claim_number: 5,
+        base_query: "workload=probe&action=alert&after=120s",
         over: "jitter",
         values: &["100ms", "200ms", "300ms", "400ms", "600ms"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "φ, calm", link: "phi=4&do=0.jitter.S3~0.jitter.S4" },
             Setting {
                 name: "timeout, calm",
@@ -417,4 +418,5 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 ];
 
 /// The defaults of **Measure**: the setting to compare, and the workload under which to measure.
-pub(crate) const STUDY: Study = Study { compare: Some("model"), measure: "workload=probe" };
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("model"), many_runs_query: "workload=probe" };

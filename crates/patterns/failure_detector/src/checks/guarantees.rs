@@ -63,7 +63,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .exported_as("φ is never negative and never falls while a service is silent")
     .reported("φ did not rise steadily with the silence", "no silence has made φ fall or overflow")
     .ranked(9)
-    .checked(|id| guarantee(id, Always, phi_is_monotonic).within(computes_phi))
+    .checked(|id| guarantee(id, Always, phi_is_monotonic).with_limit_check(computes_phi))
     .only_if(uses_monitor),
     Guarantee::new(
         RESET,
@@ -76,7 +76,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "no heartbeat has left φ at or above a threshold",
     )
     .ranked(8)
-    .checked(|id| guarantee(id, Always, heartbeat_resets_phi).within(computes_phi))
+    .checked(|id| guarantee(id, Always, heartbeat_resets_phi).with_limit_check(computes_phi))
     .only_if(uses_monitor),
     Guarantee::new(
         EXACTLY,
@@ -204,7 +204,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
         "all clients were served in the end, wherever a server was up",
     )
     .ranked(1)
-    .checked(|id| final_guarantee!(id, liveness::served).given(fails_over))
+    .checked(|id| final_guarantee!(id, liveness::served).promised_if(fails_over))
     .excused(liveness::why_stranded)
     .only_if(uses_monitor),
     Guarantee::new(
@@ -216,7 +216,9 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .exported_as("No service is suspected that is alive")
     .reported("the monitor suspected a live service", "no live service has been suspected")
     .ranked(4)
-    .checked(|id| guarantee(id, Always, accurate).of_history().given(|it| Err(why_inaccurate(it))))
+    .checked(|id| guarantee(id, Always, accurate)
+        .of_history()
+        .promised_if(|it| Err(why_inaccurate(it))))
     .only_if(uses_monitor),
     Guarantee::new(
         PROGRESS,
@@ -227,7 +229,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .reported("the monitor detected a crash", "no crash has been detected")
     .ranked(12)
     .checked(|id| {
-        guarantee(id, Sometimes, crash_detected).given(|_| Err(unless::NOTHING_CRASHES.to_string()))
+        guarantee(id, Sometimes, crash_detected)
+            .promised_if(|_| Err(unless::NOTHING_CRASHES.to_string()))
     })
     .only_if(uses_monitor),
     Guarantee::new(
@@ -266,7 +269,9 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     )
     .ranked(20)
     .checked(|id| {
-        guarantee(id, Always, swim::updates_are_monotonic).of_history().within(swim::has_news)
+        guarantee(id, Always, swim::updates_are_monotonic)
+            .of_history()
+            .with_limit_check(swim::has_news)
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -292,7 +297,9 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .reported("a member used an instance number twice", "no instance number has been used twice")
     .ranked(22)
     .checked(|id| {
-        guarantee(id, Always, swim::instances_are_unique).of_history().within(swim::has_instances)
+        guarantee(id, Always, swim::instances_are_unique)
+            .of_history()
+            .with_limit_check(swim::has_instances)
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -310,8 +317,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .checked(|id| {
         guarantee(id, Always, swim::time_to_refute)
             .of_history()
-            .given(swim::requires_suspicion)
-            .within(swim::has_probes)
+            .promised_if(swim::requires_suspicion)
+            .with_limit_check(swim::has_probes)
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -330,8 +337,8 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .checked(|id| {
         guarantee(id, Always, swim::probe_wait_is_bounded)
             .of_history()
-            .given(swim::requires_round_robin)
-            .within(swim::has_probes)
+            .promised_if(swim::requires_round_robin)
+            .with_limit_check(swim::has_probes)
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -361,7 +368,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     )
     .ranked(14)
     .checked(|id| {
-        final_guarantee!(id, swim::all_know_of_crashes).given(swim::requires_endless_probing)
+        final_guarantee!(id, swim::all_know_of_crashes).promised_if(swim::requires_endless_probing)
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -374,7 +381,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .ranked(24)
     .checked(|id| {
         final_guarantee!(id, swim::death_spreads_in_time)
-            .given(|it| Err(swim::why_news_is_slow(it)))
+            .promised_if(|it| Err(swim::why_news_is_slow(it)))
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -390,7 +397,7 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     )
     .ranked(15)
     .checked(|id| {
-        final_guarantee!(id, swim::reunited).given(|it| Err(swim::why_members_stay_apart(it)))
+        final_guarantee!(id, swim::reunited).promised_if(|it| Err(swim::why_members_stay_apart(it)))
     })
     .only_if(uses_swim),
     Guarantee::new(
@@ -403,7 +410,9 @@ pub(crate) const GUARANTEES: Guarantees<FailureDetector> = guarantees![
     .reported("a live member was declared dead", "no live member has been declared dead")
     .ranked(13)
     .checked(|id| {
-        guarantee(id, Always, swim::accurate).of_history().given(|_| Err(IMPOSSIBLE.to_string()))
+        guarantee(id, Always, swim::accurate)
+            .of_history()
+            .promised_if(|_| Err(IMPOSSIBLE.to_string()))
     })
     .only_if(uses_swim),
 ];

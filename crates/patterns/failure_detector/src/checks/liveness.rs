@@ -11,12 +11,12 @@ use crate::engine::monitor::{Confirmed, Incident, Recovered};
 use crate::engine::protocol::Node;
 use crate::engine::service::Process;
 use crate::{Action, FailureDetector};
-use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, GuaranteeResult, Unmet, require};
 use sim::{NodeId, Span, World};
 
 type Cluster = World<FailureDetector>;
 
-pub(super) fn complete(detector: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(super) fn complete(detector: &FailureDetector, world: &Cluster) -> FinalGuaranteeResult {
     if why_undetected(detector, world).is_none() {
         had_time_to_detect(detector, world).map_err(Unmet::NotJudged)?;
     }
@@ -40,7 +40,7 @@ fn unsuspected_crash(detector: &FailureDetector, world: &Cluster) -> Option<Node
     detector.watched().find(|service| world.history().is_dead(*service) && !suspects(service))
 }
 
-pub(super) fn served(detector: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(super) fn served(detector: &FailureDetector, world: &Cluster) -> FinalGuaranteeResult {
     if let Some((service, _)) = stranded(detector, world) {
         return Err(Unmet::Broken(broken::served(service)));
     }
@@ -85,7 +85,7 @@ fn can_be_served(
     world: &Cluster,
     service: NodeId,
     account: &ServiceHistory,
-) -> Finding {
+) -> GuaranteeResult {
     is_running(world, GATEWAY)?;
     match account.site {
         Site::Own if world.is_up(service) && account.process != Process::Stopped => Ok(()),
@@ -99,7 +99,7 @@ fn can_be_served(
     }
 }
 
-fn can_replace(detector: &FailureDetector, world: &Cluster, service: NodeId) -> Finding {
+fn can_replace(detector: &FailureDetector, world: &Cluster, service: NodeId) -> GuaranteeResult {
     require(detector.action != Action::Alert, unless::ONLY_ALERTS)?;
     can_send(world, ORCHESTRATOR, service)?;
     match world.node(ORCHESTRATOR) {
@@ -108,7 +108,7 @@ fn can_replace(detector: &FailureDetector, world: &Cluster, service: NodeId) -> 
     }
 }
 
-fn can_fail_over(detector: &FailureDetector, world: &Cluster) -> Finding {
+fn can_fail_over(detector: &FailureDetector, world: &Cluster) -> GuaranteeResult {
     require(detector.action == Action::Failover, unless::NO_FAILOVER)?;
     can_send(world, MONITOR, GATEWAY)?;
     can_send(world, GATEWAY, STANDBY)?;
@@ -116,7 +116,7 @@ fn can_fail_over(detector: &FailureDetector, world: &Cluster) -> Finding {
 }
 
 /// Checks that the monitor can hear from a new instance of `service`, and order its traffic back.
-fn can_fail_back(detector: &FailureDetector, world: &Cluster, service: NodeId) -> Finding {
+fn can_fail_back(detector: &FailureDetector, world: &Cluster, service: NodeId) -> GuaranteeResult {
     can_send(world, MONITOR, GATEWAY)?;
     let incident = monitor(world).and_then(|monitor| monitor.cases.get(&service));
     let Some(incident) = incident.filter(|it| it.back == Recovered::No) else { return Ok(()) };
@@ -126,19 +126,19 @@ fn can_fail_back(detector: &FailureDetector, world: &Cluster, service: NodeId) -
     if is_replaced { Ok(()) } else { can_replace(detector, world, service) }
 }
 
-fn can_send(world: &Cluster, from: NodeId, to: NodeId) -> Finding {
+fn can_send(world: &Cluster, from: NodeId, to: NodeId) -> GuaranteeResult {
     is_running(world, from)?;
     is_running(world, to)?;
-    if world.reaches(from, to) { Ok(()) } else { Err(unless::cannot_reach(from, to)) }
+    if world.is_link_intact(from, to) { Ok(()) } else { Err(unless::cannot_reach(from, to)) }
 }
 
-fn is_running(world: &Cluster, node: NodeId) -> Finding {
+fn is_running(world: &Cluster, node: NodeId) -> GuaranteeResult {
     if world.is_up(node) { Ok(()) } else { Err(unless::not_running(node)) }
 }
 
 /// Checks that the monitor had time to detect every failure: the monitor is running, and each
 /// failed service is either suspected or has been silent long enough to reach the threshold.
-fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> Finding {
+fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> GuaranteeResult {
     let history = world.history();
     let Some(monitor) = monitor(world).filter(|_| !history.is_halted(MONITOR)) else {
         return Err(unless::MONITOR_IS_DOWN.to_string());
@@ -161,7 +161,7 @@ fn had_time_to_detect(detector: &FailureDetector, world: &Cluster) -> Finding {
 
 /// Like `had_time_to_detect`, but also requires that the gateway has confirmed every routing order,
 /// unless the rule that resends orders is switched off.
-fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> Finding {
+fn had_time_to_fail_over(detector: &FailureDetector, world: &Cluster) -> GuaranteeResult {
     had_time_to_detect(detector, world)?;
     let Some(monitor) = monitor(world) else { return Ok(()) };
     let is_unconfirmed = |incident: &Incident| {

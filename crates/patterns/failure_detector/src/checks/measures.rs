@@ -10,8 +10,8 @@ use crate::engine::gaps::Gaps;
 use crate::engine::message::Message;
 use crate::{FailureDetector, Latency, Mistake, Workload, text};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Metric, Run, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Metric, Run, TheoreticalMean};
 use sim::{Span, Time};
 
 /// Client requests per second to each service. Requests are not simulated individually: the number
@@ -86,7 +86,7 @@ pub(crate) fn nines(availability: f64) -> f64 {
 /// On average, the crash occurs half a heartbeat interval after the last heartbeat was sent. The
 /// monitor starts to measure the silence one network delay after that heartbeat was sent. So the
 /// detection time is: silence needed for a suspicion + network delay − half an interval.
-pub(crate) fn expected(detector: &FailureDetector) -> Vec<Theory> {
+pub(crate) fn expected(detector: &FailureDetector) -> Vec<TheoreticalMean> {
     let probe = detector.workload == Workload::Probe && detector.latency == Latency::Constant;
     if !probe || detector.mistake != Mistake::None || !detector.off.is_empty() {
         return Vec::new();
@@ -101,15 +101,15 @@ pub(crate) fn expected(detector: &FailureDetector) -> Vec<Theory> {
     let needed = detector.crossing(&gaps, detector.threshold());
     let mean = needed.0 as f64 + detector.delay.0 as f64 - detector.heartbeat.0 as f64 / 2.0;
     let mean = Span(mean.max(0.0) as u64).as_ms();
-    vec![Theory { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
+    vec![TheoreticalMean { metric: "detection_ms", mean, source: text::DETECTION_FORMULA }]
 }
 
 /// The sentences that state the values of metrics in verdicts and exercise goals.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("false_alarms", Count("false alarm", "false alarms"), "the monitor raised {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("false_alarms", Count("false alarm", "false alarms"), "the monitor raised {}")
         .if_zero("no live service has been suspected yet"),
-    quantity("detected", Count("crash", "crashes"), "the monitor detected {}")
+    metric_statement("detected", Count("crash", "crashes"), "the monitor detected {}")
         .if_zero("no crash has been detected yet"),
-    quantity("detection_ms", Millis, "the monitor took {} on average to detect a crash")
+    metric_statement("detection_ms", Millis, "the monitor took {} on average to detect a crash")
         .if_unmeasured("no crash has been detected yet"),
 ];

@@ -10,19 +10,19 @@
 
 use super::guarantees::{FOUNDED, LEARNT, NEWER};
 use super::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES};
-use lesson::kit::tables::{CRASH, breaks, holds};
+use lesson::kit::tables::{ONE_CRASH, expect_holds, expect_violation};
 use lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Bounds that allow messages and timers to interleave in any order.
-pub(crate) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
+pub(crate) const TIMERS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// The checks with their expected results. The last argument of `holds` is the number of states
 /// explored. That of `breaks` is the length of the shortest counterexample.
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "skip-outage",
-        breaks(
+        expect_violation(
             "Broken rule: an outage joins the statistics",
             "services=1&workload=empty&model=timeout&timeout=500ms&mistake=learns-outage",
             &[],
@@ -33,7 +33,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "two-thresholds",
-        breaks(
+        expect_violation(
             "Broken rule: an alert causes a failover",
             "services=1&workload=empty&mistake=acts-on-alert",
             &[],
@@ -44,7 +44,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "newer-only",
-        breaks(
+        expect_violation(
             "Broken rule: a repeated heartbeat counts again",
             "services=1&workload=empty&mistake=counts-duplicates",
             &[],
@@ -55,18 +55,18 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "lives",
-        holds(
+        expect_holds(
             "SWIM: after any crashes, no instance number comes twice",
             "detector=swim&members=3",
             &[],
-            Bounds { crashes: 3, restarts: 3, ..Bounds::CALM },
+            Bounds { crashes: 3, restarts: 3, ..Bounds::NO_FAULTS_OR_TIMERS },
             LIVES,
             2853,
         ),
     ),
     (
         "forward",
-        holds(
+        expect_holds(
             "SWIM: in any order, news only goes forward",
             "detector=swim&members=3&k=0&gossip=0&suspicion=0&periods=1",
             &[],
@@ -77,7 +77,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "own-incarnation",
-        breaks(
+        expect_violation(
             "Broken rule: any member may raise an incarnation",
             "detector=swim&members=3&k=0&periods=3&mistake=raise-others",
             &[],
@@ -88,7 +88,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "refute",
-        breaks(
+        expect_violation(
             "Broken rule: a suspicion is not refuted",
             "detector=swim&members=3&k=0&periods=3&mistake=no-refutation&seed=2",
             &[],
@@ -99,7 +99,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "later-wins",
-        breaks(
+        expect_violation(
             "Broken rule: old news clears a suspicion",
             "detector=swim&members=3&k=0&periods=3&mistake=alive-again",
             &[],
@@ -110,11 +110,11 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "new-instance",
-        breaks(
+        expect_violation(
             "Broken rule: a member returns under its old number",
             "detector=swim&members=3&periods=1&mistake=same-life",
             &[],
-            CRASH,
+            ONE_CRASH,
             LIVES,
             2,
         ),

@@ -20,7 +20,7 @@ use crate::checks::swim::guarantees::{
 use crate::settings::SIGMA_FLOOR_MIN;
 use crate::{FailureDetector, Mistake};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{CRASH, shortest};
+use lesson::kit::tables::{ONE_CRASH, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -120,7 +120,7 @@ pub(crate) static RULES: [Rule; 21] = [
     ),
     Rule {
         off: Some(("mistake", "counts-duplicates")),
-        check: shortest(
+        check: shortest_violation(
             "services=1&workload=empty&off=newer-only",
             &[],
             Bounds { duplicates: 1, ..TIMERS },
@@ -137,7 +137,7 @@ pub(crate) static RULES: [Rule; 21] = [
     },
     Rule {
         off: Some(("mistake", "learns-outage")),
-        check: shortest(
+        check: shortest_violation(
             "services=1&workload=empty&model=timeout&timeout=500ms&off=skip-outage",
             &[],
             TIMERS,
@@ -164,7 +164,7 @@ pub(crate) static RULES: [Rule; 21] = [
     },
     Rule {
         off: Some(("mistake", "naive-tail")),
-        check: shortest("services=1&workload=empty&off=true-tail", &[], TIMERS, RISES, 2),
+        check: shortest_violation("services=1&workload=empty&off=true-tail", &[], TIMERS, RISES, 2),
         ..rule(
             "true-tail",
             RISES,
@@ -186,7 +186,13 @@ pub(crate) static RULES: [Rule; 21] = [
     },
     Rule {
         off: Some(("mistake", "acts-on-alert")),
-        check: shortest("services=1&workload=empty&off=two-thresholds", &[], TIMERS, FOUNDED, 3),
+        check: shortest_violation(
+            "services=1&workload=empty&off=two-thresholds",
+            &[],
+            TIMERS,
+            FOUNDED,
+            3,
+        ),
         ..rule(
             "two-thresholds",
             FOUNDED,
@@ -261,7 +267,7 @@ pub(crate) static RULES: [Rule; 21] = [
     ),
     Rule {
         off: Some(("mistake", "alive-again")),
-        check: shortest(
+        check: shortest_violation(
             "detector=swim&members=3&k=0&periods=3&off=later-wins",
             &[],
             TIMERS,
@@ -295,7 +301,7 @@ pub(crate) static RULES: [Rule; 21] = [
     ),
     Rule {
         off: Some(("mistake", "raise-others")),
-        check: shortest(
+        check: shortest_violation(
             "detector=swim&members=3&k=0&periods=3&off=own-incarnation",
             &[],
             TIMERS,
@@ -312,7 +318,7 @@ pub(crate) static RULES: [Rule; 21] = [
     },
     Rule {
         off: Some(("mistake", "no-refutation")),
-        check: shortest(
+        check: shortest_violation(
             "detector=swim&members=3&k=0&periods=3&seed=2&off=refute",
             &[],
             TIMERS,
@@ -328,7 +334,13 @@ pub(crate) static RULES: [Rule; 21] = [
     },
     Rule {
         off: Some(("mistake", "same-life")),
-        check: shortest("detector=swim&members=3&periods=1&off=new-instance", &[], CRASH, LIVES, 2),
+        check: shortest_violation(
+            "detector=swim&members=3&periods=1&off=new-instance",
+            &[],
+            ONE_CRASH,
+            LIVES,
+            2,
+        ),
         ..rule(
             "new-instance",
             LIVES,

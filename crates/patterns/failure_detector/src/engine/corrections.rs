@@ -45,7 +45,7 @@ fn moves_deadline(now: &Now<'_>, member: &Member) -> bool {
 /// within one period, unless it was paused, was not in the group, or has stopped probing.
 fn first_reads_set_clock(now: &Now<'_>, id: NodeId, member: &Member) -> bool {
     let (clock, config) = (&now.world.slot(id).clock, &now.protocol.swim);
-    let set_at = clock.monotonic(clock.when(LocalTime(0)));
+    let set_at = clock.monotonic(clock.past_or_future_true_time(LocalTime(0)));
     let since_set = clock.monotonic(now.step.time).since(set_at);
     let was_paused = |(_, note): (NodeId, &_)| {
         matches!(note, &Swim(Note::Asleep { .. } | Note::Overlooks { .. }))

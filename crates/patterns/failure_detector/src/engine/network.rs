@@ -19,8 +19,8 @@ impl FailureDetector {
         };
         // A jittery connection adds exponential jitter to a constant `delay` rather than to the
         // calm distribution, so that each message needs only one random draw.
-        let jittery = Delay::Plus(delay, Box::new(Delay::Exponential(jitter)));
-        vec![calm.clone(), Delay::Plus(slow, Box::new(calm)), jittery]
+        let jittery = Delay::Shifted(delay, Box::new(Delay::Exponential(jitter)));
+        vec![calm.clone(), Delay::Shifted(slow, Box::new(calm)), jittery]
     }
 
     /// Returns whether two nodes talk to each other. The monitor talks to every node but the

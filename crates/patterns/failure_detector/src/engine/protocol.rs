@@ -130,7 +130,7 @@ impl Protocol for FailureDetector {
 
     pieces::forward! { guarantees: GUARANTEES }
 
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         dispatcher::leg(message)
     }
 
@@ -141,7 +141,7 @@ impl Protocol for FailureDetector {
 
     /// Returns whether a pending timer or message is background activity, which does not keep a run
     /// from ending. That is everything except the one-time timers `Started`, `Awake` and `Fail`.
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => {
                 !matches!(timer, Timer::Started | Timer::Awake | Timer::Fail)
@@ -151,10 +151,15 @@ impl Protocol for FailureDetector {
     }
 
     fn is_background_now(&self, world: &World<Self>, _: NodeId, timer: &Timer) -> bool {
-        self.background(PendingActivity::Timer(timer)) && !detects_crash(world, timer)
+        self.is_background(PendingActivity::Timer(timer)) && !detects_crash(world, timer)
     }
 
-    fn aftermath(&self, world: &World<Self>, node: NodeId, timer: &Timer) -> Option<Span> {
+    fn run_time_after_timer(
+        &self,
+        world: &World<Self>,
+        node: NodeId,
+        timer: &Timer,
+    ) -> Option<Span> {
         match timer {
             // The monitor counts every silence anew after its own pause.
             Timer::Awake if node == MONITOR => Some(self.settling_time()),
@@ -172,7 +177,7 @@ fn detects_crash(world: &World<FailureDetector>, timer: &Timer) -> bool {
 impl FailureDetector {
     /// Returns whether a line of the algorithm is switched on.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Returns the node ids of the services.

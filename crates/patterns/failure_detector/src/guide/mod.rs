@@ -18,8 +18,8 @@ pub const PROFILE: Profile = Profile {
         ("gossip", "detector=swim"),
     ],
     path_rank: 30,
-    home: include_str!("home.txt"),
-    which: include_str!("which.txt"),
-    recap: include_str!("recap.txt"),
-    closing: include_str!("closing.txt"),
+    home_card: include_str!("home.txt"),
+    which_pattern_rows: include_str!("which.txt"),
+    recap_cards: include_str!("recap.txt"),
+    closing_page: include_str!("closing.txt"),
 };

@@ -8,8 +8,8 @@ use crate::engine::phi;
 use crate::engine::watch::Watch;
 use crate::text::{card, chart as words};
 use crate::{FailureDetector, Model};
-use lesson::chart::{Level, Shade};
-use lesson::{Chart, Distribution, Line, Tone};
+use lesson::chart::{ChartThreshold, ShadedState};
+use lesson::{Chart, ChartSeries, Distribution, Tone};
 use sim::{Event, NodeId, Span, Time, World};
 
 const PHI: &str = "phi";
@@ -22,14 +22,14 @@ const SEGMENTS: u32 = 160;
 type Cluster = World<FailureDetector>;
 
 pub(crate) fn charts(detector: &FailureDetector) -> Vec<Chart> {
-    let line = |service: NodeId| Line {
+    let line = |service: NodeId| ChartSeries {
         name: name(service),
         node: Some(service),
-        shades: vec![Shade { node: MONITOR, words: card::suspected(service) }],
+        shaded_states: vec![ShadedState { node: MONITOR, state_label: card::suspected(service) }],
     };
-    let level = |label, value, param, tone| Level { label, value, param, tone };
+    let level = |label, value, param, tone| ChartThreshold { label, value, param, tone };
     let threshold = detector.threshold() * scale(detector);
-    let (title, unit, top, levels) = match detector.model {
+    let (title, unit, top, thresholds) = match detector.model {
         Model::Normal | Model::Logistic | Model::Exponential => {
             let alert = detector.alert_threshold().unwrap_or_default();
             let alert = level(words::ALERT, alert, Some("alert"), Tone::Warn);
@@ -46,8 +46,8 @@ pub(crate) fn charts(detector: &FailureDetector) -> Vec<Chart> {
             (words::SHARE, "", threshold * 1.5, vec![adaptive])
         }
     };
-    let lines = detector.watched().map(line).collect();
-    vec![Chart { name: PHI, title, unit, top: Some(top), lines, levels }]
+    let series = detector.watched().map(line).collect();
+    vec![Chart { name: PHI, title, unit, y_max: Some(top), series, thresholds }]
 }
 
 /// Returns the factor that converts a suspicion level to a chart value. φ is drawn as it is.
@@ -140,11 +140,11 @@ pub(crate) fn distribution(
     Some(Distribution {
         title: words::gaps(service),
         unit: "s",
-        axis: (0.0, axis_max),
+        x_range: (0.0, axis_max),
         samples: watch.gaps.iter().map(|gap| seconds(gap.0 as f64)).collect(),
-        fit: density_curve(detector, &watch.gaps, axis_max),
-        tail: Some(tail),
-        words: caption,
+        fitted_density: density_curve(detector, &watch.gaps, axis_max),
+        tail_start: Some(tail),
+        tail_caption: caption,
     })
 }
 

@@ -159,7 +159,7 @@ pub(super) fn bare_plot(fleet: &Fleet<'_>, view: &MonitorView<'_>, frame: Rect) 
 /// magnifying lens is added too.
 pub(super) fn curve(fleet: &Fleet<'_>, view: &MonitorView<'_>, space: Rect) -> Item {
     let detector = fleet.detector;
-    let frame = space.part(0.0, 16.0, space.width, space.height - 34.0);
+    let frame = space.sub_rect(0.0, 16.0, space.width, space.height - 34.0);
     let plot = Plot::new(detector, view, frame);
     let (silence_point, color) =
         (plot.on_axis(view.silence.0 as f64), view.alarm().unwrap_or(Color::Answer));

@@ -52,11 +52,11 @@ fn add_overview(fleet: &Fleet<'_>, subject: &Row<'_>, scene: &mut Scene) {
     scene.add(monitor::monitor(fleet));
     scene.add(inset::inset(fleet, subject).part_of(subject.id));
     let hides_replies = fleet.shot.has_cue(cue::CLOSE_UP) && !is_message_fault(fleet.shot);
-    for (flight, sent) in fleet.shot.flights() {
+    for (flight, sent) in fleet.shot.visible_messages() {
         let track = fleet.layout.track(sent.from, sent.to);
         let content = messages::capsule_content(&fleet.layout, sent.message);
         match sent.message {
-            Message::Heartbeat { .. } => scene.deliver(flight, track, content),
+            Message::Heartbeat { .. } => scene.add_absorbed_message(flight, track, content),
             // The chapters never mention the replies to the monitor's orders.
             Message::Routed { .. } | Message::Started { .. } if hides_replies => {}
             _ => scene.send(flight, track, content),
@@ -106,7 +106,7 @@ fn subject(shot: &DetectorShot<'_>) -> NodeId {
 
 /// Returns whether the close-up would fail to show what a fault does to the node `id`.
 fn is_hidden_in_close_up(shot: &DetectorShot<'_>, id: NodeId) -> bool {
-    let has_fault = shot.trace.fault_intervals.iter().any(|fault| fault.from <= shot.event);
+    let has_fault = shot.trace.fault_intervals.iter().any(|fault| fault.start_event <= shot.event);
     if !has_fault || id == MONITOR {
         false
     } else if id.0 < FIRST {
@@ -181,7 +181,7 @@ impl<'s> Fleet<'s> {
             if self.shot.is_cut(a, b) {
                 scene.add_cut(&key, &track);
             } else if b == MONITOR || (a.0 < FIRST && !self.layout.is_narrow()) {
-                scene.add(track.idle(key));
+                scene.add(track.dotted_item(key));
             }
         }
     }

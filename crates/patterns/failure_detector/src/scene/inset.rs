@@ -24,7 +24,7 @@ type Conclusion = (Vec<String>, Color);
 /// Returns the inset for the service in `row`. In the narrow layout it is a single line.
 pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     let (frame, service) = (fleet.layout.inset, name(row.id));
-    let plot = frame.part(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
+    let plot = frame.sub_rect(14.0, 30.0, frame.width - 28.0, frame.height - 60.0);
     let title = format!("Heartbeat gaps of {service}");
     let (picture, (wordings, color)) = match &row.view {
         None => (None, (vec!["Not being watched".to_string()], Color::Bad)),
@@ -41,9 +41,9 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
         let has_curve = fleet.detector.model.is_graded();
         let view = row.view.as_ref().filter(|_| has_curve);
         let sketch =
-            view.map(|view| curve::bare_plot(fleet, view, frame.part(7.0, 2.0, 84.0, 20.0)));
+            view.map(|view| curve::bare_plot(fleet, view, frame.sub_rect(7.0, 2.0, 84.0, 20.0)));
         let sketch_width = if sketch.is_some() { 92.0 } else { 0.0 };
-        let text_area = frame.part(sketch_width, 0.0, frame.width - sketch_width, frame.height);
+        let text_area = frame.sub_rect(sketch_width, 0.0, frame.width - sketch_width, frame.height);
         let wordings: Vec<String> =
             wordings.iter().map(|text| format!("{service}: {text}")).collect();
         let text = first_fitting(&wordings, MIN_SIZE, text_area.width - 4.0);
@@ -53,7 +53,7 @@ pub(super) fn inset(fleet: &Fleet<'_>, row: &Row<'_>) -> Item {
     }
     let text = first_fitting(&wordings, MIN_SIZE, plot.width);
     let result = Shape::text(frame.at(12.0, frame.height - 11.0), text, 16.0).bold();
-    things::inset(INSET, frame, &title, Color::Edge)
+    things::titled_panel(INSET, frame, &title, Color::Edge)
         .shape(result.fit(plot.width).fill(color))
         .children(picture.filter(|_| frame.height > BRIEF_HEIGHT))
 }

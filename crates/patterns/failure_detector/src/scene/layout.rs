@@ -205,7 +205,7 @@ impl Layout {
     pub(super) fn service(&self, id: NodeId) -> Rect {
         let shift = f64::from(id.0 - FIRST) * self.pitch;
         let (dx, dy) = if self.is_narrow() { (shift, 0.0) } else { (0.0, shift) };
-        self.first_service.part(dx, dy, self.first_service.width, self.first_service.height)
+        self.first_service.sub_rect(dx, dy, self.first_service.width, self.first_service.height)
     }
 
     /// Returns the track between two nodes that talk to each other.

@@ -34,7 +34,7 @@ pub(super) fn add(fleet: &Fleet<'_>, scene: &mut Scene) {
         (ORCHESTRATOR, "orchestrator", layout.orchestrator, is_replacing),
     ] {
         let color = if is_busy { Color::Ink } else { Color::Soft };
-        let outage = things::outage(shot.status(id));
+        let outage = things::outage_label(shot.status(id));
         scene.add(blade(key, frame, shot.trace.name(id), color, outage).node(id));
     }
     if !layout.is_narrow() {
@@ -94,7 +94,7 @@ pub(super) fn blade(
 /// that show client traffic can be drawn on top of it.
 pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
-    let outage = things::outage(fleet.shot.status(GATEWAY));
+    let outage = things::outage_label(fleet.shot.status(GATEWAY));
     let head = outage.map_or(Color::METAL, |it| it.1.tint());
     let floor = Item::new("gateway-floor", frame).backdrop();
     if fleet.layout.is_narrow() {
@@ -102,15 +102,15 @@ pub(super) fn gateway_background(fleet: &Fleet<'_>) -> Item {
     }
     floor.shapes([
         Shape::rect(frame, 12.0).solid(outage.map_or(Color::Panel, |_| head)),
-        Shape::rect(frame.part(0.0, 0.0, frame.width, 26.0), 12.0).solid(head),
-        Shape::rect(frame.part(0.0, 13.0, frame.width, 13.0), 0.0).solid(head),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 26.0), 12.0).solid(head),
+        Shape::rect(frame.sub_rect(0.0, 13.0, frame.width, 13.0), 0.0).solid(head),
         Shape::line(&[frame.at(0.0, 26.0), frame.at(frame.width, 26.0)]).stroke(Color::Ink, 1.0),
     ])
 }
 
 pub(super) fn gateway(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.gateway;
-    let outage = things::outage(fleet.shot.status(GATEWAY));
+    let outage = things::outage_label(fleet.shot.status(GATEWAY));
     let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let (title, state) = if fleet.layout.is_narrow() {
         (frame.at(frame.width - 38.0, 10.0), frame.at(frame.width - 38.0, 26.0))

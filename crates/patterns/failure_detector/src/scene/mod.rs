@@ -52,7 +52,7 @@ pub(super) mod cue {
     }
 
     /// Replaces the overview with the close-up, which follows only the services of the part.
-    pub(crate) const CLOSE_UP: &str = lesson::Direction::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP;
     /// Adds the clients, the gateway and the monitor's orders to the close-up. The narrow layout
     /// has no room for them there, and shows the overview.
     pub(crate) const TRAFFIC: &str = "traffic";
@@ -112,10 +112,11 @@ pub(super) fn draw(
 /// Returns the event index and node of the latest crash or pause so far. Ignores nodes whose id is
 /// below `first`.
 fn latest_outage(shot: &DetectorShot<'_>, first: u16) -> Option<(u32, NodeId)> {
-    let begun = shot.trace.fault_intervals.iter().filter(|interval| interval.from <= shot.event);
+    let begun =
+        shot.trace.fault_intervals.iter().filter(|interval| interval.start_event <= shot.event);
     let outages = begun.filter_map(|interval| match interval.kind {
         FaultIntervalKind::Down(node) | FaultIntervalKind::Paused(node) => {
-            Some((interval.from, node))
+            Some((interval.start_event, node))
         }
         _ => None,
     });

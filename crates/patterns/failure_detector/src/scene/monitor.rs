@@ -103,7 +103,7 @@ pub(super) fn highlight(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<Item> {
     let (color, layout) = (row.alarm()?, &fleet.layout);
     let service = layout.service(row.id);
     let band = if layout.is_narrow() {
-        service.part(0.0, 0.0, service.width, layout.monitor.y + 16.0 - service.y)
+        service.sub_rect(0.0, 0.0, service.width, layout.monitor.y + 16.0 - service.y)
     } else {
         let (y, width) = (service.center().y, layout.monitor.x + 24.0 - service.x);
         Rect::new(service.x - 6.0, y - layout.pitch / 2.0, width, layout.pitch)
@@ -286,7 +286,7 @@ fn silence(
 
 fn column_monitor(fleet: &Fleet<'_>) -> Item {
     let frame = fleet.layout.monitor;
-    let outage = things::outage(monitor_status(fleet.shot));
+    let outage = things::outage_label(monitor_status(fleet.shot));
     let (ink, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let side = |y: f64| frame.at(frame.width - 37.0, y);
     let along = |share: f64| GAUGE_THICKNESS + share * (COLUMN_LENGTH - GAUGE_THICKNESS);
@@ -299,8 +299,10 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
         let Some(view) = &row.view else { continue };
         let x = fleet.layout.service(row.id).center().x;
         let bounds = Rect::new(x - 33.0, frame.y, 66.0, frame.height);
-        let (now, track) =
-            (bounds.at(21.0, 14.0), bounds.part(39.0, COLUMN_TOP, GAUGE_THICKNESS, COLUMN_LENGTH));
+        let (now, track) = (
+            bounds.at(21.0, 14.0),
+            bounds.sub_rect(39.0, COLUMN_TOP, GAUGE_THICKNESS, COLUMN_LENGTH),
+        );
         let filled = along(gauge_fraction(fleet.detector, view.suspicion));
         let tick = |mark: &ThresholdMark| {
             let at = track.at(-4.0, COLUMN_LENGTH - along(mark.share));
@@ -320,7 +322,7 @@ fn column_monitor(fleet: &Fleet<'_>) -> Item {
             .child(
                 gauge(
                     track,
-                    track.part(0.0, COLUMN_LENGTH - filled, GAUGE_THICKNESS, filled),
+                    track.sub_rect(0.0, COLUMN_LENGTH - filled, GAUGE_THICKNESS, filled),
                     view,
                 )
                 .shapes(marks.iter().map(tick)),

@@ -70,12 +70,12 @@ impl<'s> Row<'s> {
         let process_outage = match service.process {
             Process::Running => None,
             Process::Starting => Some(("starting", Color::Warn, Sign::Wait)),
-            Process::Collecting => things::outage(Status::Paused),
-            Process::Stopped => things::outage(Status::Down),
+            Process::Collecting => things::outage_label(Status::Paused),
+            Process::Stopped => things::outage_label(Status::Down),
         };
         Some(Row {
             id,
-            outage: things::outage(shot.status(id)).or(process_outage),
+            outage: things::outage_label(shot.status(id)).or(process_outage),
             link_quality: service.weather,
             site: service_history.map_or(Site::Own, |it| it.site),
             current_downtime: service_history

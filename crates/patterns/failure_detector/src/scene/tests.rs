@@ -2,7 +2,7 @@
 //! reflect the state and settings of a run.
 
 use super::labels::seconds;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Item, Room, Scene};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -25,18 +25,18 @@ fn scene_of_part(id: &str, room: Room) -> Scene {
     let mut parts =
         storyboard().chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = storyboard().direction(chapter, part.event, id);
+    let direction = storyboard().scene_options(chapter, part.event, id);
     let (query, event) = testing::scenes::moment(chapter, part);
     stage::scene(&run(query), event, room, &direction).expect("a scene")
 }
 
 fn scene_at(trace: &Trace, event: u32) -> Scene {
-    stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
+    stage::scene(trace, event, Room::Wide, &SceneOptions::default()).expect("a scene")
 }
 
 /// Returns the indices of the events that have a note with the id `fact`.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let announces = |event: &u32| trace.record(*event).notes.iter().any(|it| it.fact == fact);
+    let announces = |event: &u32| trace.record(*event).notes.iter().any(|it| it.fact_id == fact);
     (0..=trace.last()).filter(announces).collect()
 }
 
@@ -94,7 +94,7 @@ fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
     for chapter in storyboard().chapters {
         let trace = run(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = storyboard().direction(chapter, event, "");
+            let direction = storyboard().scene_options(chapter, event, "");
             let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
             assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
@@ -109,7 +109,7 @@ fn a_part_about_the_curve_gives_the_monitor_most_of_the_scene_and_hides_the_clie
     {
         let scene = scene_of_part(id, room);
         let (monitor, all) = (scene.item("monitor").expect("the monitor").bounds, room.area());
-        assert!(monitor.overlap(all) > 0.6 * all.width * all.height, "{id}, {room:?}");
+        assert!(monitor.overlap_area(all) > 0.6 * all.width * all.height, "{id}, {room:?}");
         assert!(scene.item("client-2").is_none());
     }
 }
@@ -119,7 +119,7 @@ fn the_monitor_stays_on_service_2_until_service_3_crashes() {
     let chapter = &storyboard().chapters[1];
     let trace = run(chapter.query);
     for event in 0..74 {
-        let direction = storyboard().direction(chapter, event, "");
+        let direction = storyboard().scene_options(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert_shows(&scene, &["gaps of Service 2"]);
         assert_eq!(all_text(&scene.layers()).contains('φ'), event >= 32, "at {event}");
@@ -140,7 +140,7 @@ fn the_runs_give_the_answers_to_the_questions() {
 
 #[test]
 fn a_threshold_of_16_spares_the_paused_service_and_delays_the_failover() {
-    let trace = run(storyboard().chapters[2].parts[3].runs[0].1);
+    let trace = run(storyboard().chapters[2].parts[3].run_buttons[0].1);
     let failovers = events(&trace, "failover");
     assert_eq!(failovers.len(), 1);
     assert_shows(&scene_at(&trace, failovers[0]), &["waited 2.06 s"]);
@@ -158,7 +158,7 @@ fn the_requests_follow_the_route_and_the_state_of_their_destination() {
         assert!(scene_at(&trace, event).item(key).is_some(), "{key} at {event}");
     }
     let trace = run("do=11s.crash.B");
-    let crash = trace.fault_intervals[0].from;
+    let crash = trace.fault_intervals[0].start_event;
     assert!(scene_at(&trace, crash).item("detour-3-failing").is_some());
 }
 
@@ -263,13 +263,13 @@ fn scenes_fit_up_to_the_maximum_node_count() {
                 (1..=count).map(|id| format!("1ms.crash.{code}{id}")).collect();
             let trace = run(&format!("{setting}={count}&skip=all&do={}", crashes.join("~")));
             for event in [0, trace.last()] {
-                let scene = stage::scene(&trace, event, room, &Direction::default());
+                let scene = stage::scene(&trace, event, room, &SceneOptions::default());
                 assert_eq!(scene.expect("a scene").layout_problems(), [""; 0], "{room:?} {count}");
             }
         }
     }
     let crowd = run("detector=swim&members=25");
-    assert!(stage::scene(&crowd, 0, Room::Wide, &Direction::default()).is_none());
+    assert!(stage::scene(&crowd, 0, Room::Wide, &SceneOptions::default()).is_none());
 }
 
 #[test]
@@ -283,14 +283,14 @@ fn durations_have_at_most_three_digits() {
 
 #[test]
 fn a_threshold_line_stands_where_dragging_it_would_give_its_value() {
-    let settings = |query: &str, room: Room, direction: &Direction| -> Vec<(&str, i64)> {
+    let settings = |query: &str, room: Room, direction: &SceneOptions| -> Vec<(&str, i64)> {
         let trace = run(query);
         let scene = stage::scene(&trace, 41, room, direction).expect("a scene");
-        let lines = trace.stage().setting_lines(&trace, 41, &scene, direction);
-        lines.iter().map(|line| (line.setting, (line.value_at)(line.foot.x))).collect()
+        let lines = trace.state_queries().setting_lines(&trace, 41, &scene, direction);
+        lines.iter().map(|line| (line.setting, (line.value_at)(line.lower_end.x))).collect()
     };
-    let close_up = storyboard().direction(&storyboard().chapters[1], 41, "");
-    let overview = Direction::default();
+    let close_up = storyboard().scene_options(&storyboard().chapters[1], 41, "");
+    let overview = SceneOptions::default();
     for room in Room::ALL {
         assert_eq!(settings("phi=12", room, &close_up), [("phi", 120), ("alert", 30)]);
         assert_eq!(settings("model=exponential", room, &close_up), [("phi", 80), ("alert", 30)]);

@@ -39,13 +39,13 @@ pub(crate) fn threshold_lines(
                 let silence = Span(plot.gap_at(x) as u64);
                 libm::round(10.0 * detector.level_of(&fit, silence)) as i64
             };
-            let foot = plot.on_axis(crossing.0 as f64);
+            let lower_end = plot.on_axis(crossing.0 as f64);
             SettingLine {
                 setting,
                 key,
-                foot,
+                lower_end,
                 height,
-                knob: share * height,
+                knob_height: share * height,
                 color,
                 value_at: Rc::new(value_at),
             }

@@ -20,39 +20,43 @@ settings! {
         /// The detection protocol.
         detector: Detector;
         /// The model that maps silence to a suspicion level.
-        model: Model, when(uses_heartbeats);
+        model: Model, applies_when(uses_heartbeats);
         /// The value of φ at which a service is suspected (the failover threshold), in tenths: 80
         /// means φ = 8.
-        phi: u32, tenths(), range(|_| PHI_TENTHS), default(|_| Value::Number(80)), when(uses_phi);
+        phi: u32, tenths(), range(|_| PHI_TENTHS), default(|_| Value::Number(80)),
+            applies_when(uses_phi);
         /// The value of φ at which the on-call team is alerted, in tenths.
-        alert: u32, tenths(), range(|it| (PHI_TENTHS.0, it.number("phi"))), scale(PHI_TENTHS),
-            default(|it| Value::Number(it.number("phi").min(30))), when(uses_phi);
+        alert: u32, tenths(), range(|it| (PHI_TENTHS.0, it.number("phi"))),
+            slider_scale(PHI_TENTHS),
+            default(|it| Value::Number(it.number("phi").min(30))), applies_when(uses_phi);
         /// The heartbeat interval.
         heartbeat: Span, range(|_| (50_000, 5_000_000)),
-            default(|_| Value::Span(Span::seconds(1))), when(uses_heartbeats);
+            default(|_| Value::Span(Span::seconds(1))), applies_when(uses_heartbeats);
         /// Number of services.
-        services: u16, range(|_| (1, 16)), default(|_| Value::Number(4)), when(uses_heartbeats);
+        services: u16, range(|_| (1, 16)), default(|_| Value::Number(4)),
+            applies_when(uses_heartbeats);
         /// The response to a suspected service.
-        action: Action, when(uses_heartbeats);
+        action: Action, applies_when(uses_heartbeats);
         /// The acceptable heartbeat pause: extra silence to tolerate. It is added to the mean gap.
         pause: Span, range(|_| (0, 10_000_000)), default(|_| Value::Span(Span(0))),
-            when(uses_sigma);
+            applies_when(uses_sigma);
         /// Size of the sampling window, in gaps.
         window: u32, group(Group::More), range(|_| (5, 1_000)), default(|_| Value::Number(100)),
-            when(uses_heartbeats);
+            applies_when(uses_heartbeats);
         /// The lower limit for the standard deviation of the gaps.
         sigma_min: Span, group(Group::More), range(|_| (SIGMA_FLOOR_MIN.0 as i64, 5_000_000)),
-            default(|_| Value::Span(Span::ms(100))), when(uses_sigma);
+            default(|_| Value::Span(Span::ms(100))), applies_when(uses_sigma);
         /// The fixed timeout.
         timeout: Span, range(|_| (10_000, 600_000_000)),
-            default(|_| Value::Span(Span::seconds(5))), when(|it| uses_model(it, Model::Timeout));
+            default(|_| Value::Span(Span::seconds(5))),
+                applies_when(|it| uses_model(it, Model::Timeout));
         /// The margin that the adaptive timeout adds to the 99th percentile of the gaps, in percent
         /// of that percentile.
         margin: u32, percent(), range(|_| (0, 2_000)), default(|_| Value::Number(50)),
-            when(|it| uses_model(it, Model::Adaptive));
+            applies_when(|it| uses_model(it, Model::Adaptive));
         /// The startup time of a service.
         start: Span, group(Group::More), range(|_| (1_000, 600_000_000)),
-            default(|_| Value::Span(Span::ms(1_200))), when(uses_heartbeats);
+            default(|_| Value::Span(Span::ms(1_200))), applies_when(uses_heartbeats);
         /// The distribution of message delays.
         latency: Latency, group(Group::Network),
             default(|_| Value::Choice(Latency::Uniform.word()));
@@ -61,18 +65,18 @@ settings! {
             default(|_| Value::Span(Span::ms(20)));
         /// The extra delay on a slow connection.
         slow: Span, group(Group::Network), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span::ms(600))), when(uses_heartbeats);
+            default(|_| Value::Span(Span::ms(600))), applies_when(uses_heartbeats);
         /// The mean extra delay on a jittery connection.
         jitter: Span, group(Group::Network), range(|_| (0, 60_000_000)),
-            default(|_| Value::Span(Span::ms(300))), when(uses_heartbeats);
+            default(|_| Value::Span(Span::ms(300))), applies_when(uses_heartbeats);
         /// The scripted events of the run.
         workload: Workload, group(Group::More);
         /// The approximate time of the crash in the `probe` workload.
         after: Span, group(Group::More), range(|_| (0, 3_600_000_000)),
-            default(|_| Value::Span(Span::seconds(60))), when(is_probe_workload);
+            default(|_| Value::Span(Span::seconds(60))), applies_when(is_probe_workload);
         /// The legacy way to break a rule, kept for old links. The `off` setting replaces it.
         mistake: Mistake, group(Group::Mistake),
-            offering(is_applicable_mistake);
+            offers_when(is_applicable_mistake);
     }
     and {
         /// Lines of the algorithm that are switched off.

@@ -14,24 +14,24 @@ settings! {
     /// The SWIM settings.
     pub(crate) struct Config with SETTINGS {
         /// Number of members.
-        members: u16, range(|_| (3, 200)), default(|_| Value::Number(8)), when(uses_swim);
+        members: u16, range(|_| (3, 200)), default(|_| Value::Number(8)), applies_when(uses_swim);
         /// The protocol period, in which each member sends one probe.
         period: Span, range(|_| (50_000, 60_000_000)),
-            default(|_| Value::Span(Span::seconds(1))), when(uses_swim);
+            default(|_| Value::Span(Span::seconds(1))), applies_when(uses_swim);
         /// Number of members that are asked to probe indirectly.
-        k: u32, range(|_| (0, 10)), default(|_| Value::Number(3)), when(uses_swim);
+        k: u32, range(|_| (0, 10)), default(|_| Value::Number(3)), applies_when(uses_swim);
         /// The suspicion multiplier. In a group of n, the minimum suspicion timeout is this value
         /// times max(1, log10 n) periods. With 0, members are declared dead without being suspected
         /// first.
-        suspicion: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
+        suspicion: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), applies_when(uses_swim);
         /// The retransmit multiplier λ. In a group of n, each update is sent λ·⌈log10(n + 1)⌉
         /// times, so 0 disables gossip.
-        gossip: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), when(uses_swim);
+        gossip: u32, range(|_| (0, 20)), default(|_| Value::Number(4)), applies_when(uses_swim);
         /// The selection of probe targets.
-        probe: Order, when(uses_swim);
+        probe: Order, applies_when(uses_swim);
         /// Number of periods after which a member stops probing, or 0 for no limit.
         periods: u32, group(Group::More), range(|_| (0, 10_000)), default(|_| Value::Number(0)),
-            when(uses_swim);
+            applies_when(uses_swim);
     }
     and {}
     so {
@@ -66,10 +66,10 @@ pub(crate) fn params() -> Params {
 /// suspicion timeout and the length of a run.
 pub(crate) fn read(values: &Values) -> Config {
     let off = off::<Line>(&RULES, values);
-    let unless = |line: Line, value: u32| if off.meets(line.into()) { 0 } else { value };
+    let unless = |line: Line, value: u32| if off.intersects(line.into()) { 0 } else { value };
     let config = Config::set(values);
     let probe = match config.probe {
-        Order::RoundRobin if off.meets(Line::ShuffledRound.into()) => Order::Random,
+        Order::RoundRobin if off.intersects(Line::ShuffledRound.into()) => Order::Random,
         probe => probe,
     };
     Config {

@@ -7,8 +7,8 @@ use super::false_alarms;
 use super::phrases::{every, exact, rounded};
 use crate::scene::cue::{LONG_TIMEOUT, ROLES, SPARED, TRAFFIC};
 use crate::{Detector, Model};
-use lesson::kit::words::{capitalize, spelled};
-use lesson::telling::{Question, Telling, label};
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::telling::{Question, Telling, intern_label};
 use sim::Span;
 
 /// The extra delay that the questions name.
@@ -56,10 +56,10 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn services_and_monitor(facts: &Facts, story: &mut Telling) {
-    let count = spelled(facts.settings.services.into());
-    let title = label(format!("{} services and a monitor", capitalize(&count)));
+    let count = number_in_words(facts.settings.services.into());
+    let title = intern_label(format!("{} services and a monitor", capitalize(&count)));
     let part = story.part("four-services", 0, title);
-    part.focus(MONITOR).cues(&[ROLES, TRAFFIC]).lasting().say(format!(
+    part.focus(MONITOR).cues(&[ROLES, TRAFFIC]).keep_cues().say(format!(
         "A [[gateway]] routes clients to {count} services. If a service crashes, the [[monitor]] \
          has to notice, so that a spare machine, the [[standby]], can take over. This is called a \
          failover."
@@ -113,14 +113,14 @@ fn answer(facts: &Facts, story: &mut Telling, delay: &Delay, option: &str, reaso
     let question =
         if facts.settings.slow == USUAL_DELAY { REACTION } else { REACTION_TO_ANY_DELAY };
     let comparison = gap_and_timeout(facts, &exact(delay.limit));
-    part.answers(question, option, format!("{comparison} {reason}"));
+    part.answer_question(question, option, format!("{comparison} {reason}"));
 }
 
 fn declared_dead(facts: &Facts, story: &mut Telling, delay: &Delay, alarm: &Alarm) -> Option<()> {
     facts.can_answer(S2, alarm.at).then_some(())?;
     let is_near = facts.run.span(alarm.at, delay.arrived) < Span::ms(250);
     let part = story.part("declared-dead", alarm.at, "The monitor decides");
-    part.focus(MONITOR).cues(&[TRAFFIC]).lasting().say(format!(
+    part.focus(MONITOR).cues(&[TRAFFIC]).keep_cues().say(format!(
         "[[Service 2]] is still answering its clients, and its [[heartbeat]] is {}. But the {} \
          are up, so the monitor declares it [[dead]].",
         if is_near { "almost there" } else { "on its way" },
@@ -146,7 +146,7 @@ fn needless_restart(
         "is already restarting"
     };
     let part = story.part("needless-restart", delay.arrived, "The late heartbeat arrives");
-    part.focus(SECOND).lasting().say(format!(
+    part.focus(SECOND).keep_cues().say(format!(
         "The [[heartbeat]] arrives {} too late, and the healthy service {state}.",
         lateness(delay),
     ));
@@ -165,14 +165,14 @@ fn in_time(facts: &Facts, story: &mut Telling, delay: &Delay) -> Option<()> {
     facts.can_answer(S2, delay.arrived).then_some(())?;
     let timeout = exact(delay.limit);
     let part = story.part("declared-dead", delay.arrived, "The monitor decides");
-    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).lasting().say(format!(
+    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).keep_cues().say(format!(
         "The [[heartbeat]] arrives after {} of silence. With a timeout of {timeout}, the monitor \
          is still waiting, so [[Service 2]] keeps running and its clients notice nothing.",
         exact(rounded(delay.gap, Span::ms(10))),
     ));
     answer(facts, story, delay, WAIT, "The heartbeat arrives in time.");
     let part = story.part("price", delay.arrived, "What this timeout costs");
-    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).lasting().say(format!(
+    part.focus(MONITOR).cues(&[SPARED, TRAFFIC]).keep_cues().say(format!(
         "After a real crash, the monitor would be equally patient, and clients would wait up to \
          {timeout}. And a delay of over {} would still get a healthy service replaced.",
         exact(Span(delay.limit.0.saturating_sub(facts.settings.heartbeat.0))),

@@ -10,7 +10,7 @@ use crate::engine::message::{self, Level};
 use crate::scene::cue::{PREVIEW, SERVICE_2, SPARED, TRAFFIC};
 use crate::scene::seconds;
 use crate::{Action, Detector, Model};
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::telling::{Question, Telling, ToldPart};
 use sim::{NodeId, Span};
 
@@ -128,10 +128,10 @@ fn same_monitor(facts: &Facts, story: &mut Telling) {
     };
     let title = if is_same { "The same monitor, a harder case" } else { "A harder case" };
     let part = story.part("same-monitor", 0, title);
-    part.focus(MONITOR).cues(&[SERVICE_2, PREVIEW]).lasting().say(format!(
+    part.focus(MONITOR).cues(&[SERVICE_2, PREVIEW]).keep_cues().say(format!(
         "All {} services are running, and the [[monitor]] fails over {rule}. This time \
          [[Service 2]] is due to crash, and [[Service 3]] only to pause.",
-        spelled(settings.services.into()),
+        number_in_words(settings.services.into()),
     ));
 }
 
@@ -177,7 +177,7 @@ fn answer(facts: &Facts, part: &mut ToldPart, silences: &Silences) {
     } else {
         "The monitor sees only the silence. The timeout expires".to_string()
     };
-    part.answers(WHO_IS_DEAD, option, format!("{rule} after {limit}{ending}."));
+    part.answer_question(WHO_IS_DEAD, option, format!("{rule} after {limit}{ending}."));
 }
 
 fn both_dead(
@@ -228,7 +228,7 @@ fn offer_remedies(facts: &Facts, story: &mut Telling) {
 /// Offers the remedies, and weighs more patience in words if no run shows it.
 fn more_patience(facts: &Facts, story: &mut Telling) {
     offer_remedies(facts, story);
-    if !story.offered.contains(&HIGHER_THRESHOLD) {
+    if !story.offered_run_ids.contains(&HIGHER_THRESHOLD) {
         let at = story.parts.last().map_or(0, |last| last.event);
         story.part("price", at, "Would more patience help?").focus(MONITOR).say(
             "A monitor that waits longer could outlast this pause. But the clients of \
@@ -257,7 +257,7 @@ fn price_of_patience(facts: &Facts, story: &mut Telling, silences: &Silences) ->
     facts.is_prompt(&silences.crashed, takeover.at).then_some(())?;
     let at = takeover.at.max(silences.paused.at());
     let part = story.part("price", at, "What the patience costs");
-    part.focus(&["standby"]).cues(&[TRAFFIC]).lasting().say(format!(
+    part.focus(&["standby"]).cues(&[TRAFFIC]).keep_cues().say(format!(
         "The monitor had to wait for [[Service 2]] too, because a crash looks like a pause. Its \
          clients had no answers for {}, until the [[standby]] took over.",
         seconds(takeover.wait),

@@ -11,7 +11,7 @@ use crate::text::STORY_SETTINGS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::{Further, Plot, Story};
 
 pub(crate) static STORY: Story<FailureDetector> =
@@ -37,22 +37,22 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("workload=probe", "one crash"),
             ("workload=empty", "none"),
         ])
-        .words(&[
-            Word::node("Service 2", Color::Id(1), "S2"),
-            Word::node("Service 3", Color::Id(2), "S3"),
-            Word::node("monitor", Color::Ink, "M"),
-            Word::node("gateway", Color::Ink, "G"),
-            Word::node("orchestrator", Color::Ink, "O"),
-            Word::node("standby", Color::Answer, "B"),
-            Word::new("heartbeat", Color::Request),
-            Word::new("heartbeats", Color::Request),
-            Word::new("on-call engineer", Color::Id(4)),
-            Word::new("φ", Color::Answer),
-            Word::new("φ = 3", Color::Warn),
-            Word::new("8", Color::Bad),
-            Word::new("dead", Color::Bad),
-            Word::new("crashed", Color::Bad),
-            Word::new("paused", Color::Warn),
+        .colored_words(&[
+            ColoredWord::node("Service 2", Color::Id(1), "S2"),
+            ColoredWord::node("Service 3", Color::Id(2), "S3"),
+            ColoredWord::node("monitor", Color::Ink, "M"),
+            ColoredWord::node("gateway", Color::Ink, "G"),
+            ColoredWord::node("orchestrator", Color::Ink, "O"),
+            ColoredWord::node("standby", Color::Answer, "B"),
+            ColoredWord::new("heartbeat", Color::Request),
+            ColoredWord::new("heartbeats", Color::Request),
+            ColoredWord::new("on-call engineer", Color::Id(4)),
+            ColoredWord::new("φ", Color::Answer),
+            ColoredWord::new("φ = 3", Color::Warn),
+            ColoredWord::new("8", Color::Bad),
+            ColoredWord::new("dead", Color::Bad),
+            ColoredWord::new("crashed", Color::Bad),
+            ColoredWord::new("paused", Color::Warn),
         ])
         .fast_forwarding(&[
             ("learn-normal", 4..26, "the heartbeats keep coming"),
@@ -62,7 +62,7 @@ pub(crate) static STORY: Story<FailureDetector> =
             ("plan-for-false-alarms", 34..42, "the suspicion spreads"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["calm-crash", "low-threshold", "slow-refutes"])
+        .suggested_experiments(&["calm-crash", "low-threshold", "slow-refutes"])
         .layout_cues(&[CLOSE_UP, CURVE, PAIR, SERVICE_2, TIMELINE, TRAFFIC]);
 
 const PROBLEM: Plot<FailureDetector> = Plot::new(
@@ -72,7 +72,7 @@ const PROBLEM: Plot<FailureDetector> = Plot::new(
 )
 .cues(&[CLOSE_UP, SERVICE_2, TIMELINE])
 .hiding_settings(&["detector", "model"])
-.scripts(&[chapter_scripts::slow_member]);
+.scripts_for_settings(&[chapter_scripts::slow_member]);
 
 const PATTERN: Plot<FailureDetector> =
     Plot::new("The pattern", "", chapter_2::tell).cues(&[CLOSE_UP]);
@@ -83,7 +83,7 @@ const LIMIT: Plot<FailureDetector> = Plot::new(
     chapter_3::tell,
 )
 .cues(&[CLOSE_UP, PAIR, TIMELINE])
-.scripts(&[chapter_scripts::crash_and_long_pause])
+.scripts_for_settings(&[chapter_scripts::crash_and_long_pause])
 .further(&[WITH_HIGHER_THRESHOLD, WITH_SWIM]);
 
 const WITH_HIGHER_THRESHOLD: Further<FailureDetector> = Further::new(

@@ -23,7 +23,7 @@ pub(super) fn part<'t>(
     title: &'static str,
 ) -> &'t mut ToldPart {
     let event = event.max(story.parts.last().map_or(0, |last| last.event));
-    story.part(id, event, title).focus(MONITOR).cues(&[TIMELINE, TRAFFIC]).lasting()
+    story.part(id, event, title).focus(MONITOR).cues(&[TIMELINE, TRAFFIC]).keep_cues()
 }
 
 /// Tells the first false alarm, its cost, and the further ones before the event `until`.
@@ -42,7 +42,7 @@ pub(super) fn tell(facts: &Facts, story: &mut Telling, first: &Alarm, until: u32
             exact(settings.heartbeat),
             exact(settings.timeout),
         );
-        decision.answers(ALL_HEALTHY, "Declare them dead", reason);
+        decision.answer_question(ALL_HEALTHY, "Declare them dead", reason);
     }
     needless_restart(facts, story, first)?;
     more_false_alarms(facts, story, until)

@@ -27,7 +27,7 @@ pub(super) fn higher_threshold(run: &Run, story: &mut Telling) -> Option<()> {
     if settings.detector == Detector::Swim {
         let fate = facts.fate(&facts.outage_at(M3, Trouble::Pause, FAULTS_AT)?)?;
         let part = story.part(HIGHER_THRESHOLD, 0, "Would SWIM help?");
-        part.focus(THIRD_MEMBER).cues(&[OBJECTION]).lasting();
+        part.focus(THIRD_MEMBER).cues(&[OBJECTION]).keep_cues();
         part.say("SWIM has no threshold, but gives a suspect time to object.");
         swim::tell_fate(part, M3, fate);
         return (settings.swim.suspicion > 0).then_some(());
@@ -72,7 +72,7 @@ pub(super) fn time_to_object(run: &Run, story: &mut Telling) -> Option<()> {
     let expect_false_alarms = format!("{NO_DETECTOR_CAN_TELL}, so expect false alarms.");
     let fate = facts.fate(&facts.outage_of(M3, Trouble::Pause)?)?;
     let part = story.part(TIME_TO_OBJECT, 0, PLAN_TITLE);
-    part.focus(THIRD_MEMBER).cues(&[OBJECTION]).lasting();
+    part.focus(THIRD_MEMBER).cues(&[OBJECTION]).keep_cues();
     if let Fate::Objects(at) = fate {
         part.event = at;
         part.say(expect_false_alarms);
@@ -135,7 +135,7 @@ fn tell_pause<'r>(
     let settings = facts.settings;
     part.event = end.at();
     let cause = failover_settings(settings, &Gaps::around(settings.heartbeat));
-    part.focus(MONITOR).lasting().say(if settings.model == Model::Timeout {
+    part.focus(MONITOR).keep_cues().say(if settings.model == Model::Timeout {
         format!("The monitor has {cause}.")
     } else {
         format!("With {cause}, the monitor allows {} of silence.", seconds(end.limit()))

@@ -48,7 +48,7 @@ fn duplicated(run: &Run, message: &Message) -> Option<&'static str> {
 
 fn missing_heartbeat(run: &Run, service: NodeId, event: u32) -> Option<String> {
     let settings = run.settings;
-    if run.stoppage(MONITOR, event).is_some() {
+    if run.crash_or_pause(MONITOR, event).is_some() {
         return None;
     }
     let watch =

@@ -2,7 +2,7 @@
 
 use crate::engine::gaps::Gaps;
 use crate::{FailureDetector, Model};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::Span;
 
 pub(super) const NO_DETECTOR_CAN_TELL: &str = "No detector can tell slow from dead";
@@ -59,7 +59,7 @@ fn with_curve(settings: &FailureDetector, gaps: &Gaps, threshold: String) -> Str
         names.push(format!("Minimum\u{a0}σ at {}", exact(settings.sigma_min)));
     }
     names.push(threshold);
-    listed(&names)
+    english_list(&names)
 }
 
 /// Returns whether "Minimum spread" keeps the curve of `gaps` as wide as that of the first guesses.

@@ -12,9 +12,9 @@ use crate::engine::swim::{Note, Order};
 use crate::scene::cue::OBJECTION;
 use crate::scene::seconds;
 use crate::text::swim::member;
-use lesson::kit::words::counted;
+use lesson::kit::words::count_in_words;
 use lesson::telling::{Question, Telling, ToldPart};
-use sim::simulation::End;
+use sim::simulation::RunEndReason;
 use sim::{NodeId, Span};
 
 const WARN: &str = "Warn the others, and wait";
@@ -72,7 +72,7 @@ pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
     suspicious.say(format!("{} now suspects {name}.", marked(suspicion.by)));
     if facts.settings.swim.gossip > 0 {
         suspicious.say("It passes this news on with its pings and Acks.");
-        suspicious.answers(NO_ACK, WARN, reason);
+        suspicious.answer_question(NO_ACK, WARN, reason);
     }
     suspicious
         .say("A suspect stays in the group for a while, so that it can object if it is alive.");
@@ -84,7 +84,7 @@ pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
         marked(death.by),
     ));
     // A large group may use up the simulator's events before its script is over.
-    let is_cut_short = facts.run.trace.end == End::Events;
+    let is_cut_short = facts.run.trace.end_reason == RunEndReason::EventLimit;
     recovery(facts, story, &death, &crash).or(is_cut_short.then_some(()))
 }
 
@@ -106,7 +106,7 @@ fn unanswered_ping(
         Note::AsksOthers { relays, .. } => format!(
             "{ping} and gets no Ack. Perhaps only their connection is broken, so it asks {} to \
              try. This is called an indirect ping.",
-            counted(relays.len(), "other member"),
+            count_in_words(relays.len(), "other member"),
         ),
         _ if facts.settings.swim.k == 0 => format!(
             "{ping}. With 0 indirect pings, it will ask no other member to try. That saves \
@@ -209,7 +209,7 @@ pub(super) fn limit(facts: &Facts, story: &mut Telling) -> Option<()> {
     ));
     if has_two_suspects {
         let reason = format!("A paused member cannot object, and this pause lasts {length}.");
-        verdict.answers(WHO_IS_DEAD, "Both", reason);
+        verdict.answer_question(WHO_IS_DEAD, "Both", reason);
     }
     starts_over(facts, story, crashed.at.max(paused.at), &paused)
 }

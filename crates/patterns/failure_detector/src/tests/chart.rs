@@ -45,13 +45,13 @@ fn every_threshold_has_a_label_and_no_label_is_covered() {
         for (width, height) in [(360.0, 110.0), (820.0, 130.0), (820.0, 300.0)] {
             let options = SpacetimeOptions { width, ..SpacetimeOptions::default() };
             let view = ChartOptions { height, ..ChartOptions::default() };
-            let curves = trace.curves(0, &chart::grid(&trace, &options));
+            let curves = trace.curves(0, &chart::sample_times(&trace, &options));
             for cursor in (0..=trace.last()).step_by(4) {
                 let scene = chart::chart(&trace, cursor, &options, &view, &curves);
                 let (mut texts, mut lines) = (Vec::new(), Vec::new());
                 collect(&scene.shapes, 0.0, &mut texts, &mut lines);
                 let place = format!("{query} at {cursor}, {width} by {height}");
-                for level in &trace.charts[0].levels {
+                for level in &trace.charts[0].thresholds {
                     assert!(texts.iter().any(|it| it.0.starts_with(level.label)), "{place}");
                 }
                 for (index, (text, bounds)) in texts.iter().enumerate() {
@@ -66,7 +66,7 @@ fn every_threshold_has_a_label_and_no_label_is_covered() {
 #[test]
 fn the_axis_fits_the_threshold() {
     for phi in [0.5, 2.0, 8.0, 16.0] {
-        let top = run(&format!("phi={phi}&skip=all")).charts[0].top.expect("a maximum");
+        let top = run(&format!("phi={phi}&skip=all")).charts[0].y_max.expect("a maximum");
         assert!((0.5..=0.8).contains(&(phi / top)), "{phi} of {top}");
     }
 }

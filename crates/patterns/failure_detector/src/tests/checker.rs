@@ -17,7 +17,7 @@ fn checker(query: &str, commands: Vec<(NodeId, Command)>) -> Checker<FailureDete
     let (values, complaints) = FailureDetector::params().resolve(&link.params);
     assert_eq!(complaints, []);
     let checker = Checker::new(FailureDetector::new(&values), commands);
-    Checker { timers: true, states_max: effort::state_limit(STATES), ..checker }
+    Checker { timers_enabled: true, states_max: effort::state_limit(STATES), ..checker }
 }
 
 #[test]

@@ -25,5 +25,5 @@ fn a_small_jump_forward_is_not_taken_for_a_pause_later() {
 fn the_digest_of_such_a_run_is_from_an_earlier_version() {
     let trace = run("workload=empty&do=5200ms.clock.M.200ms,100%~5200ms.crash.S1");
     let released = "f98-ug2FrmU_bEawygSqZkJE6XomG76Rus2hf0dorttHoAH9mmkA0idB0dB2mgSQB-bZoY2s";
-    assert_eq!(compare(released, &trace), DigestMatch::Earlier(98));
+    assert_eq!(compare(released, &trace), DigestMatch::FromEarlierRelease(98));
 }

@@ -33,7 +33,10 @@ fn a_service_that_is_never_heard_is_suspected() {
             let query =
                 format!("services={services}&workload=empty&model={model}&do={intervention}");
             let trace = run(&query);
-            assert!(unheard(&query).contains(&trace.node("S1").expect("a service")), "{query}");
+            assert!(
+                unheard(&query).contains(&trace.node_by_code("S1").expect("a service")),
+                "{query}"
+            );
             assert_eq!(count(&trace, "suspects"), 1, "{query}");
             assert_no_violations(&trace);
             if !intervention.contains("gc") {
@@ -62,7 +65,7 @@ fn a_restarted_monitor_detects_crashes_during_its_downtime() {
         let base = format!("services=2&workload=empty&latency=constant&model={model}");
         let query = format!("{base}&do=5s.crash.M~5.5s.stop.S1~6s.restart.M");
         let trace = run(&query);
-        assert!(unheard(&query).contains(&trace.node("S1").expect("a service")), "{model}");
+        assert!(unheard(&query).contains(&trace.node_by_code("S1").expect("a service")), "{model}");
         assert_eq!(count(&trace, "suspects"), 1, "{model}");
         assert_holds(&trace, COMPLETE);
         assert_holds(&trace, SERVED);

@@ -2,7 +2,7 @@
 
 use crate::tests::lesson;
 use lesson::draw::Room;
-use lesson::live::{Click, Style, duration};
+use lesson::live::{ActionStyle, ClickEffect, duration};
 use sim::Span;
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 use testing::metric;
@@ -146,8 +146,18 @@ fn a_repair_during_a_timed_pause_says_that_the_pause_goes_on() {
 fn faults_and_repairs_have_their_icons_in_the_feed() {
     let mut game = Game::open(lesson(), "");
     game.press("crash").press("pause").press("jitter").act("calm.S3").act("restore.S1");
-    let styles: Vec<Style> = game.live().journal.marks(game.now).map(|(_, it)| it).collect();
-    assert_eq!(styles, [Style::Crash, Style::Pause, Style::Split, Style::Repair, Style::Repair]);
+    let styles: Vec<ActionStyle> =
+        game.live().journal.timeline_marks(game.now).map(|(_, it)| it).collect();
+    assert_eq!(
+        styles,
+        [
+            ActionStyle::Crash,
+            ActionStyle::Pause,
+            ActionStyle::Split,
+            ActionStyle::Repair,
+            ActionStyle::Repair
+        ]
+    );
 }
 
 #[test]
@@ -155,11 +165,11 @@ fn a_row_of_the_monitor_puts_its_service_into_the_inset() {
     let game = Game::open(lesson(), "");
     for room in Room::ALL {
         let mut rows = game.part_clicks(room, "monitor");
-        rows.retain(|click| matches!(click, Click::Cue(..)));
+        rows.retain(|click| matches!(click, ClickEffect::Cue(..)));
         assert_eq!(rows.len(), 4, "{room:?}");
         for (number, click) in (1..).zip(rows) {
             assert_eq!(game.menu(&format!("S{number}")), std::slice::from_ref(&click));
-            let Click::Cue(_, cue) = click else { unreachable!() };
+            let ClickEffect::Cue(_, cue) = click else { unreachable!() };
             let scene = game.trace.cued_live_scene((game.event(), game.now), room, Some(cue));
             let (scene, name) = (scene.expect("a scene"), format!("Service {number}"));
             let texts = scene.item("inset").expect("an inset").texts();
@@ -175,7 +185,8 @@ fn a_dragged_threshold_takes_the_value_under_the_pointer() {
         let scene = game.scene(room).expect("a scene");
         let parts = &scene.item("monitor").expect("a monitor").children;
         let mark = |key: &str| parts.iter().find(|it| it.key == key).expect(key).bounds.center();
-        let value = |setting, to| game.trace.live_slide(setting, room, to)?.parse::<f64>().ok();
+        let value =
+            |setting, to| game.trace.live_dragged_value(setting, room, to)?.parse::<f64>().ok();
         assert_eq!(value("phi", mark("alert")), Some(3.0));
         assert_eq!(value("phi", mark("failover").offset(900.0, -900.0)), Some(16.0));
         assert_eq!(value("alert", mark("failover").offset(900.0, -900.0)), Some(8.0));

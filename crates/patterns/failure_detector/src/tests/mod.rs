@@ -31,7 +31,7 @@ use crate::engine::message::Note;
 use crate::engine::phi;
 use lesson::Lesson;
 use lesson::run::Trace;
-use sim::random::{Random, Tag, unit};
+use sim::random::{Random, StreamPurpose, uniform_fraction};
 use sim::{NodeId, Span, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, badges, experiment, metric, notes,
@@ -55,7 +55,7 @@ fn run_experiment(id: &str) -> Trace {
 
 /// Returns the indices of the events that have a note with the id `fact`, in order.
 pub(super) fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).filter(has_fact).collect()
 }
 
@@ -69,7 +69,7 @@ fn first_time_of(trace: &Trace, fact: &str) -> Time {
 /// Returns the number of notes that report `fact`.
 pub(super) fn count(trace: &Trace, fact: &str) -> usize {
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    notes.filter(|note| note.fact == fact).count()
+    notes.filter(|note| note.fact_id == fact).count()
 }
 
 /// Returns, for each suspicion of a crash, how long the monitor had not heard from the service.
@@ -276,10 +276,10 @@ fn a_machine_that_crashes_comes_back() {
 #[test]
 fn phi_is_calibrated_for_normal_gaps() {
     const GAPS: u32 = 1_000_000;
-    let mut rng = Random::stream(9, Tag::Test, [0; 3]);
+    let mut rng = Random::stream(9, StreamPurpose::Test, [0; 3]);
     let mut normal = || {
         // Box–Muller transform.
-        let (u, v) = (unit(&mut rng), unit(&mut rng));
+        let (u, v) = (uniform_fraction(&mut rng), uniform_fraction(&mut rng));
         libm::sqrt(-2.0 * libm::log(u)) * libm::cos(std::f64::consts::TAU * v)
     };
     let thresholds = [0.5, 1.0, 1.5, 2.0, 2.5, 3.0, 3.5];
@@ -335,7 +335,7 @@ fn the_chart_is_continuous_between_heartbeats() {
     // From the last heartbeat, at 19.52 s, to the moment of suspicion and beyond.
     let grid: Vec<Time> = (0..=300).map(|step| Time(19_520_000 + 8_000 * step)).collect();
     let curve = &trace.curves(0, &grid)[0];
-    let dots = curve.dots.iter().filter_map(|dot| Some((dot.time, dot.value?)));
+    let dots = curve.samples.iter().filter_map(|dot| Some((dot.time, dot.value?)));
     let dots: Vec<(Time, f64)> = dots.filter(|dot| dot.0 > grid[0]).collect();
     assert!(dots.len() >= 300, "{} samples", dots.len());
     for (time, value) in dots {
@@ -349,12 +349,12 @@ fn the_chart_is_continuous_between_heartbeats() {
 fn the_displayed_tail_matches_phi() {
     let trace = run("services=1&latency=constant&workload=empty&do=20s.crash.S1");
     let shown = trace.distribution(0, 0, events(&trace, "suspects")[0]).expect("gaps");
-    assert_eq!(shown.tail, Some(1.561201));
-    assert!(shown.words.contains("= 1.0 × 10⁻⁸, so φ = 8.0"), "{}", shown.words);
+    assert_eq!(shown.tail_start, Some(1.561201));
+    assert!(shown.tail_caption.contains("= 1.0 × 10⁻⁸, so φ = 8.0"), "{}", shown.tail_caption);
     // The density integrates to 1 over the plotted range, because the tail that lies outside it is
     // below 10⁻⁸.
-    let width = shown.fit[1].0 - shown.fit[0].0;
-    let all: f64 = shown.fit.iter().map(|(_, density)| density * width).sum();
+    let width = shown.fitted_density[1].0 - shown.fitted_density[0].0;
+    let all: f64 = shown.fitted_density.iter().map(|(_, density)| density * width).sum();
     assert!((all - 1.0).abs() < 1e-6, "{all}");
 }
 

@@ -7,7 +7,7 @@ use crate::checks::guarantees::{ACCURATE, AWAKE};
 use crate::checks::violations::unless;
 use crate::engine::message::MONITOR;
 use lesson::run::digest::{DigestMatch, compare};
-use sim::random::below;
+use sim::random::uniform_below;
 use testing::support::{pick, seeded_rng};
 use testing::{assert_holds, assert_no_violations, assert_violated, metric, moments, promised};
 
@@ -111,10 +111,10 @@ fn on_a_steady_network_no_pause_causes_a_false_alarm() {
         let heartbeat = *pick(rng, &[50, 1_000, 4_000]);
         let mut time = 0;
         let mut actions = Vec::new();
-        for _ in 0..=below(rng, 3) {
+        for _ in 0..=uniform_below(rng, 3) {
             let longest = heartbeat * pick(rng, &[1, 3, 8, 25]);
-            let length = 1 + below(rng, longest);
-            time += 1 + below(rng, 6 * heartbeat);
+            let length = 1 + uniform_below(rng, longest);
+            time += 1 + uniform_below(rng, 6 * heartbeat);
             actions.push(pick(rng, &pauses(time, length)).clone());
             time += length;
         }
@@ -175,7 +175,10 @@ fn a_run_with_a_backlog_is_reported_as_corrected() {
             "f171-DidzBPQme9mDbENKORpvRcDoXVi_bAmhBdArdvEZuLuF-nWd1hfumNcu4TLmfrWl3BXl",
         ),
     ] {
-        assert!(matches!(compare(digest, &run(query)), DigestMatch::Earlier(_)), "{query}");
+        assert!(
+            matches!(compare(digest, &run(query)), DigestMatch::FromEarlierRelease(_)),
+            "{query}"
+        );
     }
 }
 

@@ -9,7 +9,7 @@ use crate::story::adaptive::wording;
 use crate::{FailureDetector, text};
 use lesson::run::trace::Trace;
 use lesson::{Lesson, Picture};
-use sim::{End, NodeId, Time};
+use sim::{NodeId, RunEndReason, Time};
 use std::collections::BTreeSet;
 use testing::support::{
     Rules, link, pick, random_link, seeded_rng, stories, violated_guarantee,
@@ -55,7 +55,7 @@ fn the_default_story_is_the_scenario() {
         .map(|question| question.answer.map(|(option, _)| option))
         .collect();
     assert_eq!(answers, [Some(1), Some(1), Some(0)]);
-    assert_eq!(trace.end, End::Settled);
+    assert_eq!(trace.end_reason, RunEndReason::Settled);
     assert!(trace.records.len() <= 150, "{} events", trace.records.len());
     assert_no_violations(&trace);
     assert_holds(&trace, SERVED);
@@ -95,7 +95,7 @@ fn members_have_a_story_of_their_own() {
     let answers: Vec<Option<usize>> =
         asked.map(|question| question.answer.map(|(option, _)| option)).collect();
     assert_eq!(answers, [Some(2), Some(1), Some(0), Some(0)]);
-    assert_eq!(trace.end, End::Settled);
+    assert_eq!(trace.end_reason, RunEndReason::Settled);
     assert_no_violations(&trace);
 }
 
@@ -192,7 +192,7 @@ fn every_alternative_answer_has_a_run() {
 fn a_card_shows_the_pulse_of_its_service() {
     let trace = run("");
     let pulse = |event: u32, service: usize| {
-        let card = trace.stage().cards(event).swap_remove(3 + service);
+        let card = trace.state_queries().cards(event).swap_remove(3 + service);
         match card.picture {
             Some(Picture::Pulse { missed, level, alert }) => (missed, level, alert),
             other => panic!("{other:?}"),
@@ -203,7 +203,7 @@ fn a_card_shows_the_pulse_of_its_service() {
     assert!(missed == 1 && (37..=38).contains(&level), "{missed} {level}");
     let (missed, level, _) = pulse(events(&trace, "suspects")[0], 3);
     assert!(missed == 1 && (100..=101).contains(&level), "{missed} {level}");
-    assert!(trace.stage().cards(0)[..4].iter().all(|card| card.picture.is_none()));
+    assert!(trace.state_queries().cards(0)[..4].iter().all(|card| card.picture.is_none()));
 }
 
 /// Random runs violate no guarantee, and every story part occurs in at least one of them.

@@ -18,7 +18,7 @@ const MONITOR: &[Oracle] = &[
     ("late", |trace| announced(trace, "heard-late").next()),
     ("crash", |trace| end_if_positive(trace, "failures")),
     ("suspected", |trace| announced(trace, "suspects").next()),
-    ("failover", |trace| first_bar(trace, |bar| Some(bar.node) == trace.node("G"))),
+    ("failover", |trace| first_bar(trace, |bar| Some(bar.node) == trace.node_by_code("G"))),
     ("start", |trace| {
         let mut starts = arrivals(trace).filter(|(_, message)| name_of(message) == "START");
         starts.find(|(at, _)| !trace.record(*at).notes.is_empty()).map(|(at, _)| at)
@@ -57,7 +57,7 @@ fn heartbeats(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, u32)> {
 }
 
 fn monitor(trace: &Trace) -> NodeId {
-    trace.node("M").expect("a monitor")
+    trace.node_by_code("M").expect("a monitor")
 }
 
 /// Returns the first and last event of each GC pause of the monitor. A crash also ends a pause.
@@ -75,15 +75,15 @@ fn gc_pauses(trace: &Trace) -> Vec<(u32, u32)> {
 /// GC pause.
 fn is_link_condition(trace: &Trace, bar: &StateInterval) -> bool {
     trace.cast[bar.node.index()].kind == "service"
-        && bar.what.tone == Tone::Warn
-        && !announces(trace, bar.from, &["pauses"])
+        && bar.state.tone == Tone::Warn
+        && !announces(trace, bar.start_event, &["pauses"])
 }
 
 /// Returns the event at which a heartbeat from a restarted process arrived.
 fn new_instance(trace: &Trace) -> Option<u32> {
     let has_started = |at: u32, service| {
         let record = trace.record(at);
-        record.node == Some(service) && record.notes.iter().any(|note| note.fact == "runs")
+        record.node == Some(service) && record.notes.iter().any(|note| note.fact_id == "runs")
     };
     let mut all = heartbeats(trace);
     let found = all.find(|(_, service, sent)| (0..=*sent).any(|at| has_started(at, *service)));
@@ -92,11 +92,14 @@ fn new_instance(trace: &Trace) -> Option<u32> {
 
 /// Returns the last event if a service crashed or was suspected, and everything has recovered.
 fn fully_recovered(trace: &Trace) -> Option<u32> {
-    let up = trace.stage().statuses(trace.last()).iter().all(|status| *status == Status::Up);
-    let is_settled =
-        trace.state_intervals.iter().all(|bar| bar.to.is_some() || is_link_condition(trace, bar));
+    let up =
+        trace.state_queries().statuses(trace.last()).iter().all(|status| *status == Status::Up);
+    let is_settled = trace
+        .state_intervals
+        .iter()
+        .all(|bar| bar.end_event.is_some() || is_link_condition(trace, bar));
     // No replacement may be pending either. The monitor keeps each open incident on its disk.
-    let rows = trace.stage().card(trace.last(), monitor(trace)).rows;
+    let rows = trace.state_queries().card(trace.last(), monitor(trace)).rows;
     let is_open_incident = |row: &Row| row.keep == Durability::Durable && row.tone == Tone::Active;
     let is_settled = is_settled && !rows.iter().any(is_open_incident);
     let had_incident =
@@ -109,7 +112,7 @@ fn fully_recovered(trace: &Trace) -> Option<u32> {
 fn crash_known_to_all(trace: &Trace) -> Option<u32> {
     let restarted = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
     let restarted =
-        trace.fault_intervals.iter().any(|one| restarted(&one.kind) && one.to.is_some());
+        trace.fault_intervals.iter().any(|one| restarted(&one.kind) && one.end_event.is_some());
     end_if_positive(trace, "known").filter(|_| !restarted)
 }
 

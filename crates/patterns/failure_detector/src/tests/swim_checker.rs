@@ -16,7 +16,7 @@ use crate::FailureDetector;
 use crate::checks::swim::guarantees::{FORWARD, LIVES, OWNER, REFUTES, SUICIDE};
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::{Checker, DeliveryMode, Explored};
+use sim::{Checker, DeliveryMode, SearchOutcome};
 
 /// The unconditional guarantees.
 const SAFE: [&str; 5] = [OWNER, SUICIDE, FORWARD, REFUTES, LIVES];
@@ -28,7 +28,10 @@ fn checker(query: &str) -> Checker<FailureDetector> {
     Checker::new(FailureDetector::new(&values), Vec::new())
 }
 
-fn counterexample(explored: &Explored<FailureDetector>, protocol: &FailureDetector) -> Vec<String> {
+fn counterexample(
+    explored: &SearchOutcome<FailureDetector>,
+    protocol: &FailureDetector,
+) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.describe(protocol)).collect()
 }
@@ -71,9 +74,17 @@ fn indirect_probes_and_gossip_are_safe_up_to_the_search_depth() {
 /// Three restarts at any moment, including during a disk write.
 #[test]
 fn no_instance_number_is_reused_after_a_restart() {
-    let base_checker = Checker { timers: false, ..checker("") };
+    let base_checker = Checker { timers_enabled: false, ..checker("") };
     proves(&Checker { crashes: 3, restarts: 3, ..base_checker.clone() }, 2_853);
-    proves(&Checker { crashes: 2, restarts: 2, mail: DeliveryMode::Kept, ..base_checker }, 241);
+    proves(
+        &Checker {
+            crashes: 2,
+            restarts: 2,
+            delivery_mode: DeliveryMode::Redeliverable,
+            ..base_checker
+        },
+        241,
+    );
 }
 
 /// Disabling any rule yields a shortest counterexample.

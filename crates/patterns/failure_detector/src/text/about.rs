@@ -1,7 +1,7 @@
 //! Holds the text of the pattern's overview: the idea, its trade-offs, the limits of the model, and
 //! the cited sources.
 
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 use lesson::{About, TradeOff};
 
 const TITLE: &str = "Failure detectors";
@@ -20,15 +20,15 @@ send whole lists only to a member that joins, and do not ping less often when th
 themselves.";
 
 const TRADE_OFFS: &[TradeOff] = &[
-    good(2, "The detector adapts to the network that it measures"),
-    good(3, "One level of suspicion, and a threshold for each action"),
-    good(13, "With failover, clients wait for seconds instead of minutes"),
-    good(9, "SWIM: the load of a member is the same in a group of any size"),
-    good(11, "SWIM: one broken connection does not look like a crash"),
-    bad(4, "Fast detection costs false alarms"),
-    bad(6, "Lost heartbeats make the detection slower"),
-    bad(7, "Outages must be kept out of the statistics"),
-    bad(8, "A monitor must notice its own pauses, or it suspects live services"),
+    advantage(2, "The detector adapts to the network that it measures"),
+    advantage(3, "One level of suspicion, and a threshold for each action"),
+    advantage(13, "With failover, clients wait for seconds instead of minutes"),
+    advantage(9, "SWIM: the load of a member is the same in a group of any size"),
+    advantage(11, "SWIM: one broken connection does not look like a crash"),
+    disadvantage(4, "Fast detection costs false alarms"),
+    disadvantage(6, "Lost heartbeats make the detection slower"),
+    disadvantage(7, "Outages must be kept out of the statistics"),
+    disadvantage(8, "A monitor must notice its own pauses, or it suspects live services"),
 ];
 
 pub(crate) const ABOUT: About = About {
@@ -39,25 +39,29 @@ pub(crate) const ABOUT: About = About {
     omitted: OMITTED,
     trade_offs: TRADE_OFFS,
     sources: &[
-        cited(
+        citation(
             "Chandra, Toueg",
             "Unreliable failure detectors for reliable distributed systems",
             1996,
         ),
-        cited(
+        citation(
             "Gupta, Chandra, Goldszmidt",
             "On scalable and efficient distributed failure detectors",
             2001,
         ),
-        cited(
+        citation(
             "Das, Gupta, Motivala",
             "SWIM: scalable weakly-consistent infection-style process group membership",
             2002,
         ),
-        cited("Chen, Toueg, Aguilera", "On the quality of service of failure detectors", 2002),
-        cited("Hayashibara, Défago, Yared, Katayama", "The φ accrual failure detector", 2004),
-        cited("Lakshman, Malik", "Cassandra: a decentralized structured storage system", 2010),
-        cited("Dadgar, Phillips, Currey", "Lifeguard: SWIM-ing with situational awareness", 2017),
-        cited("Apache Pekko", "Phi accrual failure detector (documentation and source)", 2023),
+        citation("Chen, Toueg, Aguilera", "On the quality of service of failure detectors", 2002),
+        citation("Hayashibara, Défago, Yared, Katayama", "The φ accrual failure detector", 2004),
+        citation("Lakshman, Malik", "Cassandra: a decentralized structured storage system", 2010),
+        citation(
+            "Dadgar, Phillips, Currey",
+            "Lifeguard: SWIM-ing with situational awareness",
+            2017,
+        ),
+        citation("Apache Pekko", "Phi accrual failure detector (documentation and source)", 2023),
     ],
 };

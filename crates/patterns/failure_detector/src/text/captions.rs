@@ -86,7 +86,7 @@ fn request(now: &Now, who: NodeId, command: &Command) -> String {
 fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
     let has_notes = now.notes().next().is_some();
     let is_heard = now.notes().any(|(_, note)| matches!(note, Note::Heard { .. }));
-    let is_ignored = !has_notes && now.sent().next().is_none() && !now.is_interrupted();
+    let is_ignored = !has_notes && now.sent().next().is_none() && !now.crashed_mid_step();
     let receives = [" receives ", label(message), " from "].concat();
     let (verb, object, rest) = match *message {
         _ if is_collecting(now, to) => (&*receives, from, ", but is paused and leaves it unread"),
@@ -154,7 +154,7 @@ fn silence(now: &Now, watched: NodeId) -> String {
 
 /// Describes the loss of a message, or a fault of one that has been sent.
 fn mishap(now: &Now) -> Option<String> {
-    let (flight, fate) = pieces::mishap(now)?;
+    let (flight, fate) = pieces::disturbed_message(now)?;
     let from = actor(now, flight.name.from);
     let to = actor(now, flight.name.to);
     Some([label(&flight.message), " from ", &from, " to ", &to, " ", &fate].concat())

@@ -202,7 +202,7 @@ pub(crate) fn algorithm(detector: &FailureDetector) -> Algorithm {
         // Only the normal model can compute the tail as 1 − cdf, so the other models show no switch
         // for the `true-tail` rule.
         if let Row::Line(line) = row
-            && line.line.meets(Line::TrueTail.into())
+            && line.bit.intersects(Line::TrueTail.into())
             && detector.model != Model::Normal
         {
             line.rule = None;

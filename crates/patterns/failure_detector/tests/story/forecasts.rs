@@ -11,7 +11,10 @@ fn next_crash(sequel: &Sequel) -> Result<(), String> {
     let before = sequel.trace;
     let is_running = |id: NodeId| {
         let outages = [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)];
-        before.fault_intervals.iter().all(|it| it.to.is_some() || !outages.contains(&it.kind))
+        before
+            .fault_intervals
+            .iter()
+            .all(|it| it.end_event.is_some() || !outages.contains(&it.kind))
     };
     let mut stops = Vec::new();
     for (id, info) in (0..).map(NodeId).zip(&before.cast) {
@@ -21,11 +24,12 @@ fn next_crash(sequel: &Sequel) -> Result<(), String> {
     }
     let trace = sequel.with(&Vec::from_iter(stops.iter().map(String::as_str)), Span(1));
     let later = trace.records.iter().filter(|record| record.time >= sequel.start());
-    let facts: Vec<&str> = later.flat_map(|record| &record.notes).map(|note| note.fact).collect();
+    let facts: Vec<&str> =
+        later.flat_map(|record| &record.notes).map(|note| note.fact_id).collect();
     let counts = ["suspects", "failover", "starts"]
         .map(|wanted| facts.iter().filter(|fact| **fact == wanted).count());
     let [noticed, failovers, restarts] = counts;
-    let holds = match sequel.row.cell.as_str() {
+    let holds = match sequel.row.cell_text.as_str() {
         "Goes unnoticed" => noticed == 0,
         "May go unnoticed" => noticed < stops.len(),
         "Gets no failover" => failovers == 0,
@@ -45,7 +49,7 @@ fn the_next_crash_meets_the_raised_limit_that_the_row_names() {
     let [usual, raised] = ["do=16s.stop.S3", "off=skip-outage&do=16s.stop.S3"].map(|query| {
         let trace = run(query);
         let mut records = trace.records.iter();
-        let alarm = records.rfind(|it| it.notes.iter().any(|note| note.fact == "suspects"));
+        let alarm = records.rfind(|it| it.notes.iter().any(|note| note.fact_id == "suspects"));
         let alarm = alarm.expect("an alarm");
         (alarm.time, alarm.text.replace('\u{a0}', " "))
     });

@@ -5,7 +5,7 @@ mod forecasts;
 use lesson::draw::{Item, Room};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use lesson::telling::{Telling, ToldPart};
 use testing::stories::{Asked, CatalogEntry, Subject};
 
@@ -143,7 +143,7 @@ fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
         let record = trace.record(*at);
         let mut notes = record.notes.iter();
         let is_sender = fact == "heard" && names(&record.text);
-        notes.clone().any(|it| it.fact.starts_with(fact))
+        notes.clone().any(|it| it.fact_id.starts_with(fact))
             && (is_sender || notes.any(|it| names(&it.text)))
     };
     (0..=trace.last()).filter(has_note).collect()
@@ -154,8 +154,8 @@ fn events(trace: &Trace, fact: &str, node: &str) -> Vec<u32> {
 fn precedes_heartbeat(asked: &Asked, fact: &str) -> bool {
     let trace = asked.trace;
     let copies = trace.messages.iter().filter(|it| it.sent_by == asked.event);
-    let arrivals = copies.filter_map(|it| match it.ending {
-        Ending::Arrived(at) => Some(at),
+    let arrivals = copies.filter_map(|it| match it.outcome {
+        MessageOutcome::Arrived(at) => Some(at),
         _ => None,
     });
     let arrival = arrivals.min().expect("the heartbeat arrives");
@@ -169,7 +169,7 @@ fn is_treated_as_dead(trace: &Trace, node: &str, from: u32) -> bool {
     }
     let resumes = |at: &u32| {
         let mut notes = trace.record(*at).notes.iter();
-        notes.any(|it| it.fact == "resumes" && trace.name(it.node) == node)
+        notes.any(|it| it.fact_id == "resumes" && trace.name(it.node) == node)
     };
     let resumed = (from..=trace.last()).find(resumes).unwrap_or(u32::MAX);
     let heard = events(trace, "heard", node).into_iter().find(|at| *at > resumed);
@@ -179,13 +179,13 @@ fn is_treated_as_dead(trace: &Trace, node: &str, from: u32) -> bool {
 
 fn is_true(asked: &Asked, option: &str) -> bool {
     let Asked { trace, event, decided, .. } = *asked;
-    let is_decided = |fact| trace.record(decided).notes.iter().any(|it| it.fact == fact);
-    let kind = if trace.node("M").is_some() { "Service" } else { "Member" };
+    let is_decided = |fact| trace.record(decided).notes.iter().any(|it| it.fact_id == fact);
+    let kind = if trace.node_by_code("M").is_some() { "Service" } else { "Member" };
     let dead = || [2, 3].map(|it| is_treated_as_dead(trace, &format!("{kind} {it}"), event));
     match option {
         "Wait for the heartbeat" => !precedes_heartbeat(asked, "suspects"),
         "Ask Service 2 whether it is alive" => {
-            let ends = (trace.node("M"), trace.node("S2"));
+            let ends = (trace.node_by_code("M"), trace.node_by_code("S2"));
             trace.messages.iter().any(|it| (Some(it.name.from), Some(it.name.to)) == ends)
         }
         "Declare Service 2 dead" => precedes_heartbeat(asked, "suspects"),
@@ -217,10 +217,13 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 /// Both further runs are about a paused service that was treated as dead.
 fn has_problem(trace: &Trace, _further_run: &str) -> bool {
     let is_crash = |kind: &FaultIntervalKind| {
-        Some(kind) == trace.node("S3").map(FaultIntervalKind::Down).as_ref()
+        Some(kind) == trace.node_by_code("S3").map(FaultIntervalKind::Down).as_ref()
     };
-    let crash =
-        trace.fault_intervals.iter().find(|it| is_crash(&it.kind)).map_or(u32::MAX, |it| it.from);
+    let crash = trace
+        .fault_intervals
+        .iter()
+        .find(|it| is_crash(&it.kind))
+        .map_or(u32::MAX, |it| it.start_event);
     events(trace, "orders-failover", "Service 3").iter().any(|at| *at < crash)
 }
 
@@ -288,7 +291,10 @@ fn the_timeout_that_chapter_1_names_avoids_its_false_alarm() {
 fn a_service_that_was_called_lucky_is_replaced_if_it_pauses_before_a_heartbeat() {
     let query = "phi=16&latency=constant&workload=empty&do=3.7s.crash.S2";
     let (_, telling) = told(2, &format!("{query}~3.7s.gc.S3.2000"));
-    assert!(part(&telling, "still-uncertain").text.contains("lucky") && telling.offered.is_empty());
+    assert!(
+        part(&telling, "still-uncertain").text.contains("lucky")
+            && telling.offered_run_ids.is_empty()
+    );
     let (trace, _) = told(2, &format!("{query}~4.62s.gc.S3.2000"));
     assert!(has_problem(&trace, ""));
 }
@@ -298,7 +304,7 @@ fn a_part_that_names_a_service_outside_the_close_up_gets_the_overview() {
     let (trace, telling) = told(2, limit_with!("0.split.S4"));
     let storyboard = failure_detector::guide::lesson().storyboard().expect("a storyboard");
     let event = part(&telling, "same-silence").event;
-    let mut direction = telling.direction(storyboard, event, "same-silence");
+    let mut direction = telling.scene_options(storyboard, event, "same-silence");
     for shows_clients in [false, true] {
         let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         let items = scene.layers();
@@ -344,7 +350,7 @@ fn a_row_names_the_cause_in_its_own_run() {
         let outcomes = lesson.story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.key == key).expect(key);
-        assert_eq!(row.cell, cell, "{query}");
+        assert_eq!(row.cell_text, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }
@@ -361,7 +367,7 @@ fn the_scene_agrees_with_a_fault_or_a_missing_rule() {
         let trace = lesson.run(&Link::parse(&format!("failure-detector?{query}")));
         let telling = lesson.story().expect("a story").tell((1, None), &trace);
         let event = part(&telling, id).event;
-        let direction = telling.direction(storyboard, event, id);
+        let direction = telling.scene_options(storyboard, event, id);
         let scene = view::stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         let items = scene.layers();
         assert!(items.iter().flat_map(Item::texts).any(|it| it.content.contains(words)), "{query}");

@@ -1,7 +1,7 @@
 //! The experiments and their headings, the parameter sweeps, and the defaults of the **Compare
 //! settings** and **Many runs** panels.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments (prepared runs). Each demonstrates one of the pattern's numbered claims, or
@@ -302,13 +302,13 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "Sub-queries that run at once take as long as the longest, which grows like the \
                 logarithm of their number. One after another they take the sum. Hedging shortens \
                 the longest.",
-        claim: 3,
-        base: "query=sectors&join=hash&latency=constant&delay=1ms&service=exponential&rows=40&\
-               workload=probe&asks=40",
+        claim_number: 3,
+        base_query: "query=sectors&join=hash&latency=constant&delay=1ms&service=exponential&\
+               rows=40&workload=probe&asks=40",
         over: "sources",
         values: &["4", "5", "6", "7", "8"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "one after another", link: "execution=sequential" },
             Setting { name: "at once", link: "" },
             Setting { name: "at once, hedged", link: "hedge=p95" },
@@ -321,12 +321,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What pushdown saves",
         watch: "With pushdown a source groups its rows and sends one for every symbol. Without it, \
                 every row of the table is sent.",
-        claim: 4,
-        base: "query=crowded&latency=constant&skip=all&do=2s.ask.M",
+        claim_number: 4,
+        base_query: "query=crowded&latency=constant&skip=all&do=2s.ask.M",
         over: "rows",
         values: &["20", "50", "100", "200", "500", "1000", "2000", "5000"],
-        spacing: Spacing::Log,
-        lines: &[
+        x_scale: AxisScale::Log,
+        declared_series: &[
             Setting { name: "without", link: "pushdown=off" },
             Setting { name: "with pushdown", link: "" },
         ],
@@ -338,12 +338,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What a cache gains, and how old its rows are",
         watch: "The longer rows may be reused, the sooner results come and the older they are. A \
                 freshness bound limits their age.",
-        claim: 5,
-        base: "latency=constant&rows=40&workload=probe&asks=100",
+        claim_number: 5,
+        base_query: "latency=constant&rows=40&workload=probe&asks=100",
         over: "cache",
         values: &["100ms", "500ms", "1s", "2s", "4s", "8s"],
-        spacing: Spacing::Log,
-        lines: &[
+        x_scale: AxisScale::Log,
+        declared_series: &[
             Setting { name: "any age", link: "" },
             Setting { name: "no older than 3 s", link: "freshness=3s" },
         ],
@@ -355,12 +355,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How many workers keep the sources busy",
         watch: "60 queries are sent at once. More workers help until a replica works without a \
                 pause. From then on only another replica helps.",
-        claim: 9,
-        base: "latency=constant&join=hash&service=exponential&rows=40&workload=burst&asks=60",
+        claim_number: 9,
+        base_query: "latency=constant&join=hash&service=exponential&rows=40&workload=burst&asks=60",
         over: "workers",
         values: &["1", "2", "3", "4", "5", "6", "7", "8"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "one replica", link: "" },
             Setting { name: "two replicas in turn", link: "replicas=3" },
         ],
@@ -371,4 +371,5 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 
 /// The defaults of **Compare settings** and **Many runs**: the setting to compare, and the workload
 /// to measure.
-pub(crate) const STUDY: Study = Study { compare: Some("execution"), measure: "workload=probe" };
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("execution"), many_runs_query: "workload=probe" };

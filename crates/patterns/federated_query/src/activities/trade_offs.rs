@@ -3,7 +3,7 @@
 
 use crate::text::{PARTIAL_FLAG, STALE_FLAG};
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
     TradeOffs, Unit,
 };
 use lesson::run::Trace;
@@ -15,23 +15,23 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("freshness", freshness_effects, freshness_picture),
         Setting::new("centralised", copy_effects, copy_picture),
         Setting::new("execution", execution_effects, execution_picture),
-        Setting::new("formats", format_effects, format_picture).input(),
+        Setting::new("formats", format_effects, format_picture).as_condition(),
     ],
     happenings: &[
-        Happening {
-            is_at: |trace, at| flag(trace, at, "sold").is_some_and(|it| it.starts_with('−')),
-            happens: "a sale brings less than expected",
-            absent: "no sale brings less than expected",
+        BadEvent {
+            occurs_at: |trace, at| flag(trace, at, "sold").is_some_and(|it| it.starts_with('−')),
+            occurred_text: "a sale brings less than expected",
+            absent_text: "no sale brings less than expected",
         },
-        Happening {
-            is_at: |trace, at| has_result(trace, at, PARTIAL_FLAG),
-            happens: "a result lacks a source",
-            absent: "no result lacks a source",
+        BadEvent {
+            occurs_at: |trace, at| has_result(trace, at, PARTIAL_FLAG),
+            occurred_text: "a result lacks a source",
+            absent_text: "no result lacks a source",
         },
-        Happening {
-            is_at: |trace, at| has_result(trace, at, STALE_FLAG),
-            happens: "a complete result is marked stale",
-            absent: "no complete result is marked stale",
+        BadEvent {
+            occurs_at: |trace, at| has_result(trace, at, STALE_FLAG),
+            occurred_text: "a complete result is marked stale",
+            absent_text: "no complete result is marked stale",
         },
     ],
 };
@@ -47,7 +47,7 @@ const QUERIES: u32 = 20;
 
 /// Returns the diagram's label for `fact` at the event `at`.
 fn flag<'t>(trace: &'t Trace, at: u32, fact: &str) -> Option<&'t str> {
-    trace.record(at).notes.iter().find(|note| note.fact == fact)?.flag.as_deref()
+    trace.record(at).notes.iter().find(|note| note.fact_id == fact)?.flag.as_deref()
 }
 
 fn has_result(trace: &Trace, at: u32, kind: &str) -> bool {
@@ -116,8 +116,9 @@ fn copy_effects(change: &Change<'_>) -> Effects {
     }
     let title = "The manager asks 9\u{a0}s after the latest copy was made.";
     let outage = Effect::new("outage", OUTAGE, outage_query(change.now), partial(), tell_partial)
-        .answering(&["primary-down"]);
-    let age = Effect::new("age", title, LATE_QUERY, age(), tell_age).answering(&["market-drops"]);
+        .spoiling_parts(&["primary-down"]);
+    let age =
+        Effect::new("age", title, LATE_QUERY, age(), tell_age).spoiling_parts(&["market-drops"]);
     let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
         .either("In a test run, the manager waits **{now}** for a result, not {before}.");
     if change.now.is_on("centralised") {
@@ -149,7 +150,7 @@ fn copy_picture(_: &Values) -> Picture {
                 1,
                 partial(),
             )
-            .failing(|it| it > 0.0, OUTAGE, tell_partial),
+            .with_failure_demo(|it| it > 0.0, OUTAGE, tell_partial),
         ]
     };
     Picture::new(columns, "constant delays, and a query 9\u{a0}s after the copy was made.")
@@ -165,9 +166,9 @@ fn execution_effects(change: &Change<'_>) -> Effects {
     }
     let wait = Effect::new("wait", ASKS, LATE_QUERY, wait(), tell_wait)
         .either("In a test run, the manager waits **{now}** for a result, not {before}.")
-        .answering(&["split", "rows-return"]);
+        .spoiling_parts(&["split", "rows-return"]);
     let rows = Effect::new("rows", ASKS, LATE_QUERY, Figure::metric("bytes", BYTES), tell_bytes);
-    if change.words("execution")[1] == "sequential" {
+    if change.keywords("execution")[1] == "sequential" {
         let text = "Early rows narrow later sub-queries: a test run sends **{now}**, not {before}.";
         Effects::of([wait, rows.better(text)])
             .or_gain("Only simplicity: the engine waits for one source at a time.")
@@ -188,7 +189,7 @@ fn execution_picture(_: &Values) -> Picture {
         ]
     };
     Picture::new(columns, "your query, constant delays and no central copy.")
-        .base("centralised=off")
+        .base_query("centralised=off")
 }
 
 fn tell_bytes(run: &Played<'_>) -> Outcome {
@@ -210,23 +211,21 @@ fn format_effects(change: &Change<'_>) -> Effects {
         .worse("A CSV file cannot filter: a test run sends **{now}**, not {before}.")
         .better("A SQL database can filter: a test run sends **{now}**, not {before}.");
     // A broken rule can make a result wrong under one plan only, whatever the unit.
-    let wrong = change.involves("formats", "changed").then(|| wrong.answering(&["cents"]));
-    Effects::of(wrong.into_iter().chain([rows.answering(&["file"])]))
+    let wrong =
+        change.either_side_is("formats", "changed").then(|| wrong.spoiling_parts(&["cents"]));
+    Effects::of(wrong.into_iter().chain([rows.spoiling_parts(&["file"])]))
 }
 
 fn format_picture(_: &Values) -> Picture {
     let columns = |_: &Values| {
         vec![
             Column::new("rows", "Sent by sources", LATE_QUERY, 1, Figure::metric("bytes", BYTES)),
-            Column::new("wrong", "Wrong results", LATE_QUERY, 1, Figure::broken("equal")).failing(
-                |it| it > 0.0,
-                ASKS,
-                tell_wrong,
-            ),
+            Column::new("wrong", "Wrong results", LATE_QUERY, 1, Figure::broken("equal"))
+                .with_failure_demo(|it| it > 0.0, ASKS, tell_wrong),
         ]
     };
     Picture::new(columns, "your query, constant delays and no central copy.")
-        .base("centralised=off")
+        .base_query("centralised=off")
 }
 
 /// Returns the code of a source that the query reads from. Its primary is node 1.
@@ -315,7 +314,7 @@ fn freshness_effects(change: &Change<'_>) -> Effects {
     };
     let all = [age, outage, wait, marked(title, query)];
     let asked = &["update-lost", "falls-behind", "primary-down"];
-    let effects = Effects::of(all.map(|it| it.answering(asked)));
+    let effects = Effects::of(all.map(|it| it.spoiling_parts(asked)));
     let text = "Nothing: both bounds are shorter than a query takes.";
     if high.cast_unsigned() < 4 * delay { effects.or_gain(text).or_price(text) } else { effects }
 }
@@ -325,7 +324,7 @@ fn freshness_picture(values: &Values) -> Picture {
         let asks = (0..QUERIES).map(|index| format!("{}ms.ask.M", 1_500 + index * 3_000));
         let asks = asks.collect::<Vec<_>>().join("~");
         let outage = format!("{QUIET}&do=1500ms.crash.{}1~{asks}", needed_source(values));
-        let share = partial().times(1.0 / f64::from(QUERIES));
+        let share = partial().scaled_by(1.0 / f64::from(QUERIES));
         let tell = |run: &Played<'_>| {
             let event = (0..run.end()).find(|at| has_result(run.trace, *at, PARTIAL_FLAG));
             let text = "The replica is too stale, so the result is partial.";
@@ -335,13 +334,17 @@ fn freshness_picture(values: &Values) -> Picture {
         let label = "Partial results while a primary is down";
         vec![
             Column::new("age", "Average age of the data", format!("{QUIET}&do={asks}"), 1, age()),
-            Column::new("outage", label, outage, 1, share).failing(|it| it > 0.0, title, tell),
+            Column::new("outage", label, outage, 1, share).with_failure_demo(
+                |it| it > 0.0,
+                title,
+                tell,
+            ),
         ]
     };
     let (replicas, rows) = (values.count("replicas").max(2), values.count("rows").min(200));
     let assumes = "no central copy, and replicas that get no updates for a minute. The manager \
                    asks every 3\u{a0}s.";
     Picture::new(columns, assumes)
-        .values("0 3s 6s 12s 20s 30s 45s 60s off")
-        .base(format!("centralised=off&lag=60s&replicas={replicas}&rows={rows}"))
+        .setting_values("0 3s 6s 12s 20s 30s 45s 60s off")
+        .base_query(format!("centralised=off&lag=60s&replicas={replicas}&rows={rows}"))
 }

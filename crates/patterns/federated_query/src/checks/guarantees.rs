@@ -59,7 +59,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
             results(world).try_for_each(|result| it.check_result(result, world.history()))
         })
         .of_history()
-        .given(knows_every_unit)
+        .promised_if(knows_every_unit)
     })
     .excused(clock_changed),
     Guarantee::new(
@@ -98,7 +98,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
             results(world).try_for_each(|result| check_staleness(it, result))
         })
         .of_history()
-        .given(has_freshness_bound)
+        .promised_if(has_freshness_bound)
     })
     .excused(clock_changed),
     Guarantee::new(
@@ -144,7 +144,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
         "no source has been queried needlessly",
     )
     .ranked(11)
-    .checked(|id| guarantee(id, Always, check_pruning).of_history().given(has_fresh_catalog)),
+    .checked(|id| guarantee(id, Always, check_pruning).of_history().promised_if(has_fresh_catalog)),
     Guarantee::new(
         MOMENT,
         "A result claims prices from the same moment only if that is true",
@@ -195,7 +195,7 @@ pub(crate) const GUARANTEES: Guarantees<Federation> = guarantees![
         "no source has read data that was older than the bound",
     )
     .ranked(8)
-    .checked(|id| guarantee(id, Always, check_source_freshness).given(sends_bound_to_sources))
+    .checked(|id| guarantee(id, Always, check_source_freshness).promised_if(sends_bound_to_sources))
     .excused(clock_changed),
     Guarantee::new(
         FORWARD,
@@ -225,7 +225,8 @@ fn clock_changed(_: &Federation, world: &Cluster) -> Option<String> {
 /// Returns the ID and the description of each promised guarantee that is currently violated.
 pub(crate) fn current_violations(it: &Federation, world: &Cluster) -> Vec<(&'static str, String)> {
     let all = GUARANTEES.guarantee_checks();
-    let promised = all.into_iter().filter(|one| one.when == Always && (one.promised)(it).is_ok());
+    let promised =
+        all.into_iter().filter(|one| one.when == Always && (one.check_promised)(it).is_ok());
     promised.filter_map(|one| Some((one.name, (one.holds)(it, world).err()?))).collect()
 }
 

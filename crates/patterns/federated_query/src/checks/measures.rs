@@ -8,8 +8,8 @@ use crate::engine::formats::Formats;
 use crate::engine::message::Message;
 use crate::{Execution, Federation, Hedge, Join, Mistake, Service, Workload, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Latency, Metric, Run, Switch, Theory, sort_by_key};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Latency, Metric, Run, Switch, TheoreticalMean, sort_by_key};
 use sim::Span;
 
 /// Returns the metrics of a run.
@@ -74,7 +74,7 @@ pub(crate) fn metrics(it: &Federation, run: &Run<'_, Federation>) -> Vec<Metric>
 /// exponential with mean m. With parallel sub-queries, the query waits for the slowest source,
 /// which takes m · (1 + 1/2 + … + 1/n) on average. With sequential sub-queries, it waits for the
 /// sum, m · n. The network delays are added in both cases.
-pub(crate) fn theory(it: &Federation) -> Vec<Theory> {
+pub(crate) fn theory(it: &Federation) -> Vec<TheoreticalMean> {
     let fits_model = it.service == Service::Exponential
         && it.latency == Latency::Constant
         && it.workload == Workload::Probe
@@ -107,23 +107,23 @@ pub(crate) fn theory(it: &Federation) -> Vec<Theory> {
         Execution::Sequential => (m * f64::from(n), 2.0 + 2.0 * f64::from(n), text::SUM),
     };
     let mean = mean + legs * it.delay.as_ms();
-    vec![Theory { metric: "latency_ms", mean, source }]
+    vec![TheoreticalMean { metric: "latency_ms", mean, source }]
 }
 
 /// The sentences that state the values of metrics in verdicts and exercise goals.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("answered", Count("result", "results"), "the engine returned {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("answered", Count("result", "results"), "the engine returned {}")
         .if_zero("no query has got a result yet"),
-    quantity("partial", Count("result", "results"), "{} came with a part missing")
+    metric_statement("partial", Count("result", "results"), "{} came with a part missing")
         .if_zero("no result has come with a part missing yet"),
-    quantity("lost_dollars", Dollars, "sales brought {} less than the results promised")
+    metric_statement("lost_dollars", Dollars, "sales brought {} less than the results promised")
         .if_zero("no money has been lost on a sale yet"),
-    quantity(
+    metric_statement(
         "failed_over",
         Count("sub-query", "sub-queries"),
         "the engine sent {} again to another replica",
     ),
-    quantity("sub_queries", Count("sub-query", "sub-queries"), "the engine sent {}"),
-    quantity("latency_p99_ms", Millis, "99 of 100 results came within {}")
+    metric_statement("sub_queries", Count("sub-query", "sub-queries"), "the engine sent {}"),
+    metric_statement("latency_p99_ms", Millis, "99 of 100 results came within {}")
         .if_unmeasured("no query has got a result yet"),
 ];

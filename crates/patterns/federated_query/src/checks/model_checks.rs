@@ -4,25 +4,31 @@
 //! messages arrive instantly in any order. Prices do not change, and the tables are small.
 
 use super::guarantees::{EQUAL, MISSING_REPORTED, ONCE};
-use lesson::kit::tables::{breaks, holds};
-use lesson::{Bounds, Pace, Timers};
+use lesson::kit::tables::{expect_holds, expect_violation};
+use lesson::{Bounds, TimedBounds, Timers};
 use pieces::{ModelChecks, model_checks};
 use sim::Span;
 
-const CALM: Pace =
-    Pace { tick: Span::ms(100), ticks: 8, longest: 0, rates: &[], failing: &[], pauses: 0 };
+const CALM: TimedBounds = TimedBounds {
+    tick: Span::ms(100),
+    ticks: 8,
+    max_delay_ticks: 0,
+    clock_rates: &[],
+    fallible_nodes: &[],
+    pauses: 0,
+};
 
 /// The nodes of a feed may crash.
 pub(crate) const CRASHES: Bounds = Bounds {
     crashes: 2,
-    timers: Timers::Counted(&Pace { failing: &["FA1", "FA2"], ..CALM }),
-    ..Bounds::CALM
+    timers: Timers::DiscreteTime(&TimedBounds { fallible_nodes: &["FA1", "FA2"], ..CALM }),
+    ..Bounds::NO_FAULTS_OR_TIMERS
 };
 
 /// A replica may pause.
 pub(crate) const PAUSE: Bounds = Bounds {
-    timers: Timers::Counted(&Pace { failing: &["P2"], pauses: 1, ..CALM }),
-    ..Bounds::CALM
+    timers: Timers::DiscreteTime(&TimedBounds { fallible_nodes: &["P2"], pauses: 1, ..CALM }),
+    ..Bounds::NO_FAULTS_OR_TIMERS
 };
 
 const SMALL: &str = "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind";
@@ -34,7 +40,7 @@ const ASK: &[&str] = &["ask.M"];
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "equal-crashes",
-        holds(
+        expect_holds(
             "Replicas crash: the result equals that of a single database",
             SMALL,
             ASK,
@@ -45,7 +51,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "said-crashes",
-        holds(
+        expect_holds(
             "Replicas crash: the result names what is missing",
             SMALL,
             ASK,
@@ -56,7 +62,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "once-paused",
-        holds(
+        expect_holds(
             "A replica pauses and is late: its source counts once",
             SMALL,
             ASK,
@@ -67,7 +73,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "say-missing",
-        breaks(
+        expect_violation(
             "Broken rule: a missing source is not named",
             "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=silent",
             ASK,
@@ -78,7 +84,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "count-once",
-        breaks(
+        expect_violation(
             "Broken rule: the late rows of a replica count as well",
             "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&mistake=double",
             ASK,

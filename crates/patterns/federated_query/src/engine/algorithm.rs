@@ -7,7 +7,7 @@ use crate::checks::guarantees::{
 use crate::checks::model_checks::{CRASHES, PAUSE};
 use crate::{Federation, Mistake, Moment};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::shortest;
+use lesson::kit::tables::shortest_violation;
 use lesson::{Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -97,7 +97,7 @@ pub(crate) static RULES: [Rule; 13] = [
     ),
     Rule {
         off: Some(("mistake", "double")),
-        check: shortest(
+        check: shortest_violation(
             "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&off=count-once",
             &["ask.M"],
             PAUSE,
@@ -135,7 +135,7 @@ pub(crate) static RULES: [Rule; 13] = [
     },
     Rule {
         off: Some(("mistake", "silent")),
-        check: shortest(
+        check: shortest_violation(
             "rows=10&sources=2&work=100ms&timeout=200ms&tick=10s&join=bind&off=say-missing",
             &["ask.M"],
             CRASHES,

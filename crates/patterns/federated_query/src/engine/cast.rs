@@ -48,7 +48,7 @@ impl Node {
 impl Federation {
     /// Returns whether this line of the algorithm is switched on.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Returns the source that a node belongs to. The node must be a primary or a replica.

@@ -31,7 +31,8 @@ pub(crate) fn is_corrected(now: &Moment<'_, Federation>) -> bool {
 
 /// Whether no result has been sent before this step.
 fn is_first_plan(now: &Moment<'_, Federation>) -> bool {
-    let mut earlier = now.envelopes.iter().filter(|envelope| envelope.sent_by < now.step.index);
+    let mut earlier =
+        now.envelopes.iter().filter(|envelope| envelope.sent_in_step < now.step.index);
     !earlier.any(|envelope| matches!(envelope.message, Message::Answer(_)))
 }
 

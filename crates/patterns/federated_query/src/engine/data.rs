@@ -29,7 +29,7 @@ use super::plan::{
 use super::relation::{Decimal, Name, Relation, Row, Schema, Snapshot, Tables, Type, Value};
 use rand_pcg::Pcg32;
 use sim::Random;
-use sim::random::{Tag, below};
+use sim::random::{StreamPurpose, uniform_below};
 
 /// For each kind of source, its latency in microseconds and its bandwidth in bytes per millisecond.
 /// A feed has low latency and low bandwidth.
@@ -226,7 +226,7 @@ impl Generator {
     }
 
     fn rng(&self, purpose: u64, index: u32) -> Pcg32 {
-        Random::stream(self.setup.seed, Tag::Test, [purpose, u64::from(index), 0])
+        Random::stream(self.setup.seed, StreamPurpose::Test, [purpose, u64::from(index), 0])
     }
 
     fn add_source(&mut self, name: &str, latency_us: u64, bytes_per_ms: u64) -> SourceId {
@@ -291,7 +291,7 @@ impl Generator {
         self.add_fragment(source, "clients", clients, range.clone(), Abilities::all());
         let names: Vec<Name> = (0..symbols).map(symbol).collect();
         let mut rng = self.rng(1, shard);
-        let mut draw = |sides: u32| below(&mut rng, u64::from(sides)) as u32;
+        let mut draw = |sides: u32| uniform_below(&mut rng, u64::from(sides)) as u32;
         let positions = (0..rows).map(|at| -> Row {
             // Every client gets one position, and the rest are assigned at random.
             let client_count = last - first + 1;
@@ -319,7 +319,7 @@ impl Generator {
             nulls,
         };
         let mut rng = self.rng(2, feed);
-        let mut draw = |sides: u64| below(&mut rng, sides) as i64;
+        let mut draw = |sides: u64| uniform_below(&mut rng, sides) as i64;
         let mut prices: Vec<i64> = feed_symbols.iter().map(|_| 20 + draw(1_980)).collect();
         // Ticks of the last minute, oldest first. Every symbol has at least one.
         let tick_interval_us = 60_000_000 / i64::from(rows);
@@ -349,7 +349,7 @@ impl Generator {
 
     fn add_analytics_tables(&mut self, source: SourceId, clients: u32, symbols: u32) {
         let mut rng = self.rng(3, 0);
-        let mut draw = |sides: u64| below(&mut rng, sides);
+        let mut draw = |sides: u64| uniform_below(&mut rng, sides);
         let mut profiles: Vec<Row> = Vec::new();
         for id in 1..=clients {
             let risk = draw(3) as usize;

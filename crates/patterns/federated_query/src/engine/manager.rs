@@ -94,7 +94,7 @@ impl Federation {
         node.queries_sent += 1;
         let number = node.queries_sent;
         node.open.insert(number, (1, io.now()));
-        io.note(Note::Asked { op: OpId { at: io.me(), number } });
+        io.note(Note::Asked { op: OpId { node: io.me(), number } });
         io.send(ENGINE, Message::Ask { number });
         io.arm(Timer::Retry(number), self.manager_timeout());
     }
@@ -117,7 +117,7 @@ impl Federation {
             return;
         }
         io.disarm(Timer::Retry(answer.number));
-        let op = OpId { at: io.me(), number: answer.number };
+        let op = OpId { node: io.me(), number: answer.number };
         io.note(Note::Received { op, answer: answer.clone() });
         match node.last.as_ref().filter(|last| last.supersedes(&answer)) {
             Some(last) => io.note(Note::KeepsNewer { number: last.number }),

@@ -11,7 +11,7 @@ use super::plan::Plan;
 use super::relation::{Decimal, Relation, Row, Schema, Snapshot, Tables, Value};
 use super::split::Request;
 use crate::Federation;
-use sim::random::{Tag, below};
+use sim::random::{StreamPurpose, uniform_below};
 use sim::{Random, SortedMap};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -123,11 +123,12 @@ impl Federation {
     /// all prices change by `tick.jump` percent.
     fn next_prices(&self, source: u8, before: &[Relation], tick: &Tick) -> Relation {
         let (number, last) = (before.len() as u64, &before[before.len() - 1]);
-        let mut rng = Random::stream(self.seed, Tag::Test, [7, u64::from(source), number]);
+        let mut rng =
+            Random::stream(self.seed, StreamPurpose::Test, [7, u64::from(source), number]);
         let one = |row: &Row| {
             let Some(price) = cents(&row[1]) else { return row.clone() };
             let max_step = price / 100;
-            let step = below(&mut rng, 2 * max_step.unsigned_abs() + 1) as i64 - max_step;
+            let step = uniform_below(&mut rng, 2 * max_step.unsigned_abs() + 1) as i64 - max_step;
             quote(row, ((price + step) * i64::from(100 + tick.jump) / 100).max(1), tick)
         };
         Relation::new_unchecked(last.schema().clone(), last.rows().iter().map(one).collect())

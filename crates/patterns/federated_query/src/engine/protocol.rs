@@ -40,7 +40,7 @@ impl Protocol for Federation {
         cast
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("manager", "laptop")]
     }
 
@@ -92,11 +92,11 @@ impl Protocol for Federation {
 
     /// Selects a message's delay. Updates from a primary to its replicas take the replication lag
     /// (leg 1), and all other messages take the network delay (leg 0).
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Replicate { .. }))
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
             PendingActivity::Timer(timer) => matches!(timer, Timer::Tick | Timer::Copy),
             PendingActivity::Message(message) => matches!(message, Message::Replicate { .. }),

@@ -85,13 +85,13 @@ pub(super) fn inset(frame: Rect, passages: &[Passage]) -> Item {
     } else {
         ("From the source into the engine", Color::Edge)
     };
-    let area = frame.part(10.0, 30.0, frame.width - 20.0, frame.height - 34.0);
+    let area = frame.sub_rect(10.0, 30.0, frame.width - 20.0, frame.height - 34.0);
     let pitch = area.height / passages.len() as f64;
     let line = |(index, passage): (u8, &Passage)| {
-        let slot = area.part(0.0, pitch * f64::from(index), area.width, pitch);
+        let slot = area.sub_rect(0.0, pitch * f64::from(index), area.width, pitch);
         line(index, passage, Rect::around(slot.center(), slot.width, (pitch - 4.0).min(52.0)))
     };
-    things::inset(INSET, frame, title, border).children((0..).zip(passages).map(line))
+    things::titled_panel(INSET, frame, title, border).children((0..).zip(passages).map(line))
 }
 
 /// Draws three boxes with arrows between them.
@@ -108,7 +108,7 @@ fn line(index: u8, passage: &Passage, frame: Rect) -> Item {
     ];
     let mut item = Item::new(format!("passage-{index}"), frame).backdrop();
     for (column, (title, value, color)) in (0_u8..).zip(cells) {
-        let cell = frame.part((width + GAP) * f64::from(column), 0.0, width, frame.height);
+        let cell = frame.sub_rect((width + GAP) * f64::from(column), 0.0, width, frame.height);
         let outline = Shape::rect(cell, 8.0);
         item = item.shape(match value {
             Some(_) if color == Color::Ink => outline.fill(Color::WALL),

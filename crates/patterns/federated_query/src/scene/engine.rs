@@ -33,7 +33,7 @@ pub(super) fn engine(ctx: &SceneContext<'_>) -> Item {
     let name = ctx.shot.trace.name(ENGINE);
     let mut item =
         things::server("engine", layout.engine, name, Color::Ink, ctx.shot.status(ENGINE));
-    if let Some((word, color, icon)) = things::outage(ctx.shot.status(ENGINE)) {
+    if let Some((word, color, icon)) = things::outage_label(ctx.shot.status(ENGINE)) {
         // The title bar of a small engine has no room for the outage label, so show the label in a
         // chip inside the engine.
         let frame =
@@ -156,7 +156,7 @@ pub(super) fn scan_state(ctx: &SceneContext<'_>, source: u8) -> StepState {
 pub(super) fn step(key: &str, frame: Rect, title: Vec<String>, state: StepState) -> Item {
     let outline = Shape::rect(frame, 8.0);
     let dashed = outline.clone().stroke(Color::Edge, 1.5).dash(Dash::Dashed);
-    let face = frame.part(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
+    let face = frame.sub_rect(3.0, 2.0, frame.width - 6.0, frame.height - 4.0);
     let is_flat = frame.height < 30.0;
     let (outline, value) = match state {
         StepState::Idle => (dashed, None),

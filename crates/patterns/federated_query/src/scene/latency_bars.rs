@@ -75,7 +75,7 @@ pub(super) fn summary(ctx: &SceneContext<'_>) -> (String, Color) {
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (lesson, frame) = (ctx.lesson, ctx.layout.inset);
     let (top, pitch) = (ctx.layout.pick([33.0, 29.0, 0.0]), ctx.layout.pick([21.0, 16.0, 0.0]));
-    let area = frame.part(84.0, top, frame.width - 100.0, 4.0 * pitch);
+    let area = frame.sub_rect(84.0, top, frame.width - 100.0, 4.0 * pitch);
     // The time axis must not reveal how long a running query will take. Base its minimum length on
     // the mean latency of a sub-query, plus 10%.
     let usual = (2 * lesson.delay.0 + lesson.work.0) * 11 / 10;
@@ -89,7 +89,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     };
     let plot = Plot { area, span: Span(span) };
     let axes = [area.at(0.0, -2.0), area.at(0.0, area.height), area.at(area.width, area.height)];
-    let mut inset = things::inset(INSET, frame, "Time of each sub-query", Color::Edge)
+    let mut inset = things::titled_panel(INSET, frame, "Time of each sub-query", Color::Edge)
         .shape(Shape::line(&axes).stroke(Color::Edge, 1.0));
 
     // Portfolio databases share a row, in which each has a thin bar.
@@ -135,8 +135,12 @@ fn bar(ctx: &SceneContext<'_>, timeline: &Timeline<'_>, attempt: &Attempt, frame
     let role = if ctx.lesson.replica_of(attempt.to) == 0 { "primary" } else { "replica" };
     let outline = Shape::rect(frame, 3.0);
     let (outline, ink, wordings) = match attempt.outcome {
-        Outcome::Rows if attempt.why == Why::First => (outline.fill(color), Color::On, vec![time]),
-        Outcome::Rows => (outline.fill(color), Color::On, vec![format!("{role}: {time}"), time]),
+        Outcome::Rows if attempt.why == Why::First => {
+            (outline.fill(color), Color::TextOnFill, vec![time])
+        }
+        Outcome::Rows => {
+            (outline.fill(color), Color::TextOnFill, vec![format!("{role}: {time}"), time])
+        }
         Outcome::Running | Outcome::Overtaken => (outline.tinted(color), color, Vec::new()),
         Outcome::TooOld => (outline.tinted(Color::Bad), Color::Bad, vec!["too old".to_string()]),
         Outcome::TimedOut => {

@@ -93,9 +93,9 @@ impl Layout {
         let size = share.min(self.pick([98.0, 82.0, 104.0]));
         let start = share * f64::from(source) + (share - size) / 2.0;
         if self.is_narrow() {
-            all.part(start, 0.0, size, all.height)
+            all.sub_rect(start, 0.0, size, all.height)
         } else {
-            all.part(0.0, start, all.width, size)
+            all.sub_rect(0.0, start, all.width, size)
         }
     }
 
@@ -103,10 +103,10 @@ impl Layout {
         let slot = self.source_area(source);
         if self.is_narrow() {
             let rise = if self.replicas == 0.0 { 18.0 } else { 0.0 };
-            return slot.part(4.0, -rise, slot.width - 6.0, slot.height + rise);
+            return slot.sub_rect(4.0, -rise, slot.width - 6.0, slot.height + rise);
         }
         let height = (slot.height - 18.0).clamp(44.0, 76.0);
-        slot.part(0.0, slot.height - height - 3.0, slot.width, height)
+        slot.sub_rect(0.0, slot.height - height - 3.0, slot.width, height)
     }
 
     /// Returns whether replicas are drawn partly behind their primary. If a source's row is not
@@ -121,13 +121,13 @@ impl Layout {
         let (slot, before) = (self.source_area(source), f64::from(replica) - 1.0);
         if self.is_narrow() {
             let height = 44.0 / self.replicas;
-            return slot.part(2.0, height * before - 44.0, slot.width - 16.0, height);
+            return slot.sub_rect(2.0, height * before - 44.0, slot.width - 16.0, height);
         }
         let share = self.pick([0.64, 0.68, 0.0]);
         let height = (slot.height * share).max(19.0 * self.replicas) / self.replicas;
         let width = self.pick([90.0, 74.0, 0.0]);
         let gap = if self.is_stacked() { 0.0 } else { 20.0 };
-        slot.part(-width - gap, 2.0 + height * before, width, height)
+        slot.sub_rect(-width - gap, 2.0 + height * before, width, height)
     }
 
     /// Returns the frame of a source's box inside the engine. The box shows the scan of that
@@ -151,18 +151,18 @@ impl Layout {
     /// Returns the frame of the step that combines the rows of all scans.
     pub(super) fn join(&self) -> Rect {
         match self.room {
-            Room::Wide => self.engine.part(9.0, 186.0, 84.0, 50.0),
-            Room::Presenting => self.engine.part(7.0, 142.0, 78.0, 44.0),
-            Room::Narrow => self.engine.part(104.0, 36.0, 108.0, 21.0),
+            Room::Wide => self.engine.sub_rect(9.0, 186.0, 84.0, 50.0),
+            Room::Presenting => self.engine.sub_rect(7.0, 142.0, 78.0, 44.0),
+            Room::Narrow => self.engine.sub_rect(104.0, 36.0, 108.0, 21.0),
         }
     }
 
     /// Returns the frame of the plan's last step, which computes the final result.
     pub(super) fn sum(&self) -> Rect {
         match self.room {
-            Room::Wide => self.engine.part(9.0, 45.0, 100.0, 50.0),
-            Room::Presenting => self.engine.part(7.0, 40.0, 86.0, 44.0),
-            Room::Narrow => self.engine.part(224.0, 36.0, 121.0, 21.0),
+            Room::Wide => self.engine.sub_rect(9.0, 45.0, 100.0, 50.0),
+            Room::Presenting => self.engine.sub_rect(7.0, 40.0, 86.0, 44.0),
+            Room::Narrow => self.engine.sub_rect(224.0, 36.0, 121.0, 21.0),
         }
     }
 
@@ -170,7 +170,7 @@ impl Layout {
     /// there is no room. `index` counts from 0 at the bottom.
     pub(super) fn tag(&self, index: u8) -> Option<Rect> {
         if self.is_narrow() {
-            return (index == 0).then(|| self.engine.part(4.0, 36.0, 94.0, 21.0));
+            return (index == 0).then(|| self.engine.sub_rect(4.0, 36.0, 94.0, 21.0));
         }
         let (sum, height) = (self.sum(), self.pick([46.0, 36.0, 0.0]));
         let y = self.engine.bottom() - 4.0 - (height + 4.0) * f64::from(index + 1);
@@ -216,7 +216,7 @@ impl Layout {
             track.line_to(turn.offset(0.0, -8.0)).curve_to(turn, turn, turn.offset(-6.0, 0.0));
         let track = track.line_to(Point::new(end.min(right - 6.0), y));
         let rest = track.length() - self.pick([110.0, 100.0, 40.0]);
-        track.resting_before_end(rest)
+        track.pin_messages_before_end(rest)
     }
 
     fn sub_query_track(&self, source: u8, replica: u16) -> Track {
@@ -261,7 +261,7 @@ impl Layout {
         let track = Track::from(primary.center()).line_to(rest);
         let track = track.line_to(Point::new(frame.center().x, rest.y)).line_to(end);
         let before_end = track.length() - primary.center().distance(rest);
-        track.resting_before_end(before_end)
+        track.pin_messages_before_end(before_end)
     }
 
     /// Returns the short arrow from a primary to a replica.

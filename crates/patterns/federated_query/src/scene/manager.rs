@@ -36,7 +36,7 @@ pub(super) fn speech<'s>(
     ctx: &SceneContext<'s>,
     shown: Option<&ShownResult<'s>>,
 ) -> Option<Speech> {
-    if let Some((word, color, _)) = things::outage(ctx.shot.status(MANAGER)) {
+    if let Some((word, color, _)) = things::outage_label(ctx.shot.status(MANAGER)) {
         let line = format!("The manager's laptop has {word}");
         return Some(
             Speech::new(format!("My laptop has {word}."), color, Mood::Sad).with_summary(line),

@@ -12,7 +12,8 @@ use crate::engine::central_copy::COPY_EVERY;
 use crate::engine::message::{Message, Note, Why};
 use crate::text;
 use lesson::draw::{
-    Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+    Anchor, CapsuleContent, Color, DeliveryProgress, Item, Point, Scene, SceneMessage, Shape, Sign,
+    Track, things,
 };
 use sim::{NodeId, Span};
 
@@ -29,9 +30,9 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
         if ctx.shot.is_cut(from, to) {
             scene.add_cut(&key, &layout.track(lesson, from, to));
         } else if attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows) {
-            scene.add(layout.track(lesson, from, to).used(key, Color::Answer));
+            scene.add(layout.track(lesson, from, to).solid_item(key, Color::Answer));
         } else if usual == Some(to) || is_busy || attempt.is_some() {
-            scene.add(layout.track(lesson, from, to).idle(key));
+            scene.add(layout.track(lesson, from, to).dotted_item(key));
         }
     };
     add(MANAGER, ENGINE, Some(ENGINE));
@@ -53,7 +54,7 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
                 scene.add_cut(&key, &arrow);
             } else {
                 let head = Shape::path(arrow.at(1.0), "M7-4l-6 4 6 4").stroke(Color::Edge, 1.5);
-                let mut item = arrow.idle(key);
+                let mut item = arrow.dotted_item(key);
                 item.shapes = vec![arrow.trail(1.0, Color::Edge).stroke(Color::Edge, 1.5), head];
                 scene.add(item);
             }
@@ -123,7 +124,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         // that the update is lost.
         let covers_cross = matches!(sent.message, Message::Replicate { .. })
             && ctx.shot.is_cut(sent.from, sent.to)
-            && (delivery.progress == Progress::Lost || !ctx.layout.is_stacked());
+            && (delivery.progress == DeliveryProgress::Lost || !ctx.layout.is_stacked());
         if !covers_cross {
             add_message(scene, *delivery, sent.message, track, CapsuleContent::new(label, short));
         }
@@ -133,18 +134,22 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
 /// Puts a message on `track`, in the color of its kind.
 pub(super) fn add_message(
     scene: &mut Scene,
-    flight: Flight,
+    flight: SceneMessage,
     message: &Message,
     track: Track,
     content: CapsuleContent,
 ) {
     match message {
         Message::Sold { .. } => scene.send(flight, track, content),
-        Message::Replicate { .. } => scene.deliver(flight, track, content.colored(Color::Soft)),
-        Message::TooOld { .. } => scene.deliver(flight, track, content.colored(Color::Bad)),
-        Message::Answer(answer) if !answer.missing.is_empty() => {
-            scene.deliver(flight, track, content.colored(Color::Warn));
+        Message::Replicate { .. } => {
+            scene.add_absorbed_message(flight, track, content.colored(Color::Soft))
         }
-        _ => scene.deliver(flight, track, content),
+        Message::TooOld { .. } => {
+            scene.add_absorbed_message(flight, track, content.colored(Color::Bad))
+        }
+        Message::Answer(answer) if !answer.missing.is_empty() => {
+            scene.add_absorbed_message(flight, track, content.colored(Color::Warn));
+        }
+        _ => scene.add_absorbed_message(flight, track, content),
     }
 }

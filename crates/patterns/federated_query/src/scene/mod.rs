@@ -38,7 +38,7 @@ use crate::engine::message::Message;
 use crate::engine::query_engine::Engine;
 use crate::engine::source::Source;
 use layout::Layout;
-use lesson::draw::{Color, Flight, Item, Room, Scene};
+use lesson::draw::{Color, Item, Room, Scene, SceneMessage};
 use lesson::{SentMessage, Shot, Switch};
 use result::ShownResult;
 use sim::{LocalTime, NodeId, Status};
@@ -47,7 +47,7 @@ use timeline::Timeline;
 /// The cues that a chapter uses to select what is shown.
 pub(super) mod cue {
     /// Replaces the overview with the close-up, except in the narrow layout.
-    pub(crate) const CLOSE_UP: &str = lesson::Direction::CLOSE_UP;
+    pub(crate) const CLOSE_UP: &str = lesson::SceneOptions::CLOSE_UP;
     /// Enlarges the feed whose prices fall, and reduces the other sources to outlines.
     pub(crate) const FEED: &str = "feed";
     /// Enlarges the table of holdings, and shows how many rows it has.
@@ -72,7 +72,7 @@ struct SceneContext<'s> {
     lesson: &'s Federation,
     shot: &'s Shot<'s, Federation>,
     layout: Layout,
-    deliveries: Vec<(Flight, SentMessage<'s, Federation>)>,
+    deliveries: Vec<(SceneMessage, SentMessage<'s, Federation>)>,
     /// The timeline of the query that the scene shows. This is the running query, if there is one.
     /// A finished query stays here until the manager sends the next one.
     timeline: Option<Timeline<'s>>,
@@ -81,7 +81,7 @@ struct SceneContext<'s> {
 /// Draws a moment, or returns `None` if the canvas is too small for this many sources.
 pub(super) fn draw(lesson: &Federation, shot: &Shot<'_, Federation>, room: Room) -> Option<Scene> {
     let layout = Layout::new(lesson, room)?;
-    let deliveries = shot.flights();
+    let deliveries = shot.visible_messages();
     let is_asking = deliveries
         .iter()
         .any(|(it, sent)| it.is_in_transit() && matches!(sent.message, Message::Ask { .. }));

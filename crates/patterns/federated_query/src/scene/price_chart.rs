@@ -86,7 +86,7 @@ impl<'s> PriceChart<'s> {
 
     pub(super) fn inset(&self, frame: Rect) -> Item {
         let title = format!("Price of {}", self.symbol);
-        things::inset(INSET, frame, &title, Color::Edge).child(self.chart(frame))
+        things::titled_panel(INSET, frame, &title, Color::Edge).child(self.chart(frame))
     }
 
     /// Returns the chart without a border and a title.
@@ -94,7 +94,7 @@ impl<'s> PriceChart<'s> {
         let labels = [(self.holder, self.copied), ("live", self.live())];
         let labels = labels.map(|(name, cents)| format!("{name} {}", price(cents)));
         let margin = labels.iter().map(|it| text::width(it, MIN_SIZE)).fold(0.0, f64::max) + 32.0;
-        let area = frame.part(14.0, 40.0, frame.width - margin, frame.height - 74.0);
+        let area = frame.sub_rect(14.0, 40.0, frame.width - margin, frame.height - 74.0);
         let prices = || self.steps.iter().map(|(_, cents)| *cents).chain([self.copied]);
         let top = prices().fold(self.copied + self.copied / 100, i64::max);
         let range = (top - prices().fold(self.copied - self.copied / 14, i64::min)).max(1);
@@ -149,7 +149,10 @@ pub(super) fn before_copy(ctx: &SceneContext<'_>) -> Option<Item> {
         Shape::label(center, format!("live {}", price(live)), 20.0).fill(ctx.color(feed)),
         plain(center.offset(0.0, 26.0), "no copy yet", Anchor::Middle, Color::Soft),
     ]);
-    Some(things::inset(INSET, frame, &format!("Price of {symbol}"), Color::Edge).child(prices))
+    Some(
+        things::titled_panel(INSET, frame, &format!("Price of {symbol}"), Color::Edge)
+            .child(prices),
+    )
 }
 
 /// Returns whether the price chart should replace the latency bars of the last query. It should in

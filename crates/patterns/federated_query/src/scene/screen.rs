@@ -8,7 +8,7 @@ use crate::Federation;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::queries::Question;
 use lesson::draw::text::{self, MIN_SIZE};
-use lesson::draw::{Anchor, Color, Item, Progress, Rect, Scene, Shape, Sign};
+use lesson::draw::{Anchor, Color, DeliveryProgress, Item, Rect, Scene, Shape, Sign};
 use lesson::kit::words::dollars;
 
 /// The width of the age column.
@@ -32,7 +32,7 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
     let line = |row: f64| line(ctx, row);
     let count = if layout.is_narrow() { 1 } else { ROWS };
     let foot = layout.pick([42.0, 31.0, 23.0]);
-    let foot = frame.part(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
+    let foot = frame.sub_rect(14.0, frame.height - foot, frame.width - 28.0, foot - 1.0);
     let mut screen = shapes::laptop("screen", frame).part_of(MANAGER);
     let wordings = question(ctx.lesson);
     if !layout.is_narrow() {
@@ -73,7 +73,7 @@ fn screen<'s>(ctx: &SceneContext<'s>, shown: Option<&ShownResult<'s>>) -> Item {
 fn line(ctx: &SceneContext<'_>, row: f64) -> Rect {
     let (layout, frame) = (&ctx.layout, ctx.layout.screen);
     let (top, pitch) = (layout.pick([33.0, 29.0, 3.0]), layout.pick([24.0, 20.0, 20.0]));
-    frame.part(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
+    frame.sub_rect(6.0, top + pitch * row, frame.width - 12.0, pitch - 1.0)
 }
 
 /// Returns the index of the screen line on which the result's rows begin. This is 1 if line 0 holds
@@ -96,7 +96,7 @@ pub(super) fn warning(
     let wordings = [format!("Warning: {label}"), label];
     Some(Item::new("warning", frame).shapes([
         Shape::rect(frame, 5.0).solid(Color::Bad),
-        shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::On),
+        shapes::fitted(frame.center(), &wordings, frame.width - 8.0, Color::TextOnFill),
     ]))
 }
 
@@ -110,19 +110,19 @@ pub(super) fn add_stale_tags<'s>(
     // Hide the tags while a message travels between the manager and the engine. Only the manager
     // has a lower id than `ENGINE`.
     let is_track_busy = ctx.deliveries.iter().any(|(delivery, sent)| {
-        sent.from.max(sent.to) == ENGINE && delivery.progress != Progress::Arrived
+        sent.from.max(sent.to) == ENGINE && delivery.progress != DeliveryProgress::Arrived
     });
     let Some(shown) = shown.filter(|_| !ctx.layout.is_narrow() && !is_track_busy) else { return };
     let first = first_row(shown);
     let (rows, _) = shown.rows(ctx, (ROWS - first).into());
     for (index, _) in (first..).zip(rows).filter(|(_, row)| row.is_stale) {
         let line = line(ctx, f64::from(index));
-        let frame = line.part(line.width + 16.0, 0.0, 48.0, line.height);
+        let frame = line.sub_rect(line.width + 16.0, 0.0, 48.0, line.height);
         if scene.items.iter().all(|it| it.is_backdrop || !it.bounds.overlaps(frame)) {
             scene.add(Item::new(format!("stale-{index}"), frame).shapes([
                 Shape::path(frame.at(1.0, frame.height / 2.0), "M0-6l-9 6 9 6z").solid(Color::Bad),
                 Shape::rect(frame, 4.0).solid(Color::Bad),
-                Shape::label(frame.center(), "stale", MIN_SIZE).fill(Color::On),
+                Shape::label(frame.center(), "stale", MIN_SIZE).fill(Color::TextOnFill),
             ]));
         }
     }

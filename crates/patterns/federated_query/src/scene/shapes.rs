@@ -117,7 +117,7 @@ pub(super) fn cylinder(
     let lid = Shape::path(top, format!("M0 0{arc} {across} 0{arc} -{across} 0z"));
     let outlined = |shape: Shape| shape.stroke(style.edge, 1.5).dash(style.dash);
     let below = 2.0 * f64::from(bulge) - 1.0;
-    let face = frame.part(2.0, below, frame.width - 4.0, frame.height - below - 2.0);
+    let face = frame.sub_rect(2.0, below, frame.width - 4.0, frame.height - below - 2.0);
     Item::new(key, frame)
         .shapes([outlined(body.fill(style.edge.tint())), outlined(lid.fill(style.lid.tint()))])
         .shapes(lines(face, content))
@@ -132,10 +132,10 @@ pub(super) fn warning(frame: Rect) -> Item {
 
 /// Returns a laptop whose screen is `frame`. Its base is 7 units high and 6 wider on each side.
 pub(super) fn laptop(key: &str, frame: Rect) -> Item {
-    let base = frame.part(-6.0, frame.height, frame.width + 12.0, 7.0);
+    let base = frame.sub_rect(-6.0, frame.height, frame.width + 12.0, 7.0);
     let width = base.width as i32;
     let outline = format!("M0 0h{width}q0 7-9 7h-{}q-9 0-9-7z", width - 18);
-    Item::new(key, frame.part(0.0, 0.0, frame.width, frame.height + 7.0)).shapes([
+    Item::new(key, frame.sub_rect(0.0, 0.0, frame.width, frame.height + 7.0)).shapes([
         Shape::rect(frame, 9.0).stroke(Color::Ink, 2.4),
         Shape::path(base.at(0.0, 0.0), outline).fill(Color::METAL),
     ])

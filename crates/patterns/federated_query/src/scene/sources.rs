@@ -10,7 +10,7 @@ use crate::engine::message::Message;
 use crate::engine::relation::Tables;
 use crate::text::formats;
 use lesson::SentMessage;
-use lesson::draw::{Anchor, Color, Flight, Item, Point, Shape, Sign, things};
+use lesson::draw::{Anchor, Color, Item, Point, SceneMessage, Shape, Sign, things};
 use sim::NodeId;
 
 pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
@@ -64,7 +64,7 @@ fn primary(ctx: &SceneContext<'_>, source: u8) -> Item {
     let (node, frame) = (ctx.lesson.replica(source, 0), ctx.layout.primary(source));
     let (name, color) = (ctx.lesson.source_name(source), ctx.color(source));
     let names = vec![name.clone(), ctx.lesson.short_source_name(source)];
-    let (style, mut lines) = match things::outage(ctx.shot.status(node)) {
+    let (style, mut lines) = match things::outage_label(ctx.shot.status(node)) {
         Some((word, ink, icon)) => {
             (CylinderStyle::dashed(ink), vec![Line::bold(names, ink), Line::state(word, ink, icon)])
         }
@@ -94,7 +94,7 @@ fn cut_marks(ctx: &SceneContext<'_>, source: u8) -> Vec<Item> {
     let is_marked = |it: &u16| ctx.layout.is_narrow() && ctx.shot.is_cut(node(0), node(*it));
     let mark = |number: u16| {
         let arrow = ctx.layout.arrow(source, number);
-        let (center, mut item) = (arrow.at(0.5), arrow.idle(format!("cut-{number}")));
+        let (center, mut item) = (arrow.at(0.5), arrow.dotted_item(format!("cut-{number}")));
         item.shapes = vec![
             Shape::circle(center, 7.0).tinted(Color::Bad),
             Sign::Cross.shape(center, Color::Bad, 0.55),
@@ -115,7 +115,7 @@ fn replica(ctx: &SceneContext<'_>, source: u8, number: u16) -> Item {
     let symbol = ctx.quote(source, version).map(|(symbol, _)| symbol.to_string());
     let mut content = content(ctx, source, version);
     content.drain(..usize::from(symbol.is_some()));
-    let outage = things::outage(ctx.shot.status(node));
+    let outage = things::outage_label(ctx.shot.status(node));
     let is_stale = outage.is_none() && ctx.has_missed_update(node);
     let (style, mut lines) = if let Some((word, ink, icon)) = outage {
         (CylinderStyle::dashed(ink), vec![Line::state(word, ink, icon)])
@@ -145,7 +145,7 @@ impl<'s> SceneContext<'s> {
     pub(super) fn has_missed_update(&self, replica: NodeId) -> bool {
         let version = |node| self.source(node).map_or(0, |it| it.ticks.len());
         let next = version(replica) + 1;
-        let brings_next = |(delivery, sent): &(Flight, SentMessage<'s, Federation>)| {
+        let brings_next = |(delivery, sent): &(SceneMessage, SentMessage<'s, Federation>)| {
             let is_next =
                 matches!(sent.message, Message::Replicate { ticks, .. } if ticks.len() == next);
             is_next && sent.to == replica && delivery.is_in_transit()

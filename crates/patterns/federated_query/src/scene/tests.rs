@@ -5,7 +5,7 @@ use super::format::price;
 use crate::Federation;
 use crate::engine::message::Note;
 use crate::story::chapters::STORY;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Item, Room, Scene};
 use lesson::run::Trace;
 use sim::NodeId;
@@ -19,18 +19,20 @@ fn part_scene(id: &str, room: Room) -> Scene {
         .iter()
         .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    let direction =
+        SceneOptions { cues: [chapter.cues, part.cues].concat(), ..SceneOptions::default() };
     stage::scene(&run::<Federation>(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
 fn scene_at(trace: &Trace, event: u32) -> Scene {
-    stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
+    stage::scene(trace, event, Room::Wide, &SceneOptions::default()).expect("a scene")
 }
 
 /// Returns the scene at the last event that emits the note `fact`.
 fn scene_at_last(query: &str, fact: &str) -> Scene {
     let trace = run::<Federation>(query);
-    let announces = |event: &u32| trace.record(*event).notes.iter().any(|note| note.fact == fact);
+    let announces =
+        |event: &u32| trace.record(*event).notes.iter().any(|note| note.fact_id == fact);
     scene_at(&trace, (0..=trace.last()).rfind(announces).expect("such an event"))
 }
 
@@ -100,7 +102,7 @@ fn every_moment_of_every_chapter_is_laid_out_with_all_nodes() {
     for chapter in STORY.storyboard().chapters {
         let trace = run::<Federation>(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = STORY.storyboard().direction(chapter, event, "");
+            let direction = STORY.storyboard().scene_options(chapter, event, "");
             let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}, {room:?}", chapter.title);
             assert!((0..).take(trace.cast.len()).all(|id| scene.node(NodeId(id)).is_some()));
@@ -123,7 +125,7 @@ fn the_overview_shows_the_plan_the_rows_and_the_times_together() {
 #[test]
 fn each_chapter_begins_where_its_link_opens() {
     for chapter in STORY.storyboard().chapters {
-        assert_eq!(chapter.parts[0].event, run::<Federation>(chapter.query).opening);
+        assert_eq!(chapter.parts[0].event, run::<Federation>(chapter.query).opening_event);
     }
 }
 
@@ -189,7 +191,7 @@ fn the_verdict_describes_the_last_result() {
 
 #[test]
 fn the_runs_at_the_end_give_a_complete_and_a_wrong_result() {
-    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").runs;
+    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").run_buttons;
     let color = |query| scene_at_last(query, "receives-result").verdict.expect("a verdict").1;
     assert_eq!([color(runs[0].1), color(runs[1].1)], [Color::Answer, Color::Bad]);
     let is_missing = |(.., note): &(_, _, Note)| matches!(note, Note::Missing { .. });

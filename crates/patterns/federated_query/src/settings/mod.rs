@@ -29,14 +29,14 @@ settings! {
         query: Asked;
         /// The client whose holdings are valued.
         client: u32, range(|_| (1, 4)), default(|_| Value::Number(1)),
-            when(|values| selected_query(values) == Asked::Holdings);
+            applies_when(|values| selected_query(values) == Asked::Holdings);
         /// The sector whose holdings are summed.
-        sector: Sector, when(|values| selected_query(values) == Asked::Sectors);
+        sector: Sector, applies_when(|values| selected_query(values) == Asked::Sectors);
         /// The risk profile of the clients to check.
-        risk: Risk, when(|values| selected_query(values) == Asked::Limits);
+        risk: Risk, applies_when(|values| selected_query(values) == Asked::Limits);
         /// Maximum number of rows in a result.
         top: u32, range(|_| (2, 20)), default(|_| Value::Number(5)),
-            when(|values| selected_query(values).has_limit());
+            applies_when(|values| selected_query(values).has_limit());
         /// Maximum age of data when it is read.
         freshness: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off);
         /// Whether all prices must come from one consistent snapshot.
@@ -51,7 +51,7 @@ settings! {
         centralised: Switch, default(|_| Value::Choice(Switch::Off.word()));
         /// The TTL of cached rows.
         cache: Option<Span>, range(|_| (0, 60_000_000)), default(|_| Value::Off),
-            when(|values| !values.is_on("centralised"));
+            applies_when(|values| !values.is_on("centralised"));
         /// Number of queries that the engine runs concurrently.
         workers: u32, range(|_| (1, 8)), default(|_| Value::Number(1));
         /// Number of sources.
@@ -60,9 +60,9 @@ settings! {
         replicas: u16, range(|_| (1, 3)), default(|_| Value::Number(2));
         /// The replication lag.
         lag: Span, range(|_| (0, 60_000_000)), default(|_| Value::Span(Span::ms(300))),
-            when(is_replicated);
+            applies_when(is_replicated);
         /// The policy for hedged requests.
-        hedge: Hedge, when(is_replicated);
+        hedge: Hedge, applies_when(is_replicated);
         /// Number of rows per source.
         rows: u32, range(|_| (10, 10_000)), default(|_| Value::Number(200));
         /// Whether the catalog is up to date.
@@ -83,7 +83,7 @@ settings! {
         /// Number of queries in the `probe` or `burst` workload.
         asks: u32, group(Group::More), range(|values| (1, asks_max(values))),
             default(|values| Value::Number(asks_max(values).min(40))),
-            when(|values| values.choice::<Workload>("workload") != Workload::Story);
+            applies_when(|values| values.choice::<Workload>("workload") != Workload::Story);
     }
     and {
         /// The distribution of network delays.
@@ -92,7 +92,7 @@ settings! {
         delay: Span = Param::delay(|_| Value::Span(Span::ms(10))).range(|_| (10, 1_000_000)),
             |it: &Values| it.span("delay");
         /// The legacy way to break a rule, kept for old links. The `off` setting is more general.
-        mistake: Mistake = Param::mistake::<Mistake>().offering(mistake_applies),
+        mistake: Mistake = Param::mistake::<Mistake>().offers_when(mistake_applies),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
         off: Lines = Param::off(algorithm::OFF_VALUES), |it| off::<Line>(&algorithm::RULES, it);

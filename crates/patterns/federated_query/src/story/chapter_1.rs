@@ -11,7 +11,7 @@ use crate::engine::message::Note;
 use crate::scene::cue::{CLOSE_UP, FEED, PRICE, RESULT};
 use crate::scene::format::price as dollars;
 use lesson::draw::Color;
-use lesson::kit::words::{listed, spelled};
+use lesson::kit::words::{english_list, number_in_words};
 use lesson::telling::{Plot, Question, Telling};
 use sim::Span;
 
@@ -46,11 +46,11 @@ fn sources(run: &Run, story: &mut Telling) {
         _ => "Data in several systems",
     };
     let symbols: Vec<&str> = it.shown.iter().filter_map(Option::as_deref).collect();
-    let part = story.part("one-copy", run.trace.opening, title).focus(ENGINE).say(format!(
+    let part = story.part("one-copy", run.trace.opening_event, title).focus(ENGINE).say(format!(
         "A [[manager]] wants the value of a client's holdings: shares with names such as {}. The \
          data is in {} systems, the sources.",
-        listed(&symbols),
-        spelled(it.sources.into())
+        english_list(&symbols),
+        number_in_words(it.sources.into())
     ));
     if !is_central(run) {
         part.say("With “Central copy” off, a [[query engine]] asks them for every query.");
@@ -84,7 +84,7 @@ fn asks_again(
     if price.origin == Origin::Copy && has_figures_of_question {
         let reason =
             "The query reads only the copy, and the next copy is still more than 3 seconds away.";
-        part.answers(NEXT_PRICE, "Still $180.00", reason);
+        part.answer_question(NEXT_PRICE, "Still $180.00", reason);
     }
     story.parts.push(part);
     Some(())
@@ -96,7 +96,8 @@ fn sale(run: &Run, story: &mut Telling, feed: &Feed, price: &Price) -> Option<()
     if expected != price.shown || paid > expected {
         return None;
     }
-    let part = story.part("costly-sale", event, "The manager sells").focus(&["manager"]).lasting();
+    let part =
+        story.part("costly-sale", event, "The manager sells").focus(&["manager"]).keep_cues();
     part.cues(&[FEED, RESULT]).say(format!("The [[manager]] sells {shares} shares of {symbol}."));
     let got = marked(part, paid, feed.color);
     if paid == expected {

@@ -14,8 +14,8 @@ use crate::scene::format::price as dollars;
 use crate::text::{rounded_rest, short_duration};
 use lesson::Switch;
 use lesson::draw::Color;
-use lesson::kit::words::{listed, pluralize, spelled};
-use lesson::telling::{Plot, Question, Telling, ToldPart, label};
+use lesson::kit::words::{english_list, number_in_words, pluralize};
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_label};
 use sim::Span;
 use sim::sorted::sort_by_key;
 
@@ -54,7 +54,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let query = Query::find(run, 2)?;
     let price = feed.price_in(run, &query)?;
     let mut part = market::next_result(run, "stale-result", &feed, &query, &price)?;
-    ask_for_price(part.lasting(), &feed, &query, &price);
+    ask_for_price(part.keep_cues(), &feed, &query, &price);
     cost_of_sale(run, &mut part, &price);
     story.parts.push(part);
     if price.is_stale && price.origin == Origin::Replica {
@@ -74,7 +74,7 @@ fn catches_up(run: &Run, story: &mut Telling, feed: &Feed) -> Option<()> {
     let part = story.part("catches-up", query.received, "The replica catches up");
     let shown = market::marked(part, price.shown, feed.color);
     let quality = if price.shown == price.live { "the live" } else { "the lower price," };
-    part.focus(SCREEN).cues(&[FEED, PRICE, RESULT]).lasting().say(format!(
+    part.focus(SCREEN).cues(&[FEED, PRICE, RESULT]).keep_cues().say(format!(
         "The connection works again, and an update repairs the {}. The next result shows {} at \
          {quality} {shown}. A central copy would stay stale until it is made again.",
         feed.replica, feed.symbol
@@ -84,7 +84,7 @@ fn catches_up(run: &Run, story: &mut Telling, feed: &Feed) -> Option<()> {
 
 /// Tells the first query if it reads a central copy.
 fn from_copy<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
-    let part = story.part("data-stays", run.trace.opening, "A central copy").focus(ENGINE);
+    let part = story.part("data-stays", run.trace.opening_event, "A central copy").focus(ENGINE);
     part.say(STAKES).say(
         "With “Central copy” on, a [[central database]] copies all sources every 10 seconds and \
          answers her queries.",
@@ -124,7 +124,7 @@ fn from_sources<'r>(run: &Run<'r>, story: &mut Telling) -> Option<Query<'r>> {
 }
 
 fn data_stays(run: &Run, story: &mut Telling) {
-    let part = story.part("data-stays", run.trace.opening, "Leave the data where it is");
+    let part = story.part("data-stays", run.trace.opening_event, "Leave the data where it is");
     part.focus(ENGINE).say(STAKES).say(
         "In a federated query, a [[query engine]] scans (reads) the data sources directly and \
          joins (combines) their rows.",
@@ -143,14 +143,15 @@ fn data_stays(run: &Run, story: &mut Telling) {
 
 fn split(run: &Run, story: &mut Telling, planned: u32) {
     let it = run.settings;
-    let title = label(format!("One query becomes {}", spelled(it.split.parts.len())));
+    let title =
+        intern_label(format!("One query becomes {}", number_in_words(it.split.parts.len())));
     let part = story.part("four-sub-queries", planned, title).focus(ENGINE);
     let count = it.split.queried.len();
     let all = if count > 2 && count == usize::from(it.sources) { "all " } else { "" };
     match Order::of(run) {
         Order::AtOnce => part.say(format!(
             "The engine sends a [[sub-query]] to {all}{} sources at once.",
-            spelled(count)
+            number_in_words(count)
         )),
         Order::OneByOne => {
             part.say("With “One by one”, the engine sends a [[sub-query]] to one source at a time.")
@@ -182,7 +183,7 @@ fn pushdown(run: &Run, story: &mut Telling, query: &Query) -> Option<u32> {
     let first_reply = query.sub_queries.iter().map(|it| it.ended).min()?;
     let event = sent_by(run, query.sub_query(0)?.ended)?.max(first_reply - 1);
     let is_file = it.reads_file(read.sub_query.into());
-    let part = story.part("pushdown", event, "The engine does the filtering").lasting();
+    let part = story.part("pushdown", event, "The engine does the filtering").keep_cues();
     part.focus(if it.replica_of(read.from) == 0 { &["primary-0"] } else { &["replica-0-1"] });
     let whose = if it.portfolios().len() == 1 { "all" } else { "its" };
     let name = it.source_name(0);
@@ -225,9 +226,9 @@ fn rows_return(run: &Run, story: &mut Telling, query: &Query, from: u32) {
             story.part("rows-return", event, "The rows come back").focus(ENGINE).say(format!(
                 "{} have answered. The join needs the rows of all {} sources, so it still waits \
                  for {}.",
-                listed(&answered),
-                spelled(answered.len() + awaited.len()),
-                listed(&awaited)
+                english_list(&answered),
+                number_in_words(answered.len() + awaited.len()),
+                english_list(&awaited)
             ));
             return;
         }
@@ -245,7 +246,7 @@ fn last_rows(run: &Run, story: &mut Telling, query: &Query) {
             let question = if is_usual { USUAL_WAIT } else { ANY_WAIT };
             let reason = "They run at the same time, and the join needs all of them, so the \
                           slowest one sets the time.";
-            part.answers(question, question.options[0], reason).say(format!(
+            part.answer_question(question, question.options[0], reason).say(format!(
                 "The sub-queries ran in parallel and took [[{wait}]]. One by one, they would take \
                  {}. A federated query is as slow as its slowest source.",
                 short_duration(Span(times.sum()))
@@ -253,7 +254,7 @@ fn last_rows(run: &Run, story: &mut Telling, query: &Query) {
         }
         Order::OneByOne => {
             let reason = "Each one starts only when the one before it has ended.";
-            part.answers(ANY_WAIT, ANY_WAIT.options[1], reason).say(format!(
+            part.answer_question(ANY_WAIT, ANY_WAIT.options[1], reason).say(format!(
                 "The sub-queries ran one by one, so their times add up to [[{wait}]]. The slowest \
                  of them took only {}.",
                 short_duration(Span(times.max().unwrap_or(0)))
@@ -271,7 +272,7 @@ fn sum<'s>(story: &'s mut Telling, query: &Query) -> Option<&'s mut ToldPart> {
     let total = dollars(query.answer.total?);
     let part = story.part("join-and-sum", query.received, "Join and sum");
     part.say(format!("The join matches each holding with its price, and the sum is {total}."));
-    Some(part.focus(&["engine", "screen"]).lasting())
+    Some(part.focus(&["engine", "screen"]).keep_cues())
 }
 
 fn join(run: &Run, story: &mut Telling, query: &Query) -> Option<()> {
@@ -310,7 +311,7 @@ fn ask_for_price(part: &mut ToldPart, feed: &Feed, query: &Query, price: &Price)
         _ => return,
     };
     if NEXT_RESULT.options[1].ends_with(&feed.name) {
-        part.answers(NEXT_RESULT, option, reason);
+        part.answer_question(NEXT_RESULT, option, reason);
     }
 }
 

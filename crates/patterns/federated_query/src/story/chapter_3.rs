@@ -13,7 +13,7 @@ use crate::scene::cue::{BOUND, CLOSE_UP, FEED, LATENCY, PRICE, RESULT};
 use crate::text::short_duration;
 use crate::{Federation, Moment};
 use lesson::draw::Color;
-use lesson::telling::{Plot, Question, Telling, ToldPart, labels};
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_all};
 use sim::{Span, Time};
 
 pub(super) const LIMIT: Plot<Federation> =
@@ -74,7 +74,8 @@ fn chart(run: &Run) -> &'static [&'static str] {
 }
 
 fn set_bound(run: &Run, story: &mut Telling) {
-    let part = story.part("set-bound", run.trace.opening, "Set a freshness bound").focus(ENGINE);
+    let part =
+        story.part("set-bound", run.trace.opening_event, "Set a freshness bound").focus(ENGINE);
     if is_central(run) {
         part.title = "A central copy instead";
         part.say("With “Central copy” on, queries read a copy that is made every 10 seconds.");
@@ -131,7 +132,7 @@ fn age_at_query(run: &Run, data_age: Span) -> String {
 fn at_replica(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) {
     if let Some((event, text)) = replicas_reply(run, feed, query) {
         let part = story.part("too-old", event, "The sub-query reaches the replica");
-        part.focus(&feed.keys[1..]).cues(chart(run)).lasting().say(text);
+        part.focus(&feed.keys[1..]).cues(chart(run)).keep_cues().say(text);
     }
 }
 
@@ -169,17 +170,19 @@ fn second_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) -> 
     let is_rejected = query.sub_query(feed.source).is_some_and(|it| it.rejected_age.is_some());
     if price.origin != Origin::Primary || !is_rejected {
         let mut part = market::next_result(run, "from-primary", feed, query, &price)?;
-        part.lasting();
+        part.keep_cues();
         story.parts.push(part);
         return Some(());
     }
     let part = story.part("from-primary", query.received, "The primary answers");
     let shown = marked(part, price.shown, feed.color);
-    part.focus(labels(["screen", feed.keys[0]])).cues(&[LATENCY, RESULT]).lasting().say(format!(
-        "The primary of [[{}]] returns the real price, {shown}. Freshness costs an extra round \
+    part.focus(intern_all(["screen", feed.keys[0]])).cues(&[LATENCY, RESULT]).keep_cues().say(
+        format!(
+            "The primary of [[{}]] returns the real price, {shown}. Freshness costs an extra round \
          trip and puts more load on the primary.",
-        feed.name
-    ));
+            feed.name
+        ),
+    );
     part.say(market::aged_rows(query));
     Some(())
 }
@@ -218,12 +221,12 @@ fn stale_but_complete(run: &Run, story: &mut Telling, feed: &Feed, query: &Query
     let part = story.part("partial-result", query.received, "The result after the crash");
     let shown = marked(part, price.shown, Color::Bad);
     let live = marked(part, price.live, feed.color);
-    part.focus(SCREEN).cues(&[PRICE, RESULT]).lasting().say(format!(
+    part.focus(SCREEN).cues(&[PRICE, RESULT]).keep_cues().say(format!(
         "The result is complete despite the crash, because {holder} answers. But its price for {} \
          is still {shown}, not {live}.",
         feed.symbol
     ));
-    part.say(market::effect_of_bound(run, &price)).answers(LAST_RESULT, OLD_PRICES, reason);
+    part.say(market::effect_of_bound(run, &price)).answer_question(LAST_RESULT, OLD_PRICES, reason);
     Some(())
 }
 
@@ -268,7 +271,7 @@ fn partial_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) ->
     let held_at = |source: u8| it.holdings(source, it.client.into()).count();
     let holdings: usize = it.portfolios().into_iter().map(held_at).sum();
     let part = story.part("partial-result", query.received, "The engine stops waiting");
-    part.focus(SCREEN).cues(&[LATENCY, RESULT]).lasting().say(format!(
+    part.focus(SCREEN).cues(&[LATENCY, RESULT]).keep_cues().say(format!(
         "After a {} timeout, the engine returns a partial result with {} of the {} holdings.",
         short_duration(run.settings.timeout),
         query.answer.rows.rows().len(),
@@ -280,7 +283,7 @@ fn partial_result(run: &Run, story: &mut Telling, feed: &Feed, query: &Query) ->
     }
     let reason = "The bound rules out the replica, and a timeout ends the wait for the primary. \
                   The engine joins the rows it has and names the missing source.";
-    part.answers(LAST_RESULT, PARTIAL, reason);
+    part.answer_question(LAST_RESULT, PARTIAL, reason);
     part.say(format!("It warns that [[{name}]] is [[missing]]."));
     // Under a stricter bound, a second replica could be too old as well.
     if run.settings.replicas == 2 && run.settings.freshness >= Some(usual_age(run)) {

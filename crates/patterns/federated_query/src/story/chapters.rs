@@ -14,7 +14,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Federation> =
@@ -45,7 +45,7 @@ pub(crate) static STORY: Story<Federation> =
             ("formats=mixed", "SQL, CSV and JSON"),
             ("formats=changed", "mixed, unit changed"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("catches-up", 58..65, "the manager sells at a loss"),
             ("catches-up", 73..86, "the query runs again"),
@@ -53,27 +53,27 @@ pub(crate) static STORY: Story<Federation> =
             ("behind-again", 33..43, "the replica of Feed B misses more updates"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["fail-over", "changed-unit", "pushdown"])
+        .suggested_experiments(&["fail-over", "changed-unit", "pushdown"])
         .layout_cues(&[CLOSE_UP, FEED, RESULT]);
 
-const WORDS: &[Word] = &[
-    Word::node("manager", Color::Id(3), "M"),
-    Word::node("central database", Color::Ink, "E"),
-    Word::node("query engine", Color::Ink, "E"),
-    Word::node("Portfolio DB", Color::Id(0), "P1"),
-    Word::node("Feed A", Color::Id(2), "FA1"),
-    Word::node("Feed B", Color::Id(1), "FB1"),
-    Word::node("Analytics", Color::Id(4), "R1"),
-    Word::node("replica", Color::Bad, "FB2"),
-    Word::new("sub-query", Color::Request),
-    Word::new("freshness bound", Color::Warn),
-    Word::new("$180.00", Color::Bad),
-    Word::new("$181.79", Color::Bad),
-    Word::new("$166.24", Color::Id(1)),
-    Word::new("$165.36", Color::Id(1)),
-    Word::new("$164.88", Color::Id(1)),
-    Word::new("34\u{a0}ms", Color::Answer),
-    Word::new("missing", Color::Bad),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("manager", Color::Id(3), "M"),
+    ColoredWord::node("central database", Color::Ink, "E"),
+    ColoredWord::node("query engine", Color::Ink, "E"),
+    ColoredWord::node("Portfolio DB", Color::Id(0), "P1"),
+    ColoredWord::node("Feed A", Color::Id(2), "FA1"),
+    ColoredWord::node("Feed B", Color::Id(1), "FB1"),
+    ColoredWord::node("Analytics", Color::Id(4), "R1"),
+    ColoredWord::node("replica", Color::Bad, "FB2"),
+    ColoredWord::new("sub-query", Color::Request),
+    ColoredWord::new("freshness bound", Color::Warn),
+    ColoredWord::new("$180.00", Color::Bad),
+    ColoredWord::new("$181.79", Color::Bad),
+    ColoredWord::new("$166.24", Color::Id(1)),
+    ColoredWord::new("$165.36", Color::Id(1)),
+    ColoredWord::new("$164.88", Color::Id(1)),
+    ColoredWord::new("34\u{a0}ms", Color::Answer),
+    ColoredWord::new("missing", Color::Bad),
 ];
 
 pub(super) const SCREEN: &[&str] = &["screen"];

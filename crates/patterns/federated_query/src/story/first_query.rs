@@ -10,7 +10,7 @@ use crate::Moment;
 use crate::engine::message::{Note, Why};
 use crate::scene::cue::RESULT;
 use crate::text::short_duration;
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::telling::{Telling, ToldPart};
 
 /// Inserts a part about the first sub-query that goes to a second node, if there is one.
@@ -42,7 +42,7 @@ fn retry_part(run: &Run, query: &Query) -> Option<ToldPart> {
         )
     });
     if let count @ 2.. = retries.count() {
-        part.say(format!("In all, {} sub-queries need this extra trip.", spelled(count)));
+        part.say(format!("In all, {} sub-queries need this extra trip.", number_in_words(count)));
     }
     Some(part)
 }

@@ -11,8 +11,8 @@ use crate::engine::message::Why;
 use crate::scene::cue::{FEED, LATENCY, PRICE, RESULT};
 use crate::scene::format::price as dollars;
 use lesson::draw::Color;
-use lesson::kit::words::spelled;
-use lesson::telling::{Telling, ToldPart, labels};
+use lesson::kit::words::number_in_words;
+use lesson::telling::{Telling, ToldPart, intern_all};
 
 /// Returns an amount as a marked word, and gives it `color` in `part`.
 pub(super) fn marked(part: &mut ToldPart, cents: i64, color: Color) -> String {
@@ -46,13 +46,13 @@ pub(super) fn fall(run: &Run, story: &mut Telling, id: &'static str, feed: &Feed
     part.say(if tells_result { "The manager has her first result. Then the" } else { "The" });
     let role = match run.settings.feeds().len() {
         1 => "the only price source".to_string(),
-        feeds => format!("one of {} price sources", spelled(feeds)),
+        feeds => format!("one of {} price sources", number_in_words(feeds)),
     };
     let live = marked(part, state.live, feed.color);
     part.say(format!("prices at [[{name}]], {role}, fall by 8%. {symbol} now trades at {live},"));
     if let Some((old, _)) = state.stale {
         let old = marked(part, old, Color::Bad);
-        part.focus(labels([feed.keys[0], "inset"])).cues(&[FEED, PRICE]);
+        part.focus(intern_all([feed.keys[0], "inset"])).cues(&[FEED, PRICE]);
         part.say(format!("but the copy is stale: it still says {old}."));
     } else {
         part.focus(&feed.keys[..1]).cues(&[FEED]).say("but the feed has no copy to go stale.");

@@ -56,7 +56,7 @@ fn a_mistake_is_a_line_that_is_off() {
 
 /// Returns the first event that emits the note `fact`.
 fn first_event_with(trace: &Trace, fact: &str) -> u32 {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).find(has_fact).unwrap_or_else(|| panic!("no note {fact}"))
 }
 

@@ -14,12 +14,12 @@ use testing::{assert_holds, assert_no_violations, mean, notes};
 
 /// Returns the rows of the last result, without the source and age columns.
 fn rows(trace: &Trace) -> Vec<Vec<String>> {
-    let table = trace.operator(trace.last(), 0).table;
+    let table = trace.operator_detail(trace.last(), 0).output;
     if table.rows.is_empty() {
         return Vec::new();
     }
-    let data_columns = table.head.len() - 2;
-    assert_eq!(table.head[data_columns..], ["from", "age"]);
+    let data_columns = table.column_names.len() - 2;
+    assert_eq!(table.column_names[data_columns..], ["from", "age"]);
     table.rows.into_iter().map(|row| row[..data_columns].to_vec()).collect()
 }
 
@@ -28,7 +28,7 @@ fn rows(trace: &Trace) -> Vec<Vec<String>> {
 fn every_row_reports_its_source_and_age() {
     let trace = run_experiment("stale-replica");
     let (answered_at, _) = results(experiment_link("stale-replica"))[1];
-    let table = trace.operator(trace.event_at(answered_at), 0).table;
+    let table = trace.operator_detail(trace.event_at(answered_at), 0).output;
     let ages = |feed: &str| -> Vec<String> {
         let is_from_feed = |row: &&Vec<String>| row[row.len() - 2].contains(feed);
         table.rows.iter().filter(is_from_feed).map(|row| row[row.len() - 1].clone()).collect()

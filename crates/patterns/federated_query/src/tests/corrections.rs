@@ -15,7 +15,7 @@ fn count(trace: &Trace, fact: &str) -> usize {
 #[track_caller]
 fn assert_earlier(shared: &str, trace: &Trace) {
     let verdict = compare(shared, trace);
-    assert!(matches!(verdict, DigestMatch::Earlier(_)), "{verdict:?}");
+    assert!(matches!(verdict, DigestMatch::FromEarlierRelease(_)), "{verdict:?}");
 }
 
 #[test]
@@ -48,7 +48,10 @@ fn a_command_moves_prices_after_the_periodic_updates_have_reached_their_limit() 
 fn a_price_move_beyond_the_limit_for_commands_is_not_announced() {
     let trace = run(&format!("{MANY_ROWS}&do={}", ["5s.tick.FA1.-1"; 41].join("~")));
     let event = |index: usize| trace.record(trace.interventions[index].event.expect("it happened"));
-    assert_eq!([39, 40].map(|at| event(at).notes[0].fact), ["has-new-prices", "updates-no-more"]);
+    assert_eq!(
+        [39, 40].map(|at| event(at).notes[0].fact_id),
+        ["has-new-prices", "updates-no-more"]
+    );
     assert_eq!([39, 40].map(|at| event(at).text.contains("fall")), [true, false]);
 }
 
@@ -104,7 +107,7 @@ fn a_wrong_digest_of_this_version_is_a_mismatch() {
     }
     // These runs differ at the corrected step itself, so only the link's prefix tells.
     let (corrected, edited) = (&traces[0].1, run("execution=sequential&seed=2"));
-    assert_eq!(compare(&for_link(corrected), corrected), DigestMatch::Yes);
+    assert_eq!(compare(&for_link(corrected), corrected), DigestMatch::Same);
     assert!(is_mismatch(&for_link(corrected), &edited));
     assert_eq!(for_link(&run("")), digest(&run("")));
 }

@@ -6,7 +6,7 @@ use crate::checks::guarantees::EQUAL;
 use lesson::draw::{Item, Room};
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
-use lesson::{Direction, Tone};
+use lesson::{SceneOptions, Tone};
 use testing::free_play::{Game, check_chaos};
 use testing::{narration, rules};
 
@@ -97,7 +97,7 @@ fn only_a_right_result_has_a_green_badge() {
         ("mistake=limit-once&query=movers", Tone::Bad),
     ] {
         let trace = run(&format!("{settings}&{ONE_QUERY}"));
-        let manager = &trace.stage().cards(trace.last())[0];
+        let manager = &trace.state_queries().cards(trace.last())[0];
         assert_eq!(manager.badge_tone, tone, "{settings}");
     }
 }
@@ -124,7 +124,7 @@ fn the_scene_shows_each_reply_before_and_after_the_engine() {
     ] {
         let trace = run_experiment(id);
         for room in Room::ALL {
-            let scene = view::stage::scene(&trace, trace.last(), room, &Direction::default());
+            let scene = view::stage::scene(&trace, trace.last(), room, &SceneOptions::default());
             let layers = scene.expect("a scene").layers();
             let texts: Vec<_> = layers.iter().flat_map(Item::texts).collect();
             let shows =

@@ -3,7 +3,7 @@
 use super::metric;
 use crate::tests::lesson;
 use lesson::draw::Room;
-use lesson::live::Click;
+use lesson::live::ClickEffect;
 
 use testing::free_play::{Game, check_chaos, check_controls, check_script, check_settings};
 
@@ -41,7 +41,7 @@ fn every_setting_changes_the_scoreboard() {
 fn healthy_sources_meet_the_bound_with_which_the_switch_starts() {
     let params = lesson().params();
     let (bound, values) = (params.get("freshness").unwrap(), params.resolve(&[]).0);
-    assert_eq!(bound.text(bound.nearest_working(bound.of(0), &values)), "3s");
+    assert_eq!(bound.text(bound.nearest_working(bound.value_from_amount(0), &values)), "3s");
     let mut game = Game::open(lesson(), "freshness=3s");
     assert_eq!(game.start_traffic().wait(120.0).score("stale"), "0");
 }
@@ -93,8 +93,11 @@ fn each_step_in_the_engine_shows_the_rows_of_its_own_operator() {
     let clicks = game.press("ask").wait(10.0).part_clicks(Room::Wide, "engine");
     let mut shown = Vec::new();
     for click in &clicks {
-        let Click::Rows(_, _, index) = click else { panic!("{click:?}") };
-        assert!(!game.trace.operator(game.event(), *index).table.rows.is_empty(), "{index}");
+        let ClickEffect::ShowOperatorRows(_, _, index) = click else { panic!("{click:?}") };
+        assert!(
+            !game.trace.operator_detail(game.event(), *index).output.rows.is_empty(),
+            "{index}"
+        );
         assert!(!shown.contains(index), "{clicks:?}");
         shown.push(*index);
     }

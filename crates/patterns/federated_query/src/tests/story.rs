@@ -9,7 +9,7 @@ use crate::text::plan::{SubQueryStatus, status_text};
 use crate::{Federation, text};
 use lesson::run::trace::{Trace, VerdictStatus};
 use lesson::text::command_issued;
-use lesson::{ArgKind, Lesson, Picture, Shows, Tone};
+use lesson::{ArgKind, ExperimentPurpose, Lesson, Picture, Tone};
 use sim::NodeId;
 use testing::wording::common_prefix;
 use testing::{assert_no_violations, assert_violated, notes, verdict_status};
@@ -35,7 +35,7 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     let first = part_event(&trace, "query").expect("the part occurs");
-    assert_eq!(trace.record(first).notes[0].fact, "asks", "the story begins with the query");
+    assert_eq!(trace.record(first).notes[0].fact_id, "asks", "the story begins with the query");
     assert!(metric(&trace, "lost_dollars") > 2_000.0);
     assert_no_violations(&trace);
 }
@@ -76,7 +76,7 @@ fn a_sub_query_waits_for_keys_only_while_they_are_unknown() {
         let at = part_event(&trace, "split").expect("the part occurs");
         let remark = status_text("Feed B", status);
         (0..trace.tree(at).operators.len())
-            .any(|op| trace.operator(at, op).remarks.contains(&remark))
+            .any(|op| trace.operator_detail(at, op).remarks.contains(&remark))
     };
     assert!(shows("execution=sequential&join=hash", SubQueryStatus::WaitingForTurn));
     assert!(shows("execution=sequential&join=bind", SubQueryStatus::WaitingForKeys));
@@ -115,8 +115,8 @@ fn each_other_answer_is_correct_in_some_run() {
 fn a_stale_replica_shows_the_age_of_its_prices() {
     let trace = run("latency=constant");
     let at = part_event(&trace, "old-prices").expect("the part occurs");
-    let cards = trace.stage().cards(at);
-    let card_of = |code: &str| &cards[trace.node(code).expect("a node").index()];
+    let cards = trace.state_queries().cards(at);
+    let card_of = |code: &str| &cards[trace.node_by_code(code).expect("a node").index()];
     let about = |code: &str| match &card_of(code).picture {
         Some(Picture::Data { value, about }) => (value.clone(), about.clone()),
         other => panic!("{code}: {other:?}"),
@@ -140,8 +140,10 @@ fn a_stale_replica_shows_the_age_of_its_prices() {
 #[test]
 fn a_replica_that_misses_one_update_is_not_up_to_date() {
     let trace = run("latency=constant");
-    let cards = trace.stage().cards(part_event(&trace, "update-lost").expect("the part occurs"));
-    let about = |code: &str| match &cards[trace.node(code).expect("a node").index()].picture {
+    let cards =
+        trace.state_queries().cards(part_event(&trace, "update-lost").expect("the part occurs"));
+    let about = |code: &str| match &cards[trace.node_by_code(code).expect("a node").index()].picture
+    {
         Some(Picture::Data { about, .. }) => about.clone(),
         other => panic!("{code}: {other:?}"),
     };
@@ -156,7 +158,7 @@ fn a_replica_says_why_it_rejects_a_sub_query() {
     let why = |query: &str| {
         let trace = run(query);
         let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-        notes.find(|note| note.fact == "rejects").expect("it is rejected").text.clone()
+        notes.find(|note| note.fact_id == "rejects").expect("it is rejected").text.clone()
     };
     let age = "5.2\u{a0}s old";
     assert!(why("freshness=3s&latency=constant").contains(age));
@@ -245,7 +247,8 @@ fn a_false_snapshot_claim_is_detected() {
 /// The story reports the event at which a disabled rule breaks a guarantee.
 #[test]
 fn the_story_says_when_a_missing_rule_does_harm() {
-    let broken = Federation::experiments().iter().filter(|it| it.shows == Shows::Mistake);
+    let broken =
+        Federation::experiments().iter().filter(|it| it.purpose == ExperimentPurpose::Mistake);
     for it in broken {
         let trace = run(it.query);
         let at =
@@ -304,14 +307,14 @@ fn command_captions_describe_their_effect() {
     let trace =
         run("skip=all&do=1s.tick.FB1.-8~1.1s.tick.FB2.5~1.2s.ask.M~1.3s.crash.M~1.4s.ask.M");
     let caption = |id: &str| {
-        let has_note = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == id);
+        let has_note = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == id);
         text_of(&trace, (0..=trace.last()).find(has_note).expect("the note is emitted"))
     };
     assert_eq!(caption("no-own-prices"), "Feed B's replica is asked for new prices.");
     assert_eq!(caption("asks"), "The manager sends her query.");
     let all: Vec<&str> = trace.records.iter().map(|record| record.text.as_str()).collect();
     assert!(all.contains(&"All prices on Feed B fall by 8%."), "{all:?}");
-    let manager = trace.name(trace.node("M").expect("the manager"));
+    let manager = trace.name(trace.node_by_code("M").expect("the manager"));
     let [one, other] = ["a", "b"].map(|why| command_issued(manager, &Command::Ask, Some(why)));
     let has_no_effect = |text: &&&str| text.starts_with(common_prefix(&one, &other));
     assert_eq!(all.iter().filter(has_no_effect).count(), 1, "{all:?}");

@@ -1,7 +1,7 @@
 //! Checks the federated query story against the queries, sub-queries and results in the trace.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use sim::{NodeId, Time};
 use testing::story_oracles::queries::{
     announced, end_if_positive, first_fault_interval, first_sent, first_violation, metric_value,
@@ -33,7 +33,7 @@ const ORACLES: &[Oracle] = &[
         let answered = metric_value(trace, "answered") as usize;
         // A burst asks several times in one event.
         let notes = trace.records.iter().flat_map(|record| &record.notes);
-        let asked = notes.filter(|note| note.fact == "asks").count();
+        let asked = notes.filter(|note| note.fact_id == "asks").count();
         let asks: usize = ASKS.parse().expect("a number");
         (answered >= asks.max(asked)).then_some(trace.last())
     }),
@@ -57,8 +57,8 @@ fn numbered<'t>(trace: &'t Trace, name: &'t str) -> impl Iterator<Item = (u32, &
 }
 
 fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
-    match trace.messages[message as usize].ending {
-        Ending::Arrived(event) => Some(trace.record(event).time),
+    match trace.messages[message as usize].outcome {
+        MessageOutcome::Arrived(event) => Some(trace.record(event).time),
         _ => None,
     }
 }
@@ -67,7 +67,9 @@ fn arrival_time(trace: &Trace, message: u32) -> Option<Time> {
 /// replica was asked, and the replica received no update while processing the sub-query.
 fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
     // Message times do not determine ages when clocks are skewed.
-    if first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::Skewed(_))).is_some() {
+    if first_fault_interval(trace, |kind| matches!(kind, FaultIntervalKind::ClockSkewed(_)))
+        .is_some()
+    {
         return None;
     }
     let jumps: Vec<(NodeId, Time)> = trace
@@ -75,7 +77,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
         .iter()
         .flat_map(|record| record.notes.iter().map(|note| (note, record.time)))
         // New prices have a flag only if they jump.
-        .filter(|(note, _)| note.fact == "has-new-prices" && note.flag.is_some())
+        .filter(|(note, _)| note.fact_id == "has-new-prices" && note.flag.is_some())
         .map(|(note, time)| (note.node, time))
         .collect();
     let updates = |replica: NodeId, primary: NodeId| {
@@ -86,7 +88,7 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
     };
     let answers: Vec<(u32, &str)> = numbered(trace, "ANSWER").collect();
     answers.iter().find_map(|(answer, number)| {
-        let answer_time = trace.messages[*answer as usize].sent;
+        let answer_time = trace.messages[*answer as usize].sent_at;
         let mut sub_queries = numbered(trace, "QUERY").filter(|(_, id)| {
             id.split_once('.').is_some_and(|(query_number, _)| query_number == *number)
         });
@@ -110,12 +112,12 @@ fn answered_on_old_prices(trace: &Trace) -> Option<u32> {
                 let same = code(*primary)[..2] == code(replica)[..2] && *primary != replica;
                 let times: Vec<(Time, Time)> = updates(replica, *primary)
                     .filter_map(|at| {
-                        Some((trace.messages[at as usize].sent, arrival_time(trace, at)?))
+                        Some((trace.messages[at as usize].sent_at, arrival_time(trace, at)?))
                     })
                     .collect();
                 let quiet = times
                     .iter()
-                    .all(|(_, arrival)| *arrival < query_arrival || *arrival > sent.sent);
+                    .all(|(_, arrival)| *arrival < query_arrival || *arrival > sent.sent_at);
                 let knows = times
                     .iter()
                     .any(|(sent_at, arrival)| *arrival < query_arrival && sent_at >= jump);

@@ -10,7 +10,7 @@ use crate::engine::query_engine::SubQueryRun;
 use crate::engine::split::Request;
 use lesson::kit::words::{capitalize, pluralize};
 use lesson::{Moment, Switch};
-use pieces::mishap;
+use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, Federation>;
@@ -23,7 +23,7 @@ pub(super) fn sentence(pieces: &[&str]) -> String {
 /// Returns the caption of an event, or `None` if the generic one will do.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let lesson = now.protocol;
-    if let Some((sent, predicate)) = mishap(now) {
+    if let Some((sent, predicate)) = disturbed_message(now) {
         let to = actor(lesson, sent.name.to);
         let message = describe(lesson, sent.name.from, &sent.message);
         return Some(sentence(&["On its way to ", &to, ", ", &message, " ", &predicate]));
@@ -97,7 +97,7 @@ fn arrival(now: &Now<'_>, from: NodeId, to: NodeId, message: &Message) -> String
             let (rows, _) = capsule(lesson, message);
             return sentence(&[&receiver, " receives ", &rows, " from ", &actor(lesson, from)]);
         }
-        _ if has_notes || now.is_interrupted() => "",
+        _ if has_notes || now.crashed_mid_step() => "",
         (Message::Ask { number }, Node::Engine(engine)) if engine.running.contains_key(number) => {
             " that is already running"
         }
@@ -147,7 +147,9 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
             return sentence(&[&who, " requests ", &tables, " to copy"]);
         }
         (Timer::Copy, None) => " is due for a new copy",
-        (Timer::Tick, Some(_)) if now.sent().all(|it| !now.world.reaches(node, it.name.to)) => {
+        (Timer::Tick, Some(_))
+            if now.sent().all(|it| !now.world.is_link_intact(node, it.name.to)) =>
+        {
             " cannot get its update past the cut"
         }
         (Timer::Tick, Some(_)) if lesson.replicas == 2 => {

@@ -10,7 +10,7 @@ use crate::engine::formats::Formats;
 use crate::engine::message::{Bound, Command, Message, Note, SubId, Timer, Why};
 use crate::{Execution, Federation};
 use lesson::Switch;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::{Span, World};
 use std::fmt;
 
@@ -101,7 +101,7 @@ impl Answer {
             write!(f, " Its data {is} up to {} old.", short_duration(self.age()))?;
         }
         if !self.missing.is_empty() {
-            let missing = listed(&self.names_of(&self.missing));
+            let missing = english_list(&self.names_of(&self.missing));
             write!(f, " It is partial: {missing} {} missing.", are(&self.missing))?;
         }
         if !self.stale.is_empty() {

@@ -4,7 +4,7 @@
 use super::{are, money};
 use crate::checks::oracle::UnitError;
 use crate::engine::formats::{Conversion, FileRows, Format, Formats};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 
 /// Returns the long and the short name of a format.
 pub(crate) fn names(format: Format) -> [&'static str; 2] {
@@ -61,7 +61,7 @@ pub(crate) fn cost_of_files(rows: u64) -> String {
 
 pub(crate) fn files_in_plan(sources: &[String]) -> String {
     let files = if sources.len() == 1 { "a CSV file" } else { "CSV files" };
-    format!("{} {} {files}, which can only be read whole.", listed(sources), are(sources))
+    format!("{} {} {files}, which can only be read whole.", english_list(sources), are(sources))
 }
 
 // Cents.

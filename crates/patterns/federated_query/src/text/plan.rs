@@ -9,7 +9,7 @@ use crate::engine::plan::{Estimate, Plan};
 use crate::engine::queries::Question;
 use crate::engine::relation::{Expr, Name};
 use lesson::Switch;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 
 // The planner's decisions.
 
@@ -41,11 +41,11 @@ pub(crate) fn pruned(source: &Name, table: &Name, range: &str, proof: &Expr) -> 
 
 pub(crate) fn filter(names: &[Name], condition: &Expr) -> String {
     let filter = verb(names, "filters", "filter");
-    format!("{} {filter} by {condition}.", listed(names))
+    format!("{} {filter} by {condition}.", english_list(names))
 }
 
 pub(crate) fn cannot_filter(names: &[Name], condition: &Expr) -> String {
-    format!("{} cannot filter by {condition}, so the engine does.", listed(names))
+    format!("{} cannot filter by {condition}, so the engine does.", english_list(names))
 }
 
 pub(crate) fn engine_filters(condition: &Expr) -> String {
@@ -59,7 +59,9 @@ pub(crate) fn columns(table: &Name, columns: &str) -> String {
 pub(crate) fn groups_whole(names: &[Name]) -> String {
     match names {
         [one] => format!("{one} groups the rows itself."),
-        _ => format!("No group has rows at two sources, so {} group their own.", listed(names)),
+        _ => {
+            format!("No group has rows at two sources, so {} group their own.", english_list(names))
+        }
     }
 }
 
@@ -76,7 +78,7 @@ pub(crate) fn engine_groups(partials: u64, rows: u64) -> String {
 
 pub(crate) fn partial_aggregates(names: &[Name]) -> String {
     let group = verb(names, "works out its", "work out their");
-    format!("{} {group} share of every group, and the engine combines them.", listed(names))
+    format!("{} {group} share of every group, and the engine combines them.", english_list(names))
 }
 
 pub(crate) const SUMS_AND_COUNTS: &str =
@@ -86,16 +88,16 @@ pub(crate) const AVERAGES_AVERAGED: &str =
     "The averages of the sources are averaged, because that rule is off.";
 
 pub(crate) fn distinct(names: &[Name]) -> String {
-    format!("{} {} each different row once.", listed(names), verb(names, "sends", "send"))
+    format!("{} {} each different row once.", english_list(names), verb(names, "sends", "send"))
 }
 
 pub(crate) fn limits_itself(names: &[Name]) -> String {
-    format!("{} {} the limit.", listed(names), verb(names, "applies", "apply"))
+    format!("{} {} the limit.", english_list(names), verb(names, "applies", "apply"))
 }
 
 fn first_rows(names: &[Name], take: u64, is_sorted: bool) -> String {
     let first = if is_sorted { "their first" } else { "any" };
-    format!("{} send {first} {take} rows", listed(names))
+    format!("{} send {first} {take} rows", english_list(names))
 }
 
 pub(crate) fn limits_again(names: &[Name], take: u64, is_sorted: bool) -> String {
@@ -127,7 +129,7 @@ pub(crate) fn colocated_join(names: &[Name], [left, right]: [&Name; 2]) -> Strin
     let join = verb(names, "joins", "join");
     format!(
         "{} {join} {left} and {right}, because matching rows are at the same source.",
-        listed(names)
+        english_list(names)
     )
 }
 
@@ -135,7 +137,7 @@ pub(crate) fn bind_join(keys: &Expr, names: &[Name], cost: &Estimate, hash: &Est
     format!(
         "The values of {keys} are sent to {}, and only matching rows come back. That takes about \
          {}; fetching both sides at once would take {}.",
-        listed(names),
+        english_list(names),
         cost_of(cost),
         cost_of(hash)
     )
@@ -144,8 +146,8 @@ pub(crate) fn bind_join(keys: &Expr, names: &[Name], cost: &Estimate, hash: &Est
 pub(crate) fn hash_join([left, right]: &[Vec<Name>; 2], cost: &Estimate) -> String {
     format!(
         "To join {} with {}, the engine fetches both sides at once. That takes about {}.",
-        listed(left),
-        listed(right),
+        english_list(left),
+        english_list(right),
         cost_of(cost)
     )
 }
@@ -251,7 +253,7 @@ pub(crate) fn result(rows: usize, total: Option<i64>, missing: &[&str]) -> Strin
         text += &format!(", {} in all", money(total));
     }
     if !missing.is_empty() {
-        text += &format!(", but {} {} missing", listed(missing), are(missing));
+        text += &format!(", but {} {} missing", english_list(missing), are(missing));
     }
     text
 }

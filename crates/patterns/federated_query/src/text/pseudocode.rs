@@ -165,7 +165,7 @@ fn append_sub_queries(it: &Federation, code: &mut Pseudocode<Line>) {
     });
     code.append(SUB_QUERIES);
     if it.replicas > 1 && it.hedge == Hedge::P95 {
-        code.add_after(Line::SendQuery, HEDGING);
+        code.add_after_handler(Line::SendQuery, HEDGING);
     }
     remove_unless(
         code,

@@ -21,7 +21,7 @@ fn later_query(sequel: &Sequel) -> Result<(), String> {
             _ => None,
         })
     });
-    let cell = sequel.row.cell.to_lowercase();
+    let cell = sequel.row.cell_text.to_lowercase();
     let Some((received, answer)) = result.flatten() else {
         return if cell == "no result" { Ok(()) } else { Err("no result".to_string()) };
     };

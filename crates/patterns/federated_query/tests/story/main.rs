@@ -4,7 +4,7 @@ mod forecasts;
 
 use federated_query::Federation;
 use federated_query::guide::lesson;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Room};
 use lesson::link::Link;
 use lesson::run::Trace;
@@ -147,7 +147,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 }
 
 fn count(trace: &Trace, event: u32, fact: &str) -> usize {
-    trace.record(event).notes.iter().filter(|note| note.fact == fact).count()
+    trace.record(event).notes.iter().filter(|note| note.fact_id == fact).count()
 }
 
 fn says(trace: &Trace, event: u32, words: &str) -> bool {
@@ -173,7 +173,7 @@ fn has_new_prices(trace: &Trace, event: u32) -> Option<bool> {
     let taken = (0..=event).filter(|at| count(trace, *at, "gets-rows") > 0);
     let mut rows = taken.filter_map(|at| trace.messages.get(trace.record(at).message? as usize));
     let last = rows.rfind(|it| trace.name(it.name.from).starts_with("Feed B"))?;
-    Some(Some(last.name.from) == trace.node("FB1") && last.sent > fall.time)
+    Some(Some(last.name.from) == trace.node_by_code("FB1") && last.sent_at > fall.time)
 }
 
 fn run(query: &str) -> Trace {
@@ -183,7 +183,7 @@ fn run(query: &str) -> Trace {
 fn results(query: &str) -> Vec<String> {
     let outcomes = lesson().story().expect("a story").outcomes(&run(query));
     let requests =
-        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state));
     requests.map(|outcome| outcome.result).collect()
 }
 
@@ -260,14 +260,15 @@ fn each_row_has_its_cell_and_names_its_cause() {
         let outcomes = lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(subject);
-        assert_eq!(row.cell, cell, "{query}");
+        assert_eq!(row.cell_text, cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }
 
 #[test]
 fn the_close_up_marks_a_fault_outside_the_feed_that_it_follows() {
-    let direction = Direction { cues: vec![Direction::CLOSE_UP, "feed"], ..Direction::default() };
+    let direction =
+        SceneOptions { cues: vec![SceneOptions::CLOSE_UP, "feed"], ..SceneOptions::default() };
     for (query, key) in [
         ("do=9s.crash.R2", "replica-3-1"),
         ("do=9s.split.P1", "primary-0"),
@@ -289,7 +290,7 @@ fn the_screen_shows_the_latest_result_while_an_earlier_query_is_open() {
     let trace = run("do=0.drop.E-M.1");
     let second = (0..trace.last()).find(|at| says(&trace, *at, "Result 2 has"));
     let event = second.expect("the second result");
-    let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
+    let scene = view::stage::scene(&trace, event, Room::Wide, &SceneOptions::default());
     let items = scene.expect("a scene").items;
     let screen = items.iter().find(|item| item.key == "screen").expect("the screen");
     assert!(screen.children.iter().any(|item| item.key == "total"));

@@ -4,7 +4,7 @@
 //! An experiment is a prepared run that demonstrates a claim, or shows what breaks when one rule is
 //! switched off.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -127,12 +127,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How many requests does a purchase take?",
         watch: "An attempt succeeds only if both its request and its reply arrive. More attempts \
                 cost few extra requests, and far more customers learn that they have paid.",
-        claim: 1,
-        base: "workload=probe",
+        claim_number: 1,
+        base_query: "workload=probe",
         over: "loss",
         values: LOSS_RATES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "2 attempts", link: "attempts=2" },
             Setting { name: "5 attempts", link: "attempts=5" },
         ],
@@ -144,12 +144,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How often is the card charged?",
         watch: "The right number is 1. A single attempt falls below it, and retries without keys \
                 rise above it. Retries with keys stay close to 1 and never exceed it.",
-        claim: 2,
-        base: "workload=probe",
+        claim_number: 2,
+        base_query: "workload=probe",
         over: "loss",
         values: LOSS_RATES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "one attempt", link: "keys=off&attempts=1" },
             Setting { name: "retries without keys", link: "keys=off" },
             Setting { name: "retries with keys", link: "keys=on" },
@@ -162,12 +162,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How much load do retries add?",
         watch: "Without jitter, requests grow with the square of the customers, and doubling only \
                 adds time. Jitter has no closed form, but it needs far fewer requests.",
-        claim: 4,
-        base: "workload=probe&attempts=20&key_ttl=off",
+        claim_number: 4,
+        base_query: "workload=probe&attempts=20&key_ttl=off",
         over: "customers",
         values: &["4", "12", "20", "40", "60"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "no backoff", link: "backoff=none" },
             Setting { name: "doubling", link: "backoff=doubling" },
             Setting { name: "jitter", link: "backoff=jitter" },
@@ -178,4 +178,5 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 ];
 
 /// The defaults of **Measure**: the setting to compare, and the settings under which to measure.
-pub(crate) const STUDY: Study = Study { compare: Some("keys"), measure: "workload=probe" };
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("keys"), many_runs_query: "workload=probe" };

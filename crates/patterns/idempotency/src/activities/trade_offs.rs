@@ -2,7 +2,7 @@
 //! the pictures of **All values**.
 
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
     Statistic, TradeOffs, Unit, has_fact,
 };
 use lesson::kit::words::pluralize;
@@ -17,18 +17,18 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     ],
     happenings: &[
         // A guarantee reports this too, but only after the entry below.
-        Happening {
-            is_at: |trace, at| {
+        BadEvent {
+            occurs_at: |trace, at| {
                 let mut broken = trace.record(at).breaks.iter();
                 broken.any(|index| trace.verdicts[*index as usize].name == "once")
             },
-            happens: "a purchase is charged twice",
-            absent: "no purchase is charged twice",
+            occurred_text: "a purchase is charged twice",
+            absent_text: "no purchase is charged twice",
         },
-        Happening {
-            is_at: |trace, at| has_fact(trace, at, "gives-up"),
-            happens: "a phone gives up",
-            absent: "no phone gives up",
+        BadEvent {
+            occurs_at: |trace, at| has_fact(trace, at, "gives-up"),
+            occurred_text: "a phone gives up",
+            absent_text: "no phone gives up",
         },
     ],
 };
@@ -79,7 +79,7 @@ fn requests() -> Figure {
 }
 
 fn charges(change: &Change<'_>, id: &'static str, fault: &str, interventions: &str) -> Effect {
-    let figure = Figure::metric("charges", Unit::Dollars).times(PRICE);
+    let figure = Figure::metric("charges", Unit::Dollars).scaled_by(PRICE);
     Effect::new(id, title(change, fault), purchase(interventions), figure, tell_charges)
 }
 
@@ -88,7 +88,7 @@ fn keys(change: &Change<'_>) -> Effects {
     let copy = charges(change, "copy", "her request arrives twice", "~100ms.dup.Ana-S.1");
     let texts = ["If a reply is lost", "If the network repeats a request"]
         .map(|cause| format!("{cause}, Ana is **charged {{now}}**, not {{before}}."));
-    let all = [lost.answering(&["lost-again", "retry"]), copy].into_iter().zip(texts);
+    let all = [lost.spoiling_parts(&["lost-again", "retry"]), copy].into_iter().zip(texts);
     if change.now.is_on("keys") {
         Effects::of(all.map(|(effect, text)| effect.better(text)))
             .or_price("Only storage: the service has to save a key with each charge.")
@@ -131,14 +131,14 @@ fn attempts(change: &Change<'_>) -> Effects {
 }
 
 fn backoff(change: &Change<'_>) -> Effects {
-    let [before, now] = change.words("backoff");
-    let has_jitter = change.involves("backoff", "jitter");
+    let [before, now] = change.keywords("backoff");
+    let has_jitter = change.either_side_is("backoff", "jitter");
     let mut all = if has_jitter { in_a_rush(change.now, now) } else { Vec::new() };
     let (figure, fault) = (Figure::metric("finish_ms", Unit::Millis), "her first request is lost");
     let wait = Effect::new("wait", title(change, fault), losing(1), figure, tell_paid);
     let time = if has_jitter { "up to 1\u{a0}s" } else { "1\u{a0}s" };
     // The outage ends between the last attempts of the two sides.
-    let outage = if change.involves("backoff", "doubling") {
+    let outage = if change.either_side_is("backoff", "doubling") {
         retry_window(change.now, "doubling")
     } else {
         retry_window(change.now, "none") + START.0
@@ -225,7 +225,7 @@ fn tell_rush(run: &Played<'_>) -> Outcome {
 
 fn lossy(columns: fn(&Values) -> Vec<Column>) -> Picture {
     Picture::new(columns, "one purchase by Ana alone, on a network that loses messages.")
-        .base("loss=20%")
+        .base_query("loss=20%")
         .assuming("loss", "Loss", LOSSES)
 }
 
@@ -243,7 +243,7 @@ fn keys_picture(_: &Values) -> Picture {
                 300,
                 Figure::broken("once"),
             )
-            .failing(|broken| broken > 0.0, LOSSY, tell_charges),
+            .with_failure_demo(|broken| broken > 0.0, LOSSY, tell_charges),
             Column::new(
                 "keys",
                 "Keys saved per charge",
@@ -261,10 +261,10 @@ fn attempts_picture(_: &Values) -> Picture {
         let paid = Figure::metric("paid", Unit::Share);
         let failed = Column::new("failed", "Purchases without “Paid”", purchase(""), 300, paid)
             .statistic(Statistic::Share(|paid| paid == 0.0))
-            .failing(|paid| paid == 0.0, LOSSY, tell_paid);
+            .with_failure_demo(|paid| paid == 0.0, LOSSY, tell_paid);
         vec![failed, load]
     };
-    lossy(columns).values("1 2 3 4 5 7 10 15 20")
+    lossy(columns).setting_values("1 2 3 4 5 7 10 15 20")
 }
 
 fn backoff_picture(values: &Values) -> Picture {
@@ -276,7 +276,7 @@ fn backoff_picture(values: &Values) -> Picture {
         vec![
             Column::new("paid", "Paid in a rush", &query, runs, paid()),
             Column::new("failed", "Rushes with a failure", query, runs, Figure::broken("paid"))
-                .failing(|broken| broken > 0.0, title, tell_rush),
+                .with_failure_demo(|broken| broken > 0.0, title, tell_rush),
             Column::new("wait", "“Paid” after a lost request", losing(1), runs, wait),
             Column::new("outage", "Keeps trying for", purchase(OUTAGE), runs, end.more_is_better()),
         ]

@@ -20,7 +20,7 @@ pub(crate) fn excuse_unpaid(settings: &Idempotency, world: &World<Idempotency>) 
             let attempts = pluralize(settings.attempts, "attempt");
             return Some(format!("a phone used up its {attempts} without hearing “Paid”"));
         }
-        let is_stopped = !world.is_up(purchase.id().at);
+        let is_stopped = !world.is_up(purchase.id().node);
         is_stopped.then(|| "a phone is not running at the end".to_string())
     };
     // Every purchase needs a reason. The violation describes the first one.

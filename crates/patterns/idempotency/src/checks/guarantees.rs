@@ -6,7 +6,9 @@ use crate::Idempotency;
 use crate::engine::message::{ChargeId, Timer};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, SERVICE, can_relay, phones, service, warehouse};
-use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{
+    FinalGuaranteeResult, GuaranteeResult, Unmet, final_guarantee, guarantee, require,
+};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::{OpId, World};
@@ -23,7 +25,9 @@ pub(crate) const GUARANTEES: Guarantees<Idempotency> = guarantees![
         "However often a request arrives, the card is charged at most once for it."
     )
     .reported("a purchase was charged twice", "no purchase has been charged twice")
-    .checked(|id| guarantee(id, Always, check_charged_once).of_history().given(has_lasting_keys))
+    .checked(|id| guarantee(id, Always, check_charged_once)
+        .of_history()
+        .promised_if(has_lasting_keys))
     .excused(excuse_late_request),
     Guarantee::new(
         PAID,
@@ -31,7 +35,7 @@ pub(crate) const GUARANTEES: Guarantees<Idempotency> = guarantees![
         "Checked at the end of the run: the phone shows “Paid” for every purchase."
     )
     .reported("a customer was left without an answer", "every customer saw “Paid”")
-    .checked(|id| final_guarantee!(id, check_paid).given(has_retries))
+    .checked(|id| final_guarantee!(id, check_paid).promised_if(has_retries))
     .excused(excuse_unpaid)
     .minor(),
     Guarantee::new(
@@ -51,7 +55,7 @@ pub(crate) const GUARANTEES: Guarantees<Idempotency> = guarantees![
     .checked(|id| guarantee(id, Always, check_one_parcel)),
 ];
 
-fn has_lasting_keys(settings: &Idempotency) -> Finding {
+fn has_lasting_keys(settings: &Idempotency) -> GuaranteeResult {
     require(settings.keys, "without keys, a retry or a duplicate looks like a new purchase")?;
     let window = settings.retry_window();
     settings.short_ttl().map_or(Ok(()), |ttl| {
@@ -59,18 +63,18 @@ fn has_lasting_keys(settings: &Idempotency) -> Finding {
     })
 }
 
-fn has_retries(settings: &Idempotency) -> Finding {
+fn has_retries(settings: &Idempotency) -> GuaranteeResult {
     require(settings.attempts > 1, "with one attempt, a phone that hears no reply cannot ask again")
 }
 
 fn purchase_name(purchase: OpId) -> String {
-    match purchase.at {
+    match purchase.node {
         ANA => format!("Ana's purchase {}", purchase.number),
         _ => format!("the purchase of customer {}", purchase.number + 1),
     }
 }
 
-fn check_charged_once(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_charged_once(_: &Idempotency, world: &World<Idempotency>) -> GuaranteeResult {
     let twice = world.history().charged_twice;
     twice.map_or(Ok(()), |purchase| {
         Err(format!("{} has two charges of $40", purchase_name(purchase)))
@@ -82,7 +86,7 @@ pub(crate) fn unconfirmed(world: &World<Idempotency>) -> impl Iterator<Item = &P
     all.filter(|purchase| purchase.phase != Phase::Paid)
 }
 
-fn check_paid(_: &Idempotency, world: &World<Idempotency>) -> FinalFinding {
+fn check_paid(_: &Idempotency, world: &World<Idempotency>) -> FinalGuaranteeResult {
     let Some(purchase) = unconfirmed(world).next().map(Purchase::id) else { return Ok(()) };
     Err(Unmet::Broken(if world.history().charged.contains(&purchase) {
         format!("{} was charged, but the phone never learned that", purchase_name(purchase))
@@ -100,8 +104,8 @@ pub(crate) fn unshipped(world: &World<Idempotency>) -> impl Iterator<Item = Char
 /// outbox is not judged.
 ///
 /// The model checker reaches that case, because it stops once only periodic timers are left. A
-/// simulated run continues until the order arrives or its time is up. See `Protocol::rests`.
-fn check_shipped(_: &Idempotency, world: &World<Idempotency>) -> FinalFinding {
+/// simulated run continues until the order arrives or its time is up. See `Protocol::settle_time`.
+fn check_shipped(_: &Idempotency, world: &World<Idempotency>) -> FinalGuaranteeResult {
     let is_relaying = can_relay(world) && world.slot(SERVICE).timers.contains(&Timer::Relay);
     let may_ship = |charge: &ChargeId| is_relaying && service(world).outbox.contains(charge);
     if let Some(charge) = unshipped(world).find(|charge| !may_ship(charge)) {
@@ -113,7 +117,7 @@ fn check_shipped(_: &Idempotency, world: &World<Idempotency>) -> FinalFinding {
     })
 }
 
-fn check_one_parcel(_: &Idempotency, world: &World<Idempotency>) -> Finding {
+fn check_one_parcel(_: &Idempotency, world: &World<Idempotency>) -> GuaranteeResult {
     let repeated = warehouse(world).parcels.iter().find(|(_, parcels)| **parcels > 1);
     repeated.map_or(Ok(()), |(charge, _)| Err(format!("charge {charge} got a second parcel")))
 }

@@ -4,20 +4,20 @@ use crate::Idempotency;
 use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{phones, service, warehouse};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::{DeliveryStatus, SortedSet, Span};
 
 /// The sentences with which exercises report a metric.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("paid", Count("purchase", "purchases"), "the phones show “Paid” for {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("paid", Count("purchase", "purchases"), "the phones show “Paid” for {}")
         .if_zero("no customer has seen a confirmation yet"),
-    quantity("requests", Count("request", "requests"), "the phones sent {}"),
-    quantity("charges", Count("charge", "charges"), "the service made {}")
+    metric_statement("requests", Count("request", "requests"), "the phones sent {}"),
+    metric_statement("charges", Count("charge", "charges"), "the service made {}")
         .if_zero("no card has been charged yet"),
-    quantity("parcels", Count("parcel", "parcels"), "the warehouse shipped {}")
+    metric_statement("parcels", Count("parcel", "parcels"), "the warehouse shipped {}")
         .if_zero("no parcel has been shipped yet"),
-    quantity("retry_window_ms", Millis, "a phone may keep retrying for {}"),
+    metric_statement("retry_window_ms", Millis, "a phone may keep retrying for {}"),
 ];
 
 pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec<Metric> {
@@ -42,7 +42,7 @@ pub(crate) fn metrics(settings: &Idempotency, run: &Run<'_, Idempotency>) -> Vec
 /// Returns the time from the first request until the last purchase got its first “Paid”.
 fn time_to_confirm(run: &Run<'_, Idempotency>) -> Option<Span> {
     let arrivals: SortedSet<_> = (run.envelopes.iter())
-        .filter_map(|envelope| match (envelope.message, envelope.journey) {
+        .filter_map(|envelope| match (envelope.message, envelope.status) {
             (
                 Message::Reply(to, Answer::Paid(_) | Answer::Stored(_)),
                 DeliveryStatus::Arrived(event),

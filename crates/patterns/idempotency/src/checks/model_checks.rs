@@ -1,7 +1,9 @@
 //! The idempotency pattern's model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{ONCE, ONE_PARCEL, SHIPPED};
-use lesson::kit::tables::{CRASH, Commands, LOSS, TWICE, breaks, holds};
+use lesson::kit::tables::{
+    Commands, ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
+};
 use lesson::{Bounds, DeliveryMode, Timers};
 use pieces::{ModelChecks, model_checks};
 
@@ -14,11 +16,13 @@ pub(crate) const fn with_timers(bounds: Bounds) -> Bounds {
 }
 
 /// Any message may be lost, delayed or delivered any number of times, and one node may crash.
-const ANY_NETWORK: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..CRASH };
-pub(crate) const LOSS_AND_CRASH: Bounds = Bounds { drops: 1, timers: Timers::AtMost(4), ..CRASH };
+const ANY_NETWORK: Bounds =
+    Bounds { delivery_mode: DeliveryMode::Redeliverable, timers: Timers::Any, ..ONE_CRASH };
+pub(crate) const LOSS_AND_CRASH: Bounds =
+    Bounds { drops: 1, timers: Timers::AtMost(4), ..ONE_CRASH };
 /// The search starts after a purchase has shipped, with a copy of its request still in flight.
 const LATE_COPY: Bounds = Bounds {
-    opening: &[
+    opening_moves: &[
         "command.Ana",
         "dup.Ana-S.CHARGE",
         "deliver.Ana-S.CHARGE",
@@ -26,7 +30,7 @@ const LATE_COPY: Bounds = Bounds {
         "deliver.S-W.ORDER-PAID",
         "deliver.W-S.ACK",
     ],
-    ..with_timers(TWICE)
+    ..with_timers(ONE_DUPLICATE)
 };
 const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
 
@@ -35,7 +39,7 @@ const THREE_ATTEMPTS: &str = "attempts=3&backoff=none&key_ttl=off";
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "once",
-        holds(
+        expect_holds(
             "One charge despite any losses, any duplicates and a crash",
             THREE_ATTEMPTS,
             PAY,
@@ -46,7 +50,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "one-parcel",
-        holds(
+        expect_holds(
             "One parcel despite any losses, any duplicates and a crash",
             THREE_ATTEMPTS,
             PAY,
@@ -57,7 +61,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "shipped",
-        holds(
+        expect_holds(
             "Every charge ships or is still being resent, despite a loss and a crash",
             "attempts=2&backoff=none&key_ttl=off",
             PAY,
@@ -68,29 +72,29 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "no-keys",
-        breaks(
+        expect_violation(
             "Without keys, a retry charges twice",
             "keys=off&backoff=none",
             PAY,
-            with_timers(LOSS),
+            with_timers(ONE_LOST_MESSAGE),
             ONCE,
             6
         )
     ),
     (
         "duplicate",
-        breaks(
+        expect_violation(
             "Without keys, even a single attempt can charge twice",
             "keys=off&attempts=1",
             PAY,
-            with_timers(TWICE),
+            with_timers(ONE_DUPLICATE),
             ONCE,
             6
         )
     ),
     (
         "expiry",
-        breaks(
+        expect_violation(
             "If keys expire, a late enough request charges twice",
             "attempts=1&timeout=10s&key_ttl=1s",
             PAY,

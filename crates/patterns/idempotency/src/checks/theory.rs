@@ -3,12 +3,12 @@
 use crate::engine::service::WORKERS;
 use crate::settings::{Backoff, Workload};
 use crate::{DELAY, Idempotency};
-use lesson::Theory;
+use lesson::TheoreticalMean;
 use sim::Span;
 
 /// Returns the closed-form predictions that apply to these settings. All assume that a reply can
 /// arrive before the timeout.
-pub(crate) fn theory(settings: &Idempotency) -> Vec<Theory> {
+pub(crate) fn theory(settings: &Idempotency) -> Vec<TheoreticalMean> {
     let round_trip = Span(settings.work.0 + 2 * DELAY.0);
     let is_plain = settings.workload == Workload::Probe
         && settings.off.is_empty()
@@ -26,14 +26,18 @@ pub(crate) fn theory(settings: &Idempotency) -> Vec<Theory> {
 /// Returns the predictions for one customer who makes up to A attempts. Each message is lost with
 /// probability p. An attempt needs its request and its reply, so it succeeds with probability
 /// `q = (1 − p)²`.
-fn under_loss(settings: &Idempotency) -> Vec<Theory> {
+fn under_loss(settings: &Idempotency) -> Vec<TheoreticalMean> {
     let every_attempt = |chance: f64| libm::pow(chance, settings.attempts.into());
     let p = f64::from(settings.loss) / 1_000.0;
     let q = (1.0 - p) * (1.0 - p);
     let paid = 1.0 - every_attempt(1.0 - q);
     let mut all = vec![
-        Theory { metric: "paid", mean: paid, source: "1 − (1 − q)^A, with q = (1 − loss)²" },
-        Theory {
+        TheoreticalMean {
+            metric: "paid",
+            mean: paid,
+            source: "1 − (1 − q)^A, with q = (1 − loss)²",
+        },
+        TheoreticalMean {
             metric: "requests",
             mean: paid / q,
             source: "(1 − (1 − q)^A) / q, q = (1 − loss)²",
@@ -41,10 +45,12 @@ fn under_loss(settings: &Idempotency) -> Vec<Theory> {
     ];
     if !settings.keys {
         let mean = (1.0 - p) * paid / q;
-        all.push(Theory { metric: "charges", mean, source: "(1 − loss) × requests" });
+        all.push(TheoreticalMean { metric: "charges", mean, source: "(1 − loss) × requests" });
     } else if settings.short_ttl().is_none() {
-        all.push(Theory {
-            metric: "charges", mean: 1.0 - every_attempt(p), source: "1 − loss^A"
+        all.push(TheoreticalMean {
+            metric: "charges",
+            mean: 1.0 - every_attempt(p),
+            source: "1 − loss^A",
         });
     }
     all
@@ -52,15 +58,16 @@ fn under_loss(settings: &Idempotency) -> Vec<Theory> {
 
 /// Returns the closed forms for M customers without jitter. All unserved customers retry together,
 /// and each such wave serves `WORKERS` of them.
-fn in_waves(settings: &Idempotency, round_trip: Span) -> Vec<Theory> {
+fn in_waves(settings: &Idempotency, round_trip: Span) -> Vec<TheoreticalMean> {
     let waves = settings.customers.div_ceil(WORKERS);
     let sizes = (0..waves.min(settings.attempts)).map(|wave| settings.customers - wave * WORKERS);
     let source = "M + (M − 4) + (M − 8) + …";
-    let mut all = vec![Theory { metric: "requests", mean: sizes.sum::<u32>().into(), source }];
+    let mut all =
+        vec![TheoreticalMean { metric: "requests", mean: sizes.sum::<u32>().into(), source }];
     if waves <= settings.attempts {
         let last_wave = Idempotency { attempts: waves, ..settings.clone() }.retry_window();
         let mean = last_wave.as_ms() + round_trip.as_ms();
-        all.push(Theory { metric: "finish_ms", mean, source: "⌈M / 4⌉ waves" });
+        all.push(TheoreticalMean { metric: "finish_ms", mean, source: "⌈M / 4⌉ waves" });
     }
     all
 }

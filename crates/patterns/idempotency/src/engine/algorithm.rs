@@ -5,7 +5,7 @@
 use crate::checks::guarantees::{ONCE, ONE_PARCEL, PAID, SHIPPED};
 use crate::checks::model_checks::{LOSS_AND_CRASH, PAY, with_timers};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{CRASH, LOSS, TWICE, shortest};
+use lesson::kit::tables::{ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, shortest_violation};
 use lesson::{Rule, lines};
 use pieces::rule;
 
@@ -49,7 +49,7 @@ pub(crate) const OFF_VALUES: &[(&str, &str)] = &rule_options(&RULES);
 /// setting, so the order must never change.
 pub(crate) static RULES: [Rule; 7] = [
     Rule {
-        check: shortest("off=retry", PAY, with_timers(LOSS), PAID, 3),
+        check: shortest_violation("off=retry", PAY, with_timers(ONE_LOST_MESSAGE), PAID, 3),
         ..rule(
             "retry",
             PAID,
@@ -58,7 +58,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("backoff=none&key_ttl=off&off=same-key", PAY, with_timers(LOSS), ONCE, 6),
+        check: shortest_violation(
+            "backoff=none&key_ttl=off&off=same-key",
+            PAY,
+            with_timers(ONE_LOST_MESSAGE),
+            ONCE,
+            6,
+        ),
         ..rule(
             "same-key",
             ONCE,
@@ -67,7 +73,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("backoff=none&key_ttl=off&off=replay", PAY, with_timers(LOSS), ONCE, 6),
+        check: shortest_violation(
+            "backoff=none&key_ttl=off&off=replay",
+            PAY,
+            with_timers(ONE_LOST_MESSAGE),
+            ONCE,
+            6,
+        ),
         ..rule(
             "replay",
             ONCE,
@@ -76,7 +88,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("attempts=1&key_ttl=off&off=in-progress", PAY, with_timers(TWICE), ONCE, 6),
+        check: shortest_violation(
+            "attempts=1&key_ttl=off&off=in-progress",
+            PAY,
+            with_timers(ONE_DUPLICATE),
+            ONCE,
+            6,
+        ),
         ..rule(
             "in-progress",
             ONCE,
@@ -85,7 +103,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("backoff=none&key_ttl=off&off=atomic", PAY, with_timers(CRASH), ONCE, 8),
+        check: shortest_violation(
+            "backoff=none&key_ttl=off&off=atomic",
+            PAY,
+            with_timers(ONE_CRASH),
+            ONCE,
+            8,
+        ),
         ..rule(
             "atomic",
             ONCE,
@@ -94,7 +118,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("key_ttl=off&off=outbox", PAY, LOSS_AND_CRASH, SHIPPED, 7),
+        check: shortest_violation("key_ttl=off&off=outbox", PAY, LOSS_AND_CRASH, SHIPPED, 7),
         ..rule(
             "outbox",
             SHIPPED,
@@ -103,7 +127,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest("key_ttl=off&off=ship-once", PAY, with_timers(TWICE), ONE_PARCEL, 6),
+        check: shortest_violation(
+            "key_ttl=off&off=ship-once",
+            PAY,
+            with_timers(ONE_DUPLICATE),
+            ONE_PARCEL,
+            6,
+        ),
         ..rule(
             "ship-once",
             ONE_PARCEL,

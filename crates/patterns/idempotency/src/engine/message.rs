@@ -26,7 +26,7 @@ pub struct Key {
 impl Display for Key {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let serial = 20 * u64::from(self.purchase.number - 1) + u64::from(self.created_for - 1);
-        let index = 4 * serial + u64::from(self.purchase.at.0);
+        let index = 4 * serial + u64::from(self.purchase.node.0);
         write!(f, "{:04x}", (0x7f3a + 0x9e37 * index) & 0xffff)
     }
 }

@@ -94,7 +94,7 @@ impl Phone {
     }
 
     fn next_id(&self, io: &Io<'_>) -> OpId {
-        OpId { at: io.me(), number: self.purchases.len() as u32 + 1 }
+        OpId { node: io.me(), number: self.purchases.len() as u32 + 1 }
     }
 
     fn purchase(&mut self, number: u32) -> &mut Purchase {

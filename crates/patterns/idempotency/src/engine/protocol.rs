@@ -62,7 +62,7 @@ pub(crate) fn warehouse(world: &World<Idempotency>) -> &Warehouse {
 
 /// Returns whether a message from the service can reach the warehouse and be handled there.
 pub(crate) fn can_relay(world: &World<Idempotency>) -> bool {
-    world.is_up(SERVICE) && world.is_up(WAREHOUSE) && world.reaches(SERVICE, WAREHOUSE)
+    world.is_up(SERVICE) && world.is_up(WAREHOUSE) && world.is_link_intact(SERVICE, WAREHOUSE)
 }
 
 impl Protocol for Idempotency {
@@ -88,7 +88,7 @@ impl Protocol for Idempotency {
         all.into_iter().take(if self.has_crowd() { 4 } else { 3 }).map(role).collect()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("crowd", "app")]
     }
 
@@ -129,13 +129,14 @@ impl Protocol for Idempotency {
     /// The service resends the orders in its outbox until the warehouse acknowledges them. The run
     /// continues while that can still ship a parcel or get an ACK. If the outbox is stuck, the run
     /// continues only briefly, so that the learner sees the service trying.
-    fn rests(&self, world: &World<Self>) -> Option<Span> {
+    fn settle_time(&self, world: &World<Self>) -> Option<Span> {
         let outbox = &service(world).outbox;
         if outbox.is_empty() {
             return Some(Span(0));
         }
         let is_unshipped = outbox.iter().any(|charge| !warehouse(world).has_seen(*charge));
-        let can_progress = can_relay(world) && (is_unshipped || world.reaches(WAREHOUSE, SERVICE));
+        let can_progress =
+            can_relay(world) && (is_unshipped || world.is_link_intact(WAREHOUSE, SERVICE));
         (!can_progress).then_some(Span::seconds(3))
     }
 
@@ -144,7 +145,7 @@ impl Protocol for Idempotency {
         false
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, routine: PendingActivity<'_, Self>) -> bool {
         matches!(routine, PendingActivity::Timer(Timer::Relay | Timer::Expire(_)))
     }
 }

@@ -74,7 +74,7 @@ fn phone(view: &View<'_>) -> Item {
     let (scale, middle) = (frame.height / 212.0, frame.width / 2.0);
     let at = |y: f64| frame.at(middle, y * scale);
     let rim = rim(view);
-    let screen = frame.part(rim, 16.0 * scale, frame.width - 2.0 * rim, 186.0 * scale);
+    let screen = frame.sub_rect(rim, 16.0 * scale, frame.width - 2.0 * rim, 186.0 * scale);
     let cup = |x: f64| Rect::around(at(64.0).offset(x * scale, 0.0), 14.0 * scale, 24.0 * scale);
     let status = Rect::around(at(140.0), screen.width - rim * 2.0, 28.0 * scale.max(0.8));
     let has_key = view.settings.keys && !view.shot.has_cue(CUE);
@@ -125,11 +125,12 @@ fn key_switch(view: &View<'_>) -> Item {
 }
 
 fn status_entry(view: &View<'_>) -> Tile {
-    if let Some((word, color, sign)) = things::outage(view.shot.status(ANA)) {
+    if let Some((word, color, sign)) = things::outage_label(view.shot.status(ANA)) {
         return Tile::new(Icon::Sign(sign), &[word], color);
     }
     let countdown = view.shot.trace.countdown(ANA, view.shot.event);
-    let countdown_icon = Icon::Countdown(countdown.map_or(0.0, |wait| wait.left(view.shot.now())));
+    let countdown_icon =
+        Icon::Countdown(countdown.map_or(0.0, |wait| wait.fraction_left(view.shot.now())));
     match view.purchase.map(|purchase| purchase.phase) {
         None => Tile::text(&["Pay"], Color::Request),
         Some(Phase::Waiting) => Tile::new(Icon::Sign(Sign::Wait), &["Paying"], Color::Warn),
@@ -151,12 +152,12 @@ fn card(view: &View<'_>, frame: Rect) -> Item {
     let (chip, name, amount) = if frame.height < 40.0 {
         let name = Shape::text(frame.at(38.0, 19.0), "Ana’s card", MIN_SIZE);
         let amount = Shape::text(frame.at(frame.width - 8.0, 20.5), amount, 18.0).fit(80.0);
-        (frame.part(8.0, 6.0, 22.0, 16.0), name, amount)
+        (frame.sub_rect(8.0, 6.0, 22.0, 16.0), name, amount)
     } else {
         let right = |y: f64| frame.at(frame.width - 10.0, y);
         let name = Shape::text(right(25.0), "Ana’s card", MIN_SIZE).anchor(Anchor::End);
         let amount = Shape::text(right(frame.height - 13.0), amount, size).fit(frame.width - 24.0);
-        (frame.part(11.0, 11.0, 24.0, 18.0), name, amount)
+        (frame.sub_rect(11.0, 11.0, 24.0, 18.0), name, amount)
     };
     Item::new("card", frame).part_of(ANA).shapes([
         Shape::rect(frame, 10.0).fill(fill.tint()).stroke(ink, 1.5),
@@ -175,7 +176,7 @@ pub(super) fn crowd_progress(view: &View<'_>) -> String {
 fn crowd(view: &View<'_>) -> Item {
     let (frame, count) = (view.layout.card, view.settings.customers - 1);
     let paid = protocol::phone(view.shot.world, CROWD).paid_count();
-    let (label, short, ink) = match things::outage(view.shot.status(CROWD)) {
+    let (label, short, ink) = match things::outage_label(view.shot.status(CROWD)) {
         Some((word, color, _)) => (word.to_string(), word.to_string(), color),
         None => (crowd_progress(view), format!("{paid}/{count} paid"), Color::Ink),
     };
@@ -188,7 +189,7 @@ fn crowd(view: &View<'_>) -> Item {
     if view.layout.is_narrow() {
         return item;
     }
-    let area = frame.part(6.0, 25.0, frame.width - 12.0, frame.height - 29.0);
+    let area = frame.sub_rect(6.0, 25.0, frame.width - 12.0, frame.height - 29.0);
     let rows = (1..4).find(|rows| count <= 4 * rows * rows).unwrap_or(4);
     let columns = count.div_ceil(rows);
     let (across, down) = (area.width / f64::from(columns), area.height / f64::from(rows));

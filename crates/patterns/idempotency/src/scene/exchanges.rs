@@ -7,7 +7,7 @@
 use super::View;
 use crate::engine::message::{Answer, Message, Request};
 use crate::engine::protocol::SERVICE;
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 
 /// One request and its replies so far.
 pub(super) struct Exchange {
@@ -37,7 +37,9 @@ impl Exchange {
 /// Returns whether the service crashed at or after the event `start`, and before the event `end`.
 fn has_crashed(view: &View<'_>, start: u32, end: u32) -> bool {
     let mut faults = view.shot.trace.fault_intervals.iter();
-    faults.any(|it| it.kind == FaultIntervalKind::Down(SERVICE) && (start..end).contains(&it.from))
+    faults.any(|it| {
+        it.kind == FaultIntervalKind::Down(SERVICE) && (start..end).contains(&it.start_event)
+    })
 }
 
 /// Returns the exchanges so far, in the order in which their requests were sent.
@@ -47,8 +49,8 @@ pub(super) fn all(view: &View<'_>) -> Vec<Exchange> {
     for (id, sent, message) in view.sent() {
         match *message {
             Message::Charge(request) if Some(request.key.purchase) == purchase => {
-                let arrival = match sent.ending {
-                    Ending::Arrived(event) if event <= view.shot.event => Some(event),
+                let arrival = match sent.outcome {
+                    MessageOutcome::Arrived(event) if event <= view.shot.event => Some(event),
                     _ => None,
                 };
                 let is_copy = sent.copy_of.is_some();

@@ -86,9 +86,9 @@ fn tally(view: &View<'_>) -> Item {
         let index = f64::from(index);
         if view.layout.is_narrow() {
             let pitch = (body.width + 12.0) / 3.0;
-            count.column(body.part(pitch * index - 6.0, 0.0, pitch, body.height))
+            count.column(body.sub_rect(pitch * index - 6.0, 0.0, pitch, body.height))
         } else {
-            count.row(body.part(0.0, body.height / 3.0 * index, body.width, body.height / 3.0))
+            count.row(body.sub_rect(0.0, body.height / 3.0 * index, body.width, body.height / 3.0))
         }
     }))
 }
@@ -180,17 +180,19 @@ fn load_chart(view: &View<'_>, start: Time) -> Item {
     }
     let mut bins = [0_u32; BINS];
     for (_, sent, message) in view.sent() {
-        if matches!(message, Message::Charge(_)) && sent.copy_of.is_none() && sent.sent >= start {
-            bins[(sent.sent.since(start).0 / bin.0) as usize] += 1;
+        if matches!(message, Message::Charge(_)) && sent.copy_of.is_none() && sent.sent_at >= start
+        {
+            bins[(sent.sent_at.since(start).0 / bin.0) as usize] += 1;
         }
     }
     let (panel, body) = panel(view, &format!("Requests in each {bin}"), Color::Edge);
-    let plot = body.part(0.0, 2.0, body.width, body.height - 20.0);
+    let plot = body.sub_rect(0.0, 2.0, body.width, body.height - 20.0);
     let max_count = bins.iter().copied().fold(view.settings.customers, u32::max);
     let bar = |(index, count): (u32, u32)| {
         let (pitch, height) =
             (plot.width / BINS as f64, plot.height * f64::from(count) / f64::from(max_count));
-        let bar = plot.part(pitch * f64::from(index), plot.height - height, pitch - 1.0, height);
+        let bar =
+            plot.sub_rect(pitch * f64::from(index), plot.height - height, pitch - 1.0, height);
         Shape::rect(bar, 1.0).solid(Color::Request)
     };
     let axis = [plot.at(0.0, plot.height), plot.at(plot.width, plot.height)];

@@ -13,9 +13,10 @@ use crate::engine::message::{Answer, Message, PRICE, Request};
 use crate::engine::protocol::{ANA, CROWD, SERVICE, WAREHOUSE};
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{
-    CapsuleContent, Color, Flight, Item, Point, Progress, Scene, Shape, Sign, Track, things,
+    CapsuleContent, Color, DeliveryProgress, Item, Point, Scene, SceneMessage, Shape, Sign, Track,
+    things,
 };
-use lesson::run::trace::{self, Ending};
+use lesson::run::trace::{self, MessageOutcome};
 use pieces::scene::merge;
 use sim::NodeId;
 
@@ -48,8 +49,8 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
 }
 
 fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, ends: [NodeId; 2]) {
-    if view.shot.world.reaches(ends[0], ends[1]) {
-        scene.add(track.idle(key));
+    if view.shot.world.is_link_intact(ends[0], ends[1]) {
+        scene.add(track.dotted_item(key));
     } else {
         scene.add_cut(&key, track);
     }
@@ -58,7 +59,7 @@ fn add_track(view: &View<'_>, scene: &mut Scene, key: String, track: &Track, end
 /// Draws the messages in flight between two nodes. Messages with the same title share one capsule,
 /// which shows their number.
 fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [NodeId; 2]) {
-    let flights = view.shot.flights();
+    let flights = view.shot.visible_messages();
     for (track, [from, to]) in pair.into_iter().zip([[a, b], [b, a]]) {
         if from == WAREHOUSE && (view.shot.has_cue(ONLY_CHARGES) || view.shot.has_cue(EXPIRY)) {
             continue;
@@ -66,9 +67,9 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
         add_track(view, scene, format!("track-{}-{}", from.0, to.0), &track, [from, to]);
         let here = || flights.iter().filter(|(_, sent)| (sent.from, sent.to) == (from, to));
         // Beside its repeat, a lost ACK would shrink to a dot that the story does not explain.
-        let is_hidden = |flight: &Flight| {
+        let is_hidden = |flight: &SceneMessage| {
             let is_repeated = here().any(|(other, _)| other.id > flight.id);
-            flight.progress == Progress::Lost && is_repeated && view.shot.has_cue(OUTBOX)
+            flight.progress == DeliveryProgress::Lost && is_repeated && view.shot.has_cue(OUTBOX)
         };
         let groups = merge(here().filter(|it| !is_hidden(&it.0)), |one, other| {
             can_share_capsule([one.0, other.0]) && one.1.message.title() == other.1.message.title()
@@ -76,16 +77,18 @@ fn add_traffic(view: &View<'_>, scene: &mut Scene, pair: TrackPair, [a, b]: [Nod
         for ((flight, sent), count) in groups {
             let mut content = capsule_content(sent.message);
             if count > 1 {
-                content.label = format!("{count} × {}", content.short);
+                content.label = format!("{count} × {}", content.short_label);
             }
-            scene.deliver(*flight, track.clone(), content);
+            scene.add_absorbed_message(*flight, track.clone(), content);
         }
     }
 }
 
 /// Returns whether two messages may share a capsule if they are alike.
-fn can_share_capsule(pair: [Flight; 2]) -> bool {
-    pair.iter().all(|it| matches!(it.progress, Progress::Moving(_) | Progress::Waiting))
+fn can_share_capsule(pair: [SceneMessage; 2]) -> bool {
+    pair.iter().all(|it| {
+        matches!(it.progress, DeliveryProgress::Moving(_) | DeliveryProgress::QueuedAtPausedNode)
+    })
 }
 
 fn capsule_content(message: &Message) -> CapsuleContent {
@@ -104,7 +107,7 @@ fn capsule_content(message: &Message) -> CapsuleContent {
 }
 
 fn belongs_to_ana(message: &Message) -> bool {
-    matches!(message, Message::Charge(it) | Message::Reply(it, _) if it.key.purchase.at == ANA)
+    matches!(message, Message::Charge(it) | Message::Reply(it, _) if it.key.purchase.node == ANA)
 }
 
 fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
@@ -123,9 +126,9 @@ fn add_exchanges(view: &View<'_>, scene: &mut Scene) {
     let lane_of = |id: u32| shown.iter().position(|it| it.contains(id)).unwrap_or(last_lane);
     // In a rush, the messages of many purchases travel side by side.
     let is_rush = view.rush().is_some();
-    let sent_at = |flight: &Flight| view.shot.trace.messages[flight.id as usize].sent;
-    let lane = |flight: &Flight| if is_rush { last_lane } else { lane_of(flight.id) };
-    let mut flights = view.shot.flights();
+    let sent_at = |flight: &SceneMessage| view.shot.trace.messages[flight.id as usize].sent_at;
+    let lane = |flight: &SceneMessage| if is_rush { last_lane } else { lane_of(flight.id) };
+    let mut flights = view.shot.visible_messages();
     flights.retain(|(flight, sent)| flight.is_in_transit() && belongs_to_ana(sent.message));
     let groups = merge(flights, |(one, first), (other, second)| {
         let is_alike = is_rush
@@ -170,21 +173,26 @@ fn heading(view: &View<'_>, lane: usize, exchange: &Exchange) -> Item {
 
 /// Draws the outcome of a request and of its reply, on the tracks that have nothing in flight.
 fn add_outcome(view: &View<'_>, scene: &mut Scene, lane: usize, exchange: &Exchange) {
-    let outcome = |id: &u32| match view.shot.trace.messages[*id as usize].ending {
-        Ending::Arrived(event) if event <= view.shot.event => Some((*id, Progress::Arrived)),
-        Ending::Lost(event, _) if event <= view.shot.event => Some((*id, Progress::Lost)),
+    let outcome = |id: &u32| match view.shot.trace.messages[*id as usize].outcome {
+        MessageOutcome::Arrived(event) if event <= view.shot.event => {
+            Some((*id, DeliveryProgress::Arrived))
+        }
+        MessageOutcome::Lost(event, _) if event <= view.shot.event => {
+            Some((*id, DeliveryProgress::Lost))
+        }
         _ => None,
     };
     for copies in [&[exchange.id][..], &exchange.replies] {
         let Some(ended) = copies.iter().map(outcome).collect::<Option<Vec<_>>>() else { continue };
         // If the network duplicated the reply, prefer a copy that arrived to a lost one.
-        let arrived = ended.iter().find(|it| it.1 == Progress::Arrived);
+        let arrived = ended.iter().find(|it| it.1 == DeliveryProgress::Arrived);
         let Some(&(id, progress)) = arrived.or(ended.first()) else { continue };
         let message = view.shot.payloads[id as usize];
         // An arrived request gets the outline style of a reply, so that it stands out less.
-        let is_reply = progress == Progress::Arrived || matches!(message, Message::Reply(..));
+        let is_reply =
+            progress == DeliveryProgress::Arrived || matches!(message, Message::Reply(..));
         let count = ended.iter().filter(|it| it.1 == progress).count();
-        add_capsule(view, scene, lane, Flight { id, is_reply, progress }, (&message, count));
+        add_capsule(view, scene, lane, SceneMessage { id, is_reply, progress }, (&message, count));
     }
     if exchange.was_interrupted(view) {
         let label = if view.layout.is_narrow() { "no reply" } else { "crash, no reply" };
@@ -199,29 +207,31 @@ fn add_capsule(
     view: &View<'_>,
     scene: &mut Scene,
     lane: usize,
-    flight: Flight,
+    flight: SceneMessage,
     (message, count): (&Message, usize),
 ) {
     let ([outward, back], mut content) = (view.layout.lane(lane), capsule_content(message));
     if count > 1 {
         let short = match message {
             Message::Reply(_, Answer::Paid(_) | Answer::Stored(_)) => "Paid",
-            _ => &content.short,
+            _ => &content.short_label,
         };
-        content.short = format!("{count} × {short}");
+        content.short_label = format!("{count} × {short}");
         content.label = format!("{count} × {}", content.label);
     }
     let Message::Charge(request) = message else {
         scene.send(flight, back, content);
-        if let (Progress::Lost, Some(capsule)) = (flight.progress, scene.capsules.last_mut()) {
+        if let (DeliveryProgress::Lost, Some(capsule)) =
+            (flight.progress, scene.capsules.last_mut())
+        {
             capsule.fraction = 0.45;
         }
         return;
     };
     if view.settings.keys && (count == 1 || view.rush().is_none()) {
         content.key = Some(request.key.to_string());
-        content.short = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
+        content.short_label = if count == 1 { format!("${PRICE}") } else { format!("{count} ×") };
     }
-    content.color = (flight.progress == Progress::Arrived).then_some(Color::Soft);
+    content.color = (flight.progress == DeliveryProgress::Arrived).then_some(Color::Soft);
     scene.send(flight, outward, content);
 }

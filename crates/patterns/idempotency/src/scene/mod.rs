@@ -104,7 +104,7 @@ impl<'s> View<'s> {
         };
         view.exchanges = exchanges::all(&view);
         if !settings.is_on(Line::Outbox) {
-            let flights = shot.flights();
+            let flights = shot.visible_messages();
             let is_in_flight = |charge: ChargeId| {
                 let mut all = flights.iter().filter(|(flight, _)| flight.is_in_transit());
                 all.any(|(_, sent)| *sent.message == Message::OrderPaid(charge))
@@ -147,7 +147,7 @@ impl<'s> View<'s> {
     /// story part is about that delay and a key has expired.
     fn retry_delay(&self) -> Option<Span> {
         let [first, .., last] = &self.exchanges[..] else { return None };
-        let sent = |exchange: &Exchange| self.shot.trace.messages[exchange.id as usize].sent;
+        let sent = |exchange: &Exchange| self.shot.trace.messages[exchange.id as usize].sent_at;
         let seconds = sent(last).since(sent(first)).0 / Span::seconds(1).0;
         let has_expired = !self.shot.world.history().expired.is_empty();
         (self.shot.has_cue(EXPIRY) && has_expired).then(|| Span::seconds(seconds))

@@ -31,8 +31,8 @@ impl Rows {
             Room::Narrow => (3.0, 3.0, 36.0, 24.0, 28.0, 4.0),
         };
         let database =
-            frame.part(margin, top, frame.width - 2.0 * margin, header + 3.0 * (height + gap));
-        let slot = |y: f64| database.part(label, y, database.width - label - margin, height);
+            frame.sub_rect(margin, top, frame.width - 2.0 * margin, header + 3.0 * (height + gap));
+        let slot = |y: f64| database.sub_rect(label, y, database.width - label - margin, height);
         let [a, b, c] = [0.0, 1.0, 2.0].map(|row| slot(header + row * (height + gap)));
         let spare = frame.bottom() - database.bottom() - height;
         // In the narrow layout, leave space above the memory's slot for its label.
@@ -47,7 +47,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     if view.shot.has_cue(ONLY_CHARGES) {
         database.height = frame.bottom() - database.y - (database.x - frame.x);
     }
-    let name = match things::outage(view.shot.status(SERVICE)) {
+    let name = match things::outage_label(view.shot.status(SERVICE)) {
         _ if !is_narrow => "Payment service".to_string(),
         // The narrow title bar has room for either the name or the status.
         Some((word, ..)) => capitalize(word),
@@ -220,7 +220,7 @@ fn memory(view: &View<'_>) -> Option<Tile> {
 
 fn workers(view: &View<'_>, row: Rect) -> Item {
     let pitch = (row.width + 4.0) / f64::from(WORKERS);
-    let slot = |worker: u32| row.part(pitch * f64::from(worker), 0.0, pitch - 4.0, row.height);
+    let slot = |worker: u32| row.sub_rect(pitch * f64::from(worker), 0.0, pitch - 4.0, row.height);
     let outline = |worker| Shape::rect(slot(worker), 7.0).hollow().stroke(Color::Edge, 1.3);
     let job = |worker: &u32| {
         let (frame, sign) =

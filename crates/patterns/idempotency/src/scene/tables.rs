@@ -121,7 +121,8 @@ fn outbox_table(view: &View<'_>) -> Option<Item> {
         shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
     // The narrow layout has space for only three rows.
     let crashes = crashes.filter(|_| !view.layout.is_narrow());
-    let crashes = crashes.map(|it| (it.from, row("Crash", "still in outbox", Color::Answer)));
+    let crashes =
+        crashes.map(|it| (it.start_event, row("Crash", "still in outbox", Color::Answer)));
     let steps = shot.notes().iter().filter_map(|(event, _, note)| {
         let row = match *note {
             Note::Charges(_, it) if it == id => row("Saved", "with the charge", Color::Request),
@@ -157,7 +158,7 @@ fn table(view: &View<'_>, title: &str, rows: &[Row<'_>]) -> Item {
 fn table_in(view: &View<'_>, frame: Rect, title: &str, rows: &[Row<'_>]) -> Item {
     let (panel, body) = panel("inset", frame, view.layout.room, title, Color::Request);
     let pitch = body.height / rows.len() as f64;
-    let frame = |index: u32| body.part(0.0, pitch * f64::from(index), body.width, pitch);
+    let frame = |index: u32| body.sub_rect(0.0, pitch * f64::from(index), body.width, pitch);
     panel.children((0..).zip(rows).map(|(index, it)| row(view, frame(index), *it)))
 }
 
@@ -179,7 +180,7 @@ fn row(view: &View<'_>, frame: Rect, (name, detail, value, color): Row<'_>) -> I
             (middle - 9.0, vec![remark.fill(Color::Soft)])
         }
         Detail::Bar(share) => {
-            let bar = frame.part(0.0, middle + 6.0, frame.width * share, 9.0);
+            let bar = frame.sub_rect(0.0, middle + 6.0, frame.width * share, 9.0);
             (middle - 7.0, vec![Shape::rect(bar, 3.0).solid(color)])
         }
         Detail::Dots(shares) => (middle - 12.0, dots(frame, shares, color)),

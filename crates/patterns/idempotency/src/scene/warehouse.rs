@@ -18,7 +18,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let status = view.shot.status(WAREHOUSE);
     let edge = if view.is_parcel_missing() { Color::Bad } else { Color::Ink };
     let (roof, base) = if is_narrow { (22.0, 0.0) } else { (44.0, 8.0) };
-    let walls = frame.part(8.0, roof, frame.width - 16.0, frame.height - roof - base);
+    let walls = frame.sub_rect(8.0, roof, frame.width - 16.0, frame.height - roof - base);
     let [width, rise] = [frame.width, 2.0 * roof].map(|length| length as i32);
     let arch = Shape::path(frame.at(0.0, roof), format!("M0 0q{} -{rise} {width} 0z", width / 2));
     let name = frame.at(frame.width / 2.0, if is_narrow { 13.5 } else { roof - 16.0 });
@@ -35,9 +35,9 @@ pub(super) fn item(view: &View<'_>) -> Item {
     };
     let shipped = view.shipped();
     if !is_narrow {
-        let shelf = walls.part(4.0, 38.0, walls.width - 8.0, walls.height - 44.0);
+        let shelf = walls.sub_rect(4.0, 38.0, walls.width - 8.0, walls.height - 44.0);
         item = item.shape(
-            Shape::rect(frame.part(0.0, frame.height - base, frame.width, base), 3.0)
+            Shape::rect(frame.sub_rect(0.0, frame.height - base, frame.width, base), 3.0)
                 .fill(Color::WALL),
         );
         item.child(caption(22.0)).children(parcels(view, shelf, shipped))
@@ -53,7 +53,7 @@ fn caption(view: &View<'_>) -> (Vec<String>, Color) {
     let is_repeat = |(event, _, note): &(u32, _, Note)| {
         *event == view.shot.event && matches!(note, Note::Skips(_))
     };
-    let (label, color) = match things::outage(view.shot.status(WAREHOUSE)) {
+    let (label, color) = match things::outage_label(view.shot.status(WAREHOUSE)) {
         Some((word, color, _)) => (word, color),
         None if view.shot.notes().last().is_some_and(is_repeat) => {
             return (

@@ -102,7 +102,7 @@ fn tries_again(run: &Run, story: &mut Telling, payment: &Payment, lost: &LostRep
         "A lost request, a lost reply, and a slow service all look the same to the [[phone]].",
     );
     part.say(reaction);
-    part.answers(KNOWLEDGE, "Nothing", "A timeout says only that no reply has arrived.");
+    part.answer_question(KNOWLEDGE, "Nothing", "A timeout says only that no reply has arrived.");
     Some(())
 }
 

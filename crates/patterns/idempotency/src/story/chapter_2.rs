@@ -6,12 +6,12 @@ use crate::Idempotency;
 use crate::engine::algorithm::Line;
 use crate::scene::{BACKOFF, LOOKUP, ONCE, SAME_KEY, STORAGE, TRANSACTION};
 use crate::settings::Backoff;
-use lesson::kit::words::{capitalize, counted, spelled};
-use lesson::run::trace::Ending;
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::kit::words::{capitalize, count_in_words, number_in_words};
+use lesson::run::trace::MessageOutcome;
+use lesson::telling::{Plot, Question, Telling, intern_label};
 
 pub(super) const PATTERN: Plot<Idempotency> =
-    Plot::new("The pattern", "", tell).scripts(&[chapter_scripts::lost_request]);
+    Plot::new("The pattern", "", tell).scripts_for_settings(&[chapter_scripts::lost_request]);
 
 const SAME_REPLY: &str = "The same “Paid” as before";
 const RIGHT_REPLY: Question = Question {
@@ -239,7 +239,7 @@ fn same_answer(run: &Run, story: &mut Telling, event: u32) {
         attempts * attempts
     ));
     let reason = "The phone still does not know the result. An error might make Ana buy again.";
-    part.answers(RIGHT_REPLY, SAME_REPLY, reason);
+    part.answer_question(RIGHT_REPLY, SAME_REPLY, reason);
 }
 
 fn charged_again(story: &mut Telling, payment: &Payment, repeat: Repeat) {
@@ -247,7 +247,11 @@ fn charged_again(story: &mut Telling, payment: &Payment, repeat: Repeat) {
     part.focus(&["service", "card"]).say(second_charge::cause(repeat));
     part.say("The [[payment service]] charges another $40 for the same headphones.");
     if payment.replayed.is_none() && payment.still_running.is_none() {
-        part.answers(HANDLING, CHARGES_AGAIN, "The service does not recognize it as a repeat.");
+        part.answer_question(
+            HANDLING,
+            CHARGES_AGAIN,
+            "The service does not recognize it as a repeat.",
+        );
     }
 }
 
@@ -255,15 +259,20 @@ fn totals(run: &Run, story: &mut Telling, payment: &Payment) {
     let event = payment.settled();
     let requests = payment.requests(run, event);
     let charges = payment.charges.len();
-    let title = format!("{}, {}", counted(requests.len(), "request"), counted(charges, "charge"));
-    let part = story.part("one-charge", event, label(capitalize(&title))).focus(&["inset"]);
+    let title = format!(
+        "{}, {}",
+        count_in_words(requests.len(), "request"),
+        count_in_words(charges, "charge")
+    );
+    let part = story.part("one-charge", event, intern_label(capitalize(&title))).focus(&["inset"]);
     part.say("An operation that is safe to repeat is called idempotent.");
     if charges > 1 {
         part.say(format!("This payment is not, because it took effect {}.", times(charges)));
         return second_charge::say_total(part, payment);
     }
-    let arrived =
-        requests.iter().filter(|it| matches!(it.ending, Ending::Arrived(at) if at <= event));
+    let arrived = requests
+        .iter()
+        .filter(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at <= event));
     let arrivals = arrived.count();
     let mut journey = format!("arrived {}", times(arrivals));
     if arrivals < requests.len() {
@@ -288,5 +297,5 @@ fn totals(run: &Run, story: &mut Telling, payment: &Payment) {
 
 /// Spells out a count of at least two, as in "three times".
 fn times(count: usize) -> String {
-    if count == 2 { "twice".to_string() } else { format!("{} times", spelled(count)) }
+    if count == 2 { "twice".to_string() } else { format!("{} times", number_in_words(count)) }
 }

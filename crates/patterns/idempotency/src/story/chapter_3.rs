@@ -72,8 +72,8 @@ fn crash_before_charge(run: &Run, story: &mut Telling, payment: &Payment) -> Opt
     let is_mid_step = |event| run.trace.record(event).kind != RecordKind::Fault;
     let mut outages =
         run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
-    let outage = outages.find(|outage| is_mid_step(outage.from))?;
-    let crash = outage.from;
+    let outage = outages.find(|outage| is_mid_step(outage.start_event))?;
+    let crash = outage.start_event;
     if Charge::first(run).is_some_and(|charge| charge.at <= crash) {
         return None;
     }
@@ -85,7 +85,7 @@ fn crash_before_charge(run: &Run, story: &mut Telling, payment: &Payment) -> Opt
         "The [[payment service]] [[crashes]] as it answers a request, before it has saved any \
          charge."
     });
-    if outage.to.is_none() && has_missed_restart(run) {
+    if outage.end_event.is_none() && has_missed_restart(run) {
         part.say("The planned restart came too early, so the service stays down.");
     }
     Some(())
@@ -162,19 +162,19 @@ fn never_shipped(run: &Run, story: &mut Telling, payment: &Payment, sequel: Sequ
             );
             let reason =
                 "The service finds the key and only repeats “Paid”, so OrderPaid is never sent.";
-            part.answers(AFTER_REPLAY, "No", reason);
+            part.answer_question(AFTER_REPLAY, "No", reason);
         }
         Sequel::ChargedAgain(repeat) => {
             part.say(second_charge::cause(repeat));
             part.say("[[Ana]] pays [[$80]]. Her first charge never gets a parcel.");
             let reason = "The retry makes a second charge, and only its OrderPaid is sent.";
-            part.answers(AFTER_SECOND_CHARGE, PAYS_TWICE, reason);
+            part.answer_question(AFTER_SECOND_CHARGE, PAYS_TWICE, reason);
         }
         Sequel::NoRetry(event) => {
             part.say(no_retry::gives_up(run));
             part.say("[[Ana]] has paid, but the [[warehouse]] is never told.");
-            if run.before(event, |world| world.is_up(SERVICE)) {
-                part.answers(
+            if run.with_world_before(event, |world| world.is_up(SERVICE)) {
+                part.answer_question(
                     WITHOUT_RETRY,
                     "No",
                     "The restarted service has no OrderPaid to send.",

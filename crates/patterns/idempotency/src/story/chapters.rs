@@ -12,7 +12,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Idempotency> =
@@ -24,25 +24,25 @@ pub(crate) static STORY: Story<Idempotency> =
         ])
         .settings(&[("keys", "Idempotency keys"), ("attempts", "Attempts"), ("backoff", "Backoff")])
         .value_names(&[("workload=scenario", "the story"), ("workload=probe", "none")])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("keys-expire", 0..8, "Ana is charged, but her phone pauses"),
             ("keys-expire", 9..12, "the phone resumes and retries"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["still-running", "two-writes", "storm"]);
+        .suggested_experiments(&["still-running", "two-writes", "storm"]);
 
-const WORDS: &[Word] = &[
-    Word::node("Ana", ANA_COLOR, "Ana"),
-    Word::node("phone", ANA_COLOR, "Ana"),
-    Word::node("payment service", Color::Ink, "S"),
-    Word::node("warehouse", Color::Ink, "W"),
-    Word::new("lost", Color::Bad),
-    Word::new("$80", Color::Bad),
-    Word::new("crashes", Color::Bad),
-    Word::new("idempotency key", Color::Warn),
-    Word::new("key", Color::Warn),
-    Word::new("transaction", Color::Request),
-    Word::new("outbox", Color::Request),
-    Word::new("stored reply", Color::Answer),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Ana", ANA_COLOR, "Ana"),
+    ColoredWord::node("phone", ANA_COLOR, "Ana"),
+    ColoredWord::node("payment service", Color::Ink, "S"),
+    ColoredWord::node("warehouse", Color::Ink, "W"),
+    ColoredWord::new("lost", Color::Bad),
+    ColoredWord::new("$80", Color::Bad),
+    ColoredWord::new("crashes", Color::Bad),
+    ColoredWord::new("idempotency key", Color::Warn),
+    ColoredWord::new("key", Color::Warn),
+    ColoredWord::new("transaction", Color::Request),
+    ColoredWord::new("outbox", Color::Request),
+    ColoredWord::new("stored reply", Color::Answer),
 ];

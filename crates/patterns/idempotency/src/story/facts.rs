@@ -6,7 +6,7 @@ use crate::engine::message::{Answer, ChargeId, Message, Note, PRICE, Request};
 use crate::engine::protocol::{self, ANA, SERVICE};
 use crate::settings::Backoff;
 use lesson::kit::words::dollars;
-use lesson::run::trace::{self, Ending, FaultIntervalKind};
+use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
 use lesson::telling::Obstacle;
 use sim::{OpId, Status};
 
@@ -62,7 +62,7 @@ pub(super) enum Repeat {
 impl Payment {
     /// Returns Ana's purchase with this number, from 1.
     pub(crate) fn of_ana(run: &Run, number: u32) -> Payment {
-        Payment::of(run, OpId { at: ANA, number })
+        Payment::of(run, OpId { node: ANA, number })
     }
 
     pub(crate) fn of(run: &Run, id: OpId) -> Payment {
@@ -186,7 +186,7 @@ impl Charge {
             .fault_intervals
             .iter()
             .filter(|it| it.kind == FaultIntervalKind::Down(SERVICE));
-        outages.map(|outage| outage.from).find(|crash| *crash >= self.at)
+        outages.map(|outage| outage.start_event).find(|crash| *crash >= self.at)
     }
 
     /// Returns the event that first sends OrderPaid.
@@ -237,7 +237,7 @@ pub(super) fn has_missed_restart(run: &Run) -> bool {
         run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     let is_early = |event| {
         run.trace.record(event).node == Some(SERVICE)
-            && run.stoppage(SERVICE, event) != Some(Obstacle::Down(SERVICE))
+            && run.crash_or_pause(SERVICE, event) != Some(Obstacle::Down(SERVICE))
     };
     run.end.status(SERVICE) == Status::Down
         && no_effect.filter_map(|intervention| intervention.event).any(is_early)
@@ -261,9 +261,9 @@ pub(super) fn messages<'r>(
 
 /// Returns the event at which the first wanted message is lost, if it is.
 pub(super) fn first_loss(run: &Run, is_wanted: &dyn Fn(Message) -> bool) -> Option<u32> {
-    match messages(run, is_wanted).first()?.ending {
-        Ending::Lost(event, _) => Some(event),
-        Ending::Arrived(_) | Ending::Open(_) => None,
+    match messages(run, is_wanted).first()?.outcome {
+        MessageOutcome::Lost(event, _) => Some(event),
+        MessageOutcome::Arrived(_) | MessageOutcome::InFlight(_) => None,
     }
 }
 

@@ -17,7 +17,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
             "The service loses any request that it is working on, and answers no new one. \
              Everything in its database is safe, and what it has already sent can still arrive."
         }
-        Disturbance::Crash(SERVICE) if run.stoppage(SERVICE, run.trace.last()).is_none() => {
+        Disturbance::Crash(SERVICE) if run.crash_or_pause(SERVICE, run.trace.last()).is_none() => {
             "The service is down until its restart later in this run. Saved charges are safe, but \
              it loses any running request, and any OrderPaid that waits in its memory."
         }

@@ -62,7 +62,7 @@ fn every_button_of_a_part_opens_its_further_run_or_an_experiment() {
     let parts =
         Idempotency::storyboard().expect("chapters").chapters.iter().flat_map(|it| it.parts);
     for part in parts {
-        for (index, (label, query)) in part.runs.iter().enumerate() {
+        for (index, (label, query)) in part.run_buttons.iter().enumerate() {
             let is_further_run = index == 0 && part.further_run("idempotency").is_some();
             let is_experiment =
                 Idempotency::experiments().iter().any(|experiment| experiment.query == *query);

@@ -2,7 +2,7 @@
 
 use crate::tests::lesson;
 use lesson::draw::Room;
-use lesson::live::Click;
+use lesson::live::ClickEffect;
 use testing::free_play::*;
 use testing::metric;
 
@@ -81,7 +81,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
 fn a_click_on_the_key_decides_whether_a_doubled_request_charges_twice() {
     let mut game = Game::open(lesson(), "");
     let menu = game.press("pay").wait(0.5).menu("Ana");
-    let [Click::Intervention(_, double)] = &menu[..] else { panic!("{menu:?}") };
+    let [ClickEffect::Intervention(_, double)] = &menu[..] else { panic!("{menu:?}") };
     let double = double.text(&game.trace.cast);
     game.act(&double).wait(10.0);
     assert_eq!(game.score("charges"), "1");
@@ -102,9 +102,9 @@ fn a_charge_or_a_parcel_rewinds_to_the_moment_that_made_it() {
     let mut game = Game::open(lesson(), "keys=off");
     game.press("pay").wait(10.0).press("pay").wait(10.0);
     // The number of charges and of parcels at the moment to which each click rewinds.
-    let counts = |clicks: Vec<Click>| {
-        let at = |click: &Click| {
-            let Click::Rewind(_, event) = click else { panic!("{click:?}") };
+    let counts = |clicks: Vec<ClickEffect>| {
+        let at = |click: &ClickEffect| {
+            let ClickEffect::Rewind(_, event) = click else { panic!("{click:?}") };
             let scores = game.live().scores_at(*event).collect::<Vec<_>>();
             [2, 3].map(|index| scores[index].1.text(game.now).0).join("/")
         };

@@ -2,21 +2,21 @@
 //! layout for small screens.
 
 use super::{Idempotency, run};
-use lesson::Direction;
-use lesson::draw::{Color, Form, Room, Scene};
+use lesson::SceneOptions;
+use lesson::draw::{CapsuleDetail, Color, Room, Scene};
 use testing::{experiment, scenes};
 use view::stage;
 
 const END: u32 = u32::MAX;
 
 fn scene(query: &str, event: u32, room: Room) -> Scene {
-    stage::scene(&run(query), event, room, &Direction::default()).expect("a scene")
+    stage::scene(&run(query), event, room, &SceneOptions::default()).expect("a scene")
 }
 
 /// Returns the labels of the capsules (the drawn messages), from top to bottom.
 fn labels(scene: &Scene) -> Vec<&str> {
     let mut capsules: Vec<_> = scene.visible_capsules().collect();
-    assert!(capsules.iter().all(|it| it.form != Form::Dot), "{:?}", scene.room);
+    assert!(capsules.iter().all(|it| it.detail != CapsuleDetail::Dot), "{:?}", scene.room);
     sim::sorted::sort_by_key(&mut capsules, |it| it.track.at(0.0).y as u32);
     capsules.iter().map(|it| it.content.label.as_str()).collect()
 }

@@ -9,11 +9,11 @@ use testing::mean;
 fn every_mean_with_a_closed_form_is_within_its_interval() {
     let lesson = crate::tests::lesson();
     let compared = Idempotency::sweeps().iter().map(|sweep| {
-        let (mut survey, mut compared) = (Survey::declared(lesson, sweep), 0);
+        let (mut survey, mut compared) = (Survey::from_sweep(lesson, sweep), 0);
         while survey.advance(lesson) {}
         for (row, plot) in survey.rows().flat_map(|row| sweep.plots.iter().map(move |it| (row, it)))
         {
-            let Some(theory) = row.expected(plot.metric) else { continue };
+            let Some(theory) = row.prediction_for(plot.metric) else { continue };
             let measured = row.summary(plot).expect("measured");
             // Among dozens of means, a few would miss their 95% confidence interval by chance, so
             // allow twice that interval. If an outcome never occurred in n runs, the interval has

@@ -36,7 +36,7 @@ fn an_order_that_is_still_being_resent_is_not_judged() {
     moments::<Idempotency>("skip=all&do=0.drop.S-W.1~0.drop.S-W.2~100ms.pay.Ana", |now| {
         if now.notes().any(|(_, note)| matches!(note, Note::Relays)) {
             assert_eq!((shipped.holds)(now.protocol, now.world), Ok(()));
-            assert!((shipped.judged)(now.protocol, now.world).is_err());
+            assert!((shipped.check_limit)(now.protocol, now.world).is_err());
             resends += 1;
         }
     });

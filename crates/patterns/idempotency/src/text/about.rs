@@ -2,7 +2,7 @@
 //! leaves out, and the cited sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "idempotency",
@@ -17,18 +17,24 @@ pub(crate) const ABOUT: About = About {
               Rejecting a request costs nothing, so a retry storm never slows the service down. \
               Real systems often keep keys for a day or more.",
     trade_offs: &[
-        good(1, "Retries make up for lost messages, which a single attempt cannot."),
-        good(2, "With keys, a request can be repeated safely, even while the first one runs."),
-        bad(3, "Keys take space, and a retry that comes after its key has expired runs again."),
-        bad(
+        advantage(1, "Retries make up for lost messages, which a single attempt cannot."),
+        advantage(2, "With keys, a request can be repeated safely, even while the first one runs."),
+        disadvantage(
+            3,
+            "Keys take space, and a retry that comes after its key has expired runs again.",
+        ),
+        disadvantage(
             4,
             "Retries add load when the service is busiest, unless backoff and jitter spread it.",
         ),
-        bad(5, "An outbox delivers at least once, so its receiver must recognize repeats too."),
+        disadvantage(
+            5,
+            "An outbox delivers at least once, so its receiver must recognize repeats too.",
+        ),
     ],
     sources: &[
-        cited("Birrell, Nelson", "Implementing remote procedure calls", 1984),
-        cited("Helland", "Idempotence is not a medical condition", 2012),
-        cited("Brooker", "Exponential backoff and jitter", 2015),
+        citation("Birrell, Nelson", "Implementing remote procedure calls", 1984),
+        citation("Helland", "Idempotence is not a medical condition", 2012),
+        citation("Brooker", "Exponential backoff and jitter", 2015),
     ],
 };

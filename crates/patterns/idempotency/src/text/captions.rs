@@ -32,7 +32,9 @@ fn clause(now: &Now<'_>, event: &Event<Idempotency>) -> Option<String> {
         Event::Command { command: Pay::Once, .. } => "Ana starts a purchase on her phone".into(),
         Event::Command { .. } => "Ana's phone starts many purchases at once".into(),
         Event::Deliver { from, to, message } => arrival(now, from, to, message),
-        Event::Timer { timer: Timer::Work(_) | Timer::SaveKey(_), .. } if now.is_interrupted() => {
+        Event::Timer { timer: Timer::Work(_) | Timer::SaveKey(_), .. }
+            if now.crashed_mid_step() =>
+        {
             "the payment is almost done".into()
         }
         Event::Timer { timer: Timer::Rush, .. } => "the crowd of other customers pays".into(),
@@ -81,7 +83,7 @@ fn timer_action(now: &Now<'_>, timer: Timer) -> Option<&'static str> {
     Some(match (timer, note) {
         (Timer::Timeout(_), _) => "times out without hearing “Paid”",
         (Timer::Backoff(_), _) => "has finished waiting",
-        (Timer::Work(_), Note::Charges(key, _)) if key.purchase.at == ANA => "charges Ana $40",
+        (Timer::Work(_), Note::Charges(key, _)) if key.purchase.node == ANA => "charges Ana $40",
         (Timer::Work(_), _) => "charges another customer $40",
         (Timer::SaveKey(_), _) => "follows the charge with a second write",
         (Timer::Relay, _) => "is still missing an ACK",

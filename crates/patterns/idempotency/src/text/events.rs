@@ -63,7 +63,7 @@ describe! {
         Note::Retries(_) => fact("retries").sending(&["retries"]), "It retries “Charge ${PRICE}”.";
         Note::GivesUp(_) => fact("gives-up").flag("gives up", Tone::Bad),
             "It gives up without knowing the result.";
-        Note::Confirmed(OpId { at: CROWD, .. }) => fact("confirmed"), "{CONFIRMED}";
+        Note::Confirmed(OpId { node: CROWD, .. }) => fact("confirmed"), "{CONFIRMED}";
         Note::Confirmed(id) => fact("confirmed").completes(id), "{CONFIRMED}";
         Note::Starts(_) => fact("starts"), "It starts to charge the card.";
         Note::Replays(key) => fact("replays").flag("known key", Tone::Good).sending(SENDS),

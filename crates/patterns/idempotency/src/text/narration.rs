@@ -33,5 +33,5 @@ fn is_about_crowd(shot: &Shot<'_, Idempotency>) -> bool {
         }
         _ => None,
     });
-    key.is_some_and(|key| key.purchase.at == CROWD)
+    key.is_some_and(|key| key.purchase.node == CROWD)
 }

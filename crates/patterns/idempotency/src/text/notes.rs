@@ -39,6 +39,6 @@ fn which_purchase(world: &World<Idempotency>, note: &Note) -> Option<String> {
         Note::Retries(request) => request.key.purchase,
         _ => return None,
     };
-    let has_several = phone(world, purchase.at).purchases.len() > 1;
+    let has_several = phone(world, purchase.node).purchases.len() > 1;
     has_several.then(|| format!(" (purchase {})", purchase.number))
 }

@@ -21,5 +21,5 @@ fn later_purchase(sequel: &Sequel) -> Result<(), String> {
         [_, _, true, false] => "Paid, not shipped",
         [_, _, true, true] => "Gets through",
     };
-    if sequel.row.cell == got { Ok(()) } else { Err(got.to_string()) }
+    if sequel.row.cell_text == got { Ok(()) } else { Err(got.to_string()) }
 }

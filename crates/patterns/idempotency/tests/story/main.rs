@@ -132,7 +132,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
     let has_parcel = charges.iter().any(|charge| is_shipped(trace, charge));
     let is_replayed = has_fact(trace.record(asked.decided), "replays");
     let mut earlier = trace.records[..=asked.event as usize].iter();
-    let is_told = earlier.any(|it| it.node == trace.node("Ana") && has_fact(it, "confirmed"));
+    let is_told =
+        earlier.any(|it| it.node == trace.node_by_code("Ana") && has_fact(it, "confirmed"));
     match (asked.part, option) {
         ("reply-lost", "Nothing") => !is_told,
         ("reply-lost", "That it succeeded") => is_told,
@@ -161,7 +162,7 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 }
 
 fn has_fact(record: &Record, fact: &str) -> bool {
-    record.notes.iter().any(|note| note.fact == fact)
+    record.notes.iter().any(|note| note.fact_id == fact)
 }
 
 /// Returns the numbers of the charges that Ana's requests have caused.
@@ -169,13 +170,13 @@ fn anas_charges(trace: &Trace) -> Vec<&str> {
     let is_hers =
         |it: &&Record| it.cause.is_some_and(|at| trace.record(at).text.contains("from Ana"));
     let notes = trace.records.iter().filter(is_hers).flat_map(|record| &record.notes);
-    let charges = notes.filter(|note| note.fact == "charged");
+    let charges = notes.filter(|note| note.fact_id == "charged");
     charges.map(|note| first_number(&note.text)).collect()
 }
 
 fn is_shipped(trace: &Trace, charge: &str) -> bool {
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-    notes.any(|note| note.fact == "ships" && first_number(&note.text) == charge)
+    notes.any(|note| note.fact_id == "ships" && first_number(&note.text) == charge)
 }
 
 fn first_number(text: &str) -> &str {
@@ -199,14 +200,14 @@ fn results(query: &str) -> Vec<String> {
     story()
         .outcomes(&run(query))
         .into_iter()
-        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state))
         .map(|it| it.result)
         .collect()
 }
 
 #[test]
 fn a_further_run_is_offered_only_if_it_bears_on_the_run() {
-    let offered = |query| story().tell((2, None), &run(query)).offered;
+    let offered = |query| story().tell((2, None), &run(query)).offered_run_ids;
     assert_eq!(offered(changed!(3, "off=outbox")), ["save-the-message", "keys-expire"]);
     assert_eq!(offered(changed!(3, "off=outbox&keys=off")), ["save-the-message"]);
     assert_eq!(offered(changed!(3, "attempts=5")), ["keys-expire"]);
@@ -222,7 +223,7 @@ fn chapter_2_shows_the_harm_of_each_unsafe_setting() {
         ("attempts=1&keys=off", [2.0, 1.0]),
     ] {
         let values = idempotency::guide::lesson().params().resolve(&link(settings).params).0;
-        let script = story().scripts((1, None), &values).remove(0).unwrap_or_default();
+        let script = story().scripts_for_settings((1, None), &values).remove(0).unwrap_or_default();
         let trace = run(&format!("{settings}&{script}"));
         let counts = ["purchases", "charges"].map(|name| testing::metric(&trace, name));
         assert_eq!(counts, purchases_and_charges.map(Some), "{settings}");
@@ -296,7 +297,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         let outcomes = story().outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
-        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
+        assert!(row.cell_text.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }
 

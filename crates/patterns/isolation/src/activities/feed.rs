@@ -5,7 +5,7 @@ use crate::Isolation;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol;
 use lesson::Moment;
-use lesson::live::{EntryId, Journal, Request};
+use lesson::live::{EntryId, Journal, ScoredRequest};
 use sim::{NodeId, Time};
 
 const WAITING: &str = "Waiting for the database";
@@ -40,7 +40,10 @@ impl ClerkFeed {
         }
         let Some(state) = protocol::clerk(now.world, clerk) else {
             for lost in self.unfinished.drain(..) {
-                journal.tell(lost.entry, "The clerk's computer crashed before it had a reply.");
+                journal.add_sentence(
+                    lost.entry,
+                    "The clerk's computer crashed before it had a reply.",
+                );
             }
             return self.end_transaction(now.step.time, Step::Failed, journal);
         };
@@ -68,9 +71,9 @@ impl ClerkFeed {
         for earlier in &mut self.unfinished {
             earlier.followers += tasks;
         }
-        self.is_learners = journal.action().is_some();
-        if let Some(entry) = journal.action() {
-            journal.pend(entry, WAITING);
+        self.is_learners = journal.current_action_entry().is_some();
+        if let Some(entry) = journal.current_action_entry() {
+            journal.set_pending(entry, WAITING);
             self.unfinished.push(Unfinished { entry, followers: 0 });
         }
     }
@@ -79,7 +82,7 @@ impl ClerkFeed {
     fn tell_result(&mut self, result: &Note, queued: usize, journal: &mut Journal) {
         let finished = self.unfinished.partition_point(|it| it.followers >= queued);
         for command in self.unfinished.drain(..finished) {
-            journal.tell(command.entry, &result.to_string());
+            journal.add_sentence(command.entry, &result.to_string());
         }
         // A replay can refuse a sale whose own entry has long been told.
         if finished == 0 && matches!(result.1, Step::SoldOut(..)) {
@@ -90,24 +93,24 @@ impl ClerkFeed {
     fn tell_retry(&self, Note(tx, _): &Note, journal: &mut Journal) {
         if let Some(current) = self.unfinished.first() {
             let text = format!("{tx} retries the whole transaction, from its first statement.");
-            journal.tell(current.entry, &text);
-            journal.pend(current.entry, WAITING);
+            journal.add_sentence(current.entry, &text);
+            journal.set_pending(current.entry, WAITING);
         }
     }
 
     fn tell_setback(&self, note: &Note, journal: &mut Journal) {
         if let Some(current) = self.unfinished.first() {
-            journal.tell(current.entry, &note.to_string());
-            journal.pend(current.entry, WAITING);
+            journal.add_sentence(current.entry, &note.to_string());
+            journal.set_pending(current.entry, WAITING);
         } else if note.1 == Step::Ended(End::Aborted(Cause::Idle)) {
-            journal.incident("A transaction was left open.", &note.to_string());
+            journal.add_incident("A transaction was left open.", &note.to_string());
         }
     }
 
     fn end_transaction(&mut self, now: Time, result: Step, journal: &mut Journal) {
         if let Some(began) = self.began.take() {
             let is_bad = !matches!(result, Step::Committed | Step::RolledBack);
-            journal.request(Request { wait: now.since(began), is_bad });
+            journal.record_request(ScoredRequest { wait: now.since(began), is_bad });
         }
     }
 }

@@ -9,9 +9,9 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{BEN, DATABASE, clerk, name};
 use crate::engine::rows::Row;
 use crate::scene::color_of;
-use lesson::live::{AnyIntervention, Button, Dice, Journal, Play, Setup, Style, Task};
+use lesson::live::{ActionStyle, AnyIntervention, Button, Dice, Journal, Play, Setup, Task};
 use lesson::{Arg, Moment, Shot};
-use pieces::free_play::{MessageFaults, Outages, unless_down};
+use pieces::free_play::{OpenOutages, PendingMessageFaults, disable_if_down};
 use sim::{Intervention, NodeId, Span, Time, World};
 
 /// The times of Traffic's two sales after it has asked for the next boat.
@@ -52,8 +52,8 @@ const DEADLOCK: Task = Task {
 
 #[derive(Clone, Default)]
 pub(crate) struct FreePlay {
-    outages: Outages,
-    message_faults: MessageFaults,
+    outages: OpenOutages,
+    message_faults: PendingMessageFaults,
     /// By node id.
     feeds: [ClerkFeed; 4],
     /// The later requests of Traffic's turn with their delays, until the next step schedules them.
@@ -62,38 +62,38 @@ pub(crate) struct FreePlay {
 
 impl Play<Isolation> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all",
+        opening_query: "skip=all",
         opens_at: Time(0),
         slowdown_tenths: 80,
         greeting: "The ticket office is open.",
         traffic: Some((8, "A boat now comes every {}, and two clerks sell its last seats.")),
         tasks: &[MAKE_WAIT, OVERBOOK, LOSE_UPDATE, DEADLOCK],
         scores: &[],
-        requests: "Length of each transaction",
+        request_bars_label: "Length of each transaction",
     };
 
     fn buttons(Isolation(settings): &Isolation, shot: &Shot<'_, Isolation>) -> Vec<Button> {
         let clerks = settings.clerk_ids();
-        let next = Button::new("next-boat", "Next boat", Style::Request);
+        let next = Button::new("next-boat", "Next boat", ActionStyle::Request);
         let next = match clerks.iter().find(|id| shot.world.is_up(**id)) {
             _ if clerks.iter().any(|id| needs_end(shot.world, *id)) => {
                 next.unavailable("a transaction is open")
             }
-            Some(id) => next.does(command(*id, "reset"), "3 adults, 1 kid"),
+            Some(id) => next.with_action(command(*id, "reset"), "3 adults, 1 kid"),
             None => next.unavailable("no clerk is running"),
         };
         let rows = clerks.iter().zip(BUTTON_IDS).flat_map(|(id, ids)| buttons_of(shot, *id, ids));
         rows.chain([next]).collect()
     }
 
-    fn style(command: &Command) -> Style {
+    fn command_style(command: &Command) -> ActionStyle {
         match command {
-            Command::Send(Statement::Read(_)) => Style::Read,
-            _ => Style::Request,
+            Command::Send(Statement::Read(_)) => ActionStyle::Read,
+            _ => ActionStyle::Request,
         }
     }
 
-    fn title(
+    fn feed_title(
         _: &Isolation,
         _: &World<Isolation>,
         action: &Intervention<Isolation>,
@@ -126,7 +126,7 @@ impl Play<Isolation> for FreePlay {
 
     fn observe(&mut self, now: &Moment<'_, Isolation>, journal: &mut Journal) {
         for (delay, intervention) in self.planned.drain(..) {
-            journal.follow_up(delay, intervention);
+            journal.schedule_follow_up(delay, intervention);
         }
         self.observe_faults(now, journal);
         for &clerk in now.protocol.0.clerk_ids() {
@@ -141,7 +141,7 @@ impl FreePlay {
         self.outages.observe(now, journal, crash, |_, _| "It handles messages again.".into());
         let hits = self.message_faults.observe(now, journal, |_| "Waiting for the next message");
         for (entry, message, _) in hits {
-            journal.tell(entry, &format!("The message is “{message}”."));
+            journal.add_sentence(entry, &format!("The message is “{message}”."));
         }
     }
 
@@ -151,14 +151,14 @@ impl FreePlay {
             if !self.feeds[tx.clerk.index()].is_learners {
                 continue;
             }
-            journal.task(MAKE_WAIT, tx.clerk == BEN && matches!(step, Step::Waits(..)));
+            journal.complete_task_if(MAKE_WAIT, tx.clerk == BEN && matches!(step, Step::Waits(..)));
             let is_victim = step == Step::Ended(End::Aborted(Cause::Deadlock));
-            journal.task(DEADLOCK, is_victim || step == Step::Deadlocked);
+            journal.complete_task_if(DEADLOCK, is_victim || step == Step::Deadlocked);
             if step == Step::Ended(End::Committed) {
                 let has_written = history.get(tx).is_some_and(|it| !it.writes.is_empty());
-                journal.task(OVERBOOK, has_written && history.boat.overbooked() > 0);
+                journal.complete_task_if(OVERBOOK, has_written && history.boat.overbooked() > 0);
                 let loss = history.anomalies.lost_update;
-                journal.task(LOSE_UPDATE, loss.is_some_and(|loss| loss.then == tx));
+                journal.complete_task_if(LOSE_UPDATE, loss.is_some_and(|loss| loss.then == tx));
             }
         }
     }
@@ -183,12 +183,12 @@ fn needs_end(world: &World<Isolation>, node: NodeId) -> bool {
 fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5]) -> [Button; 5] {
     let button = |id, label, style, intervention| {
         let button =
-            Button::new(id, label, style).does(intervention, format!("for {}", name(clerk)));
-        let button = unless_down(button, shot.status(clerk), "computer");
-        Button { row: Some((clerk, color_of(clerk))), ..button }
+            Button::new(id, label, style).with_action(intervention, format!("for {}", name(clerk)));
+        let button = disable_if_down(button, shot.status(clerk), "computer");
+        Button { node_row: Some((clerk, color_of(clerk))), ..button }
     };
     let end = |id, label, verb| {
-        let button = button(id, label, Style::Request, command(clerk, verb));
+        let button = button(id, label, ActionStyle::Request, command(clerk, verb));
         if needs_end(shot.world, clerk) { button } else { button.unavailable("nothing is open") }
     };
     let [read, adult, kid, commit, rollback] = ids;
@@ -196,12 +196,12 @@ fn buttons_of(shot: &Shot<'_, Isolation>, clerk: NodeId, ids: [&'static str; 5])
         button(
             read,
             "Read",
-            Style::Read,
+            ActionStyle::Read,
             AnyIntervention::command(clerk, "read", [Arg::Word("all".into())]),
         ),
         // Unlike `add`, a sale counts the seats first.
-        button(adult, "+1 adult", Style::Request, sell(clerk, Row::Adults, 1)),
-        button(kid, "+1 kid", Style::Request, sell(clerk, Row::Kids, 1)),
+        button(adult, "+1 adult", ActionStyle::Request, sell(clerk, Row::Adults, 1)),
+        button(kid, "+1 kid", ActionStyle::Request, sell(clerk, Row::Kids, 1)),
         end(commit, "Commit", "commit"),
         end(rollback, "Roll back", "rollback"),
     ]

@@ -7,7 +7,7 @@ use lesson::Values;
 use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs,
 };
-use pieces::trade_offs::{Scenario, at_last};
+use pieces::trade_offs::{Scenario, outcome_at_last_note};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -48,14 +48,14 @@ fn repeated_count() -> Scenario<Isolation> {
 
 fn two_additions() -> Scenario<Isolation> {
     scenario("Both clerks add 1 adult.", "add.A.adults.1 add.B.adults.1 commit.A commit.B")
-        .told_by(at_abort)
+        .with_outcome_fn(at_abort)
 }
 
 /// The rows are absent, so that locked reads change nothing.
 fn harmless_chain() -> Scenario<Isolation> {
     let title = "Ana misses Ben's write, and Ben misses Cy's, but there is no cycle.";
     scenario(title, "read.A.dogs read.B.cats add.C.cats.1 commit.C add.B.dogs.1 commit.B commit.A")
-        .told_by(at_abort)
+        .with_outcome_fn(at_abort)
 }
 
 /// Returns a deadlock, unless the commands in `opening` prevent it.
@@ -65,7 +65,7 @@ fn opposite_orders(opening: &str) -> Scenario<Isolation> {
 }
 
 fn at_abort(run: &Played<'_>) -> Outcome {
-    at_last::<Isolation>(run, "failed")
+    outcome_at_last_note::<Isolation>(run, "failed")
 }
 
 /// Gives `effect` an id of its own, because several compare the same metric.
@@ -81,7 +81,7 @@ fn write_skew() -> Effect {
     named("write-skew", two_sales("kids", "adults").metric("overbooked"))
         .better("Two sales in different rows **no longer overbook** the boat.")
         .worse("Two sales in different rows **can overbook** the boat.")
-        .answering(&["different-rows"])
+        .spoiling_parts(&["different-rows"])
 }
 
 fn level(change: &Change<'_>) -> Effects {
@@ -89,12 +89,12 @@ fn level(change: &Change<'_>) -> Effects {
         named("dirty-read", undone_sale().metric("turned_away"))
             .better("No dirty reads: a sale that is rolled back **costs no customers**.")
             .worse("Dirty reads: a sale that is rolled back **can turn customers away**.")
-            .answering(&["last-seats"]),
+            .spoiling_parts(&["last-seats"]),
         write_skew(),
         named("lost-update", two_sales("adults", "adults").metric("overbooked"))
             .better("No lost updates: two sales in one row **no longer overbook** the boat.")
             .worse("Lost updates: two sales in one row **can overbook** the boat.")
-            .answering(&["two-writers"]),
+            .spoiling_parts(&["two-writers"]),
         named("phantom", two_sales("dogs", "cats").metric("overbooked"))
             .better("Two sales in new rows **no longer overbook** the boat.")
             .worse("Two sales in new rows, which no lock covers, **can overbook** the boat."),
@@ -104,14 +104,14 @@ fn level(change: &Change<'_>) -> Effects {
         (two_additions().metric("aborts"))
             .better("The second writer of a row **goes on** without an abort.")
             .worse("The second writer of a row **is aborted** when the first commits.")
-            .answering(&["two-writers"]),
+            .spoiling_parts(&["two-writers"]),
         named("needless", harmless_chain().metric("aborts"))
             .better("Missed writes cause **no needless aborts**.")
             .worse("Some harmless transactions **are aborted** as a precaution."),
         named("early", more_is_better(early_count().metric("read_sum")))
             .better("A read sees a sale **at once**, even before its commit.")
             .worse("A read sees a sale **only after its commit**.")
-            .answering(&["last-seats"]),
+            .spoiling_parts(&["last-seats"]),
     ]);
     let settings = [change.before, change.now].map(Settings::set);
     if settings.iter().all(|it| it.for_update && !it.level.has_snapshots()) {
@@ -124,7 +124,7 @@ fn level(change: &Change<'_>) -> Effects {
 fn for_update(change: &Change<'_>) -> Effects {
     let effects = Effects::of([
         write_skew(),
-        (opposite_orders("read.A.all read.B.all ").told_by(at_abort).metric("deadlocks"))
+        (opposite_orders("read.A.all read.B.all ").with_outcome_fn(at_abort).metric("deadlocks"))
             .better("Clerks who first count all rows take turns, so they **avoid a deadlock**.")
             .worse("Clerks who first count all rows **can still deadlock** when they write."),
         (early_count().metric("wait_ms"))

@@ -5,8 +5,8 @@ use super::history::Disorder;
 use crate::Isolation;
 use crate::engine::protocol::DATABASE;
 use crate::settings::Level;
-use lesson::kit::guarantees::{Finding, guarantee, require};
-use lesson::kit::words::listed;
+use lesson::kit::guarantees::{GuaranteeResult, guarantee, require};
+use lesson::kit::words::english_list;
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally};
 use sim::World;
@@ -23,7 +23,7 @@ pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
         "Such a dirty read counts tickets that a rollback may still undo.",
     )
     .reported("a clerk read an uncommitted write", "no clerk has read an uncommitted write")
-    .checked(|id| guarantee(id, Always, check_reads).of_history().given(hides_uncommitted)),
+    .checked(|id| guarantee(id, Always, check_reads).of_history().promised_if(hides_uncommitted)),
     Guarantee::new(
         NO_LOST_UPDATE,
         "No transaction overwrites a change that its read missed",
@@ -31,7 +31,7 @@ pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
          then sets the row and commits. An Add loses nothing, nor does a sale that builds on it.",
     )
     .reported("an update was lost", "no update has been lost")
-    .checked(|id| guarantee(id, Always, check_updates).of_history().given(has_snapshots)),
+    .checked(|id| guarantee(id, Always, check_updates).of_history().promised_if(has_snapshots)),
     Guarantee::new(
         SERIALIZABLE,
         "Committed transactions could have run in turn",
@@ -40,7 +40,7 @@ pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
          committed.",
     )
     .reported("no serial order fits the transactions", "no commit has ruled out a serial order")
-    .checked(|id| guarantee(id, Always, check_order).of_history().given(tracks_reads)),
+    .checked(|id| guarantee(id, Always, check_order).of_history().promised_if(tracks_reads)),
     Guarantee::new(
         ENDS,
         "Every transaction ends",
@@ -51,34 +51,34 @@ pub(crate) const GUARANTEES: Guarantees<Isolation> = guarantees![
     .excused(excuse_open_transaction),
 ];
 
-fn hides_uncommitted(Isolation(settings): &Isolation) -> Finding {
+fn hides_uncommitted(Isolation(settings): &Isolation) -> GuaranteeResult {
     require(settings.level.hides_uncommitted(), "read uncommitted shows every write at once")
 }
 
-fn has_snapshots(Isolation(settings): &Isolation) -> Finding {
+fn has_snapshots(Isolation(settings): &Isolation) -> GuaranteeResult {
     require(settings.level.has_snapshots(), "below snapshot, a write may replace any version")
 }
 
-fn tracks_reads(Isolation(settings): &Isolation) -> Finding {
+fn tracks_reads(Isolation(settings): &Isolation) -> GuaranteeResult {
     require(settings.level == Level::Serializable, "only serializable looks for missed writes")
 }
 
-fn check_reads(_: &Isolation, world: &World<Isolation>) -> Finding {
+fn check_reads(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {
     let Some(read) = world.history().anomalies.dirty_read else { return Ok(()) };
     Err(format!("{read}, which was not committed"))
 }
 
-fn check_updates(_: &Isolation, world: &World<Isolation>) -> Finding {
+fn check_updates(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {
     let Some(loss) = world.history().anomalies.lost_update else { return Ok(()) };
     Err(format!("{loss} without having read it"))
 }
 
-fn check_order(_: &Isolation, world: &World<Isolation>) -> Finding {
+fn check_order(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {
     match &world.history().anomalies.disorder {
         None => Ok(()),
         Some(Disorder::UndoneRead(read)) => Err(never_committed(*read)),
         Some(Disorder::Cycle(cycle)) => {
-            Err(format!("{}, so no order fits", listed(&clauses(cycle))))
+            Err(format!("{}, so no order fits", english_list(&clauses(cycle))))
         }
     }
 }
@@ -92,7 +92,7 @@ fn never_committed(read: Dependency) -> String {
     format!("{read}, which was never committed")
 }
 
-fn check_ends(_: &Isolation, world: &World<Isolation>) -> Finding {
+fn check_ends(_: &Isolation, world: &World<Isolation>) -> GuaranteeResult {
     match world.history().records.iter().find(|record| record.end.is_none()) {
         Some(open) => Err(format!("{}'s transaction is still open", open.id)),
         None => Ok(()),

@@ -4,19 +4,19 @@ use crate::Isolation;
 use crate::engine::protocol::database;
 use crate::engine::rows::Row;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("commits", Count("commit", "commits"), "the run had {}"),
-    quantity("aborts", Count("abort", "aborts"), "the run had {}"),
-    quantity("deadlocks", Count("deadlock", "deadlocks"), "the run had {}"),
-    quantity("wait_ms", Millis, "the clerks waited {} for locks"),
-    quantity("read_sum", Count("ticket", "tickets"), "the reads found {}"),
-    quantity("overbooked", Count("ticket", "tickets"), "{} had no seat")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("commits", Count("commit", "commits"), "the run had {}"),
+    metric_statement("aborts", Count("abort", "aborts"), "the run had {}"),
+    metric_statement("deadlocks", Count("deadlock", "deadlocks"), "the run had {}"),
+    metric_statement("wait_ms", Millis, "the clerks waited {} for locks"),
+    metric_statement("read_sum", Count("ticket", "tickets"), "the reads found {}"),
+    metric_statement("overbooked", Count("ticket", "tickets"), "{} had no seat")
         .if_zero("every ticket had a seat"),
-    quantity(
+    metric_statement(
         "turned_away",
         Count("customer", "customers"),
         "committed transactions turned {} away",

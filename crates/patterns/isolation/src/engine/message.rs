@@ -19,7 +19,7 @@ pub struct TxId {
 impl TxId {
     /// Returns the id that all attempts share.
     pub(crate) fn request(self) -> OpId {
-        OpId { at: self.clerk, number: self.number }
+        OpId { node: self.clerk, number: self.number }
     }
 }
 

@@ -63,7 +63,7 @@ impl Protocol for Isolation {
         (0..=self.0.clerks).map(NodeId).map(role).collect()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("clerk", "computer")]
     }
 

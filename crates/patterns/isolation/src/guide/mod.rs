@@ -9,8 +9,8 @@ pub const PROFILE: Profile = Profile {
     name: "isolation",
     aliases: &[("transaction-isolation", ""), ("isolation-levels", ""), ("mvcc", "")],
     path_rank: 72,
-    home: include_str!("home.txt"),
-    which: include_str!("which.txt"),
-    recap: include_str!("recap.txt"),
-    closing: include_str!("closing.txt"),
+    home_card: include_str!("home.txt"),
+    which_pattern_rows: include_str!("which.txt"),
+    recap_cards: include_str!("recap.txt"),
+    closing_page: include_str!("closing.txt"),
 };

@@ -39,7 +39,7 @@ impl Desk {
             desk.show(shot, &request);
             desk.show_customers(shot, &request);
         }
-        if let Some((word, color, sign)) = things::outage(shot.status(clerk)) {
+        if let Some((word, color, sign)) = things::outage_label(shot.status(clerk)) {
             desk.state = Some((word, color, Some(sign)));
         }
         desk

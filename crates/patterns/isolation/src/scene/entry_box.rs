@@ -134,7 +134,8 @@ fn result(entry: &Entry, layout: &Layout, pen: &mut Pen) -> Vec<Shape> {
             let at = pen.advance(width, SPACE);
             let frame = Rect::new(at.x, at.y - 12.8, width, 16.0);
             shapes.push(Shape::rect(frame, 4.0).solid(Color::Bad));
-            shapes.push(Shape::label(frame.center(), &value.words, MIN_SIZE).fill(Color::On));
+            shapes
+                .push(Shape::label(frame.center(), &value.words, MIN_SIZE).fill(Color::TextOnFill));
         } else {
             let comma = if index + 1 < entry.values.len() { "," } else { "" };
             let words = format!("{}{comma}", value.words);

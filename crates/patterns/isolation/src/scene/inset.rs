@@ -16,7 +16,7 @@ pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
     if view.layout.is_narrow() {
         let center = frame.at(frame.width / 2.0, frame.height - 11.0);
         let verdict = Shape::label(center, order.anomaly.unwrap_or(&order.verdict), MIN_SIZE);
-        let ring = Ring::new(order, frame.part(8.0, 2.0, frame.width - 16.0, 37.0));
+        let ring = Ring::new(order, frame.sub_rect(8.0, 2.0, frame.width - 16.0, 37.0));
         let inset = Item::new("order", frame).shape(Shape::rect(frame, 8.0).stroke(border, 1.5));
         return inset.children(ring.items()).child(Item::of_text(key, verdict.fill(order.color)));
     }
@@ -30,10 +30,10 @@ pub(super) fn item(view: &View<'_>, order: &Order) -> Item {
     let titles = [&order.title, order.anomaly.unwrap_or(&order.title)];
     let title = text::first_fitting(&titles, MIN_SIZE, frame.width - chip_width - 24.0);
     let chip = things::chip(&key, center, &order.verdict, order.color, sign);
-    let mut inset = things::inset("order", frame, title, border).child(chip);
-    let mut body = frame.part(6.0, 35.0, frame.width - 10.0, frame.height - 41.0);
+    let mut inset = things::titled_panel("order", frame, title, border).child(chip);
+    let mut body = frame.sub_rect(6.0, 35.0, frame.width - 10.0, frame.height - 41.0);
     if order.arrows.len() <= reasons::ARROWS_MAX {
-        let area = body.part(body.width - reasons::WIDTH, 0.0, reasons::WIDTH, body.height);
+        let area = body.sub_rect(body.width - reasons::WIDTH, 0.0, reasons::WIDTH, body.height);
         inset.children.extend(reasons::items(order, view.history, area));
         body.width -= reasons::WIDTH + 6.0;
     }

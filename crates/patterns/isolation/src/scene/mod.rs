@@ -79,7 +79,7 @@ pub(crate) fn poster(settings: &Settings, shot: &Shot<'_, Isolation>) -> Vec<Ite
     let ben = &view.desks[1];
     let counted = requests::latest_of(shot, BEN).map_or(0, |request| request.seen.total());
     let speech = format!("But I counted {}.", pluralize(counted, "ticket"));
-    let slot = POSTER.part(76.0, 6.0, 204.0, 40.0);
+    let slot = POSTER.sub_rect(76.0, 6.0, 204.0, 40.0);
     let mut items = harbor::items(&view, &layout::POSTER_RIVER);
     items.push(figures::face("ben", Point::new(42.0, 27.0), 1.2, BEN, ben.mood()));
     items.push(things::bubble("speech", slot, &speech, Color::Bad, Tail::Left));
@@ -93,8 +93,8 @@ fn show_abort_before_retry(shot: &Shot<'_, Isolation>, scene: &mut Scene) {
         return;
     }
     let record = shot.trace.record(shot.event);
-    scene.capsules.retain(|capsule| !record.sent.contains(&capsule.flight.id));
-    for capsule in scene.capsules.iter_mut().filter(|it| Some(it.flight.id) == record.message) {
+    scene.capsules.retain(|capsule| !record.sent.contains(&capsule.message.id));
+    for capsule in scene.capsules.iter_mut().filter(|it| Some(it.message.id) == record.message) {
         capsule.opacity = 1.0;
     }
 }

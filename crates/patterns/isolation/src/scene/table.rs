@@ -16,7 +16,7 @@ pub(super) fn item(view: &View<'_>) -> Item {
     let exists = |row: Row| view.history.versions.of(row).iter().any(|it| it.0.value.is_some());
     let has_pets = exists(Row::Dogs) || exists(Row::Cats);
     let top = if view.layout.is_narrow() { 25.0 } else { TITLE_HEIGHT + 2.0 };
-    let body = frame.part(2.0, top, frame.width - 4.0, frame.height - top - 2.0);
+    let body = frame.sub_rect(2.0, top, frame.width - 4.0, frame.height - top - 2.0);
     let rows = Row::ALL.into_iter().filter(|row| exists(*row)).map(|row| {
         let cell = |columns, rows| Grid::new(body, columns, rows, 0.0).cell(row.index());
         match (view.layout.is_narrow(), has_pets) {
@@ -37,7 +37,9 @@ fn server(view: &View<'_>) -> Item {
         return Item::new("database", frame)
             .shape(casing(Shape::rect(frame, 8.0), status))
             .shape(Shape::text(frame.at(8.0, 18.0), "Database", MIN_SIZE).bold())
-            .shapes(things::outage(status).map(|(_, color, sign)| sign.shape(corner, color, 0.8)));
+            .shapes(
+                things::outage_label(status).map(|(_, color, sign)| sign.shape(corner, color, 0.8)),
+            );
     }
     let titles = ["Database", "DB"].map(|name| format!("{name}: {}", view.settings.level.name()));
     let title = text::first_fitting(&titles, MIN_SIZE, frame.width - 40.0);
@@ -46,7 +48,7 @@ fn server(view: &View<'_>) -> Item {
 
 fn captioned_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
     let height = frame.height / 2.0;
-    let area = frame.part(54.0, height / 2.0 - 9.0, frame.width - 96.0, height);
+    let area = frame.sub_rect(54.0, height / 2.0 - 9.0, frame.width - 96.0, height);
     let center = Point::new(frame.x + 27.0, area.center().y + 1.0);
     let baseline = area.bottom() + 15.0;
     let name = Shape::text(Point::new(center.x, baseline), row.name(), MIN_SIZE);
@@ -80,7 +82,7 @@ fn caption(fate: Fate, cell: Rect, baseline: f64) -> Shape {
 
 fn flat_row(view: &View<'_>, row: Row, frame: Rect) -> Item {
     let middle = frame.height / 2.0;
-    let area = frame.part(78.0, 2.5, frame.width - 120.0, frame.height - 5.0);
+    let area = frame.sub_rect(78.0, 2.5, frame.width - 120.0, frame.height - 5.0);
     Item::new(row.name(), frame)
         .shapes(figures::head(frame.at(16.0, middle + 1.0), 0.66, row, Mood::Plain))
         .shape(Shape::text(frame.at(32.0, middle + 5.0), row.name(), MIN_SIZE).bold())
@@ -120,7 +122,8 @@ fn phone_row(view: &View<'_>, row: Row, frame: Rect, count: usize) -> Item {
         vec![Shape::text(frame.at(6.0, 20.0), row.name(), MIN_SIZE).fill(Color::Soft)]
     };
     let width = 32.0 * count as f64 - 7.0;
-    let cells = Grid::new(frame.part(frame.width - 16.0 - width, 3.0, width, 25.0), count, 1, 5.0);
+    let cells =
+        Grid::new(frame.sub_rect(frame.width - 16.0 - width, 3.0, width, 25.0), count, 1, 5.0);
     let holder = database(view.shot.world).locks.holder(row);
     Item::new(row.name(), frame)
         .shapes(label)

@@ -9,7 +9,7 @@ use crate::engine::rows::Counts;
 use crate::engine::table::Reading;
 use crate::settings::Settings;
 use lesson::Shot;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 
 /// Number of events that are replayed, so that a long run is as quick to draw as a short one.
 const EVENTS_MAX: u32 = 300;
@@ -64,7 +64,7 @@ impl Transcript {
         for event in first..=shot.event {
             let record = shot.trace.record(event);
             if let Some(id) = record.message
-                && shot.trace.messages[id as usize].ending == Ending::Arrived(event)
+                && shot.trace.messages[id as usize].outcome == MessageOutcome::Arrived(event)
                 && let Some(index) = transcript.move_to_end(&shot.payloads[id as usize])
             {
                 transcript.exchanges[index].has_arrived = true;
@@ -77,7 +77,8 @@ impl Transcript {
                 transcript.send(shot.payloads[id as usize]);
             }
         }
-        for (_, sent) in shot.flights().iter().filter(|(flight, _)| flight.is_in_transit()) {
+        for (_, sent) in shot.visible_messages().iter().filter(|(flight, _)| flight.is_in_transit())
+        {
             transcript.move_to_end(sent.message);
         }
         transcript

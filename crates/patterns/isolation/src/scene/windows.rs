@@ -90,7 +90,7 @@ fn spine(view: &View<'_>, entries: &[Entry], boxes: &[Item]) -> Option<Item> {
         }
         _ => return None,
     };
-    let frame = above.part(0.0, above.height, above.width, end - above.bottom());
+    let frame = above.sub_rect(0.0, above.height, above.width, end - above.bottom());
     let line = Shape::line(&[frame.at(12.0, 0.0), frame.at(12.0, frame.height)]);
     let Some(wait) = &entry.wait else {
         let item = Item::new(format!("open-{}", entry.key), frame).backdrop();

@@ -9,9 +9,9 @@ use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
 use crate::settings::Level;
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{self, Ending, FaultIntervalKind};
+use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
 use lesson::telling::Obstacle;
-use pieces::causes::{hindrance, holdups, messages};
+use pieces::causes::{holdups, message_obstacle, messages};
 use sim::{NodeId, Status, Time};
 
 /// Explains the result that `request` has at `event`: the faults and their effect, in order.
@@ -64,24 +64,27 @@ pub(super) fn trouble(run: &Run, clerk: NodeId, event: u32) -> Option<String> {
     let is_end =
         |note: &Note| note.0.clerk == clerk && matches!(note.1, Step::Committed | Step::RolledBack);
     let event = run.events(is_end).pop().map_or(event, |end| end.min(event));
-    let start = run.orders().iter().find(|it| it.node == clerk)?.due;
+    let start = run.orders().iter().find(|it| it.node == clerk)?.due_event;
     let is_awaited = |resume| resume < run.trace.last() && run.span(resume, resume + 1).0 == 0;
-    let begun = run.trace.fault_intervals.iter().filter(|it| it.from <= event);
-    let stop = begun.rev().filter(|it| it.to.is_none_or(|end| end > start)).find_map(|interval| {
-        let verb = match interval.kind {
-            FaultIntervalKind::Down(id) if id == clerk => "crashed",
-            FaultIntervalKind::Paused(id) if id == clerk && interval.to.is_none_or(is_awaited) => {
-                "paused"
-            }
-            _ => return None,
-        };
-        let is_back = interval.to.is_some_and(|end| end <= event);
-        let sequel = if is_back { " and come back" } else { "" };
-        Some(format!("{}'s computer has {verb}{sequel}.", name(clerk)))
-    });
+    let begun = run.trace.fault_intervals.iter().filter(|it| it.start_event <= event);
+    let stop =
+        begun.rev().filter(|it| it.end_event.is_none_or(|end| end > start)).find_map(|interval| {
+            let verb = match interval.kind {
+                FaultIntervalKind::Down(id) if id == clerk => "crashed",
+                FaultIntervalKind::Paused(id)
+                    if id == clerk && interval.end_event.is_none_or(is_awaited) =>
+                {
+                    "paused"
+                }
+                _ => return None,
+            };
+            let is_back = interval.end_event.is_some_and(|end| end <= event);
+            let sequel = if is_back { " and come back" } else { "" };
+            Some(format!("{}'s computer has {verb}{sequel}.", name(clerk)))
+        });
     // A stopped clerk no longer waits for a slow message.
-    let is_up = run.stoppage(clerk, event).is_none();
-    let matters = |it: &trace::Message| is_up || matches!(it.ending, Ending::Lost(..));
+    let is_up = run.crash_or_pause(clerk, event).is_none();
+    let matters = |it: &trace::Message| is_up || matches!(it.outcome, MessageOutcome::Lost(..));
     let own = messages(run, event.saturating_sub(1), &|it, _| {
         [it.name.from, it.name.to].contains(&clerk) && it.copy_of.is_none() && matters(it)
     });
@@ -121,12 +124,12 @@ fn mishap(run: &Run, message: &trace::Message, content: Message, event: u32) -> 
         }
         Message::Reply(id, _) => format!("a reply to {}", id.tx),
     };
-    let fate = match hindrance(run, message, event)? {
+    let fate = match message_obstacle(run, message, event)? {
         Obstacle::Down(DATABASE) => "arrives while the database is down",
         Obstacle::Paused(DATABASE) => "waits while the database is paused",
         Obstacle::Cut(..) => "is lost at the cut",
         Obstacle::Lost(..) => return Some(format!("The network loses {what}.")),
-        Obstacle::Late(..) if message.held.is_some() => "is held back",
+        Obstacle::Late(..) if message.held_at.is_some() => "is held back",
         Obstacle::Late(..) => "is delayed",
         _ => return None,
     };
@@ -152,7 +155,7 @@ fn long_wait(run: &Run, request: &Request) -> Option<String> {
         None if run.notes(since).iter().any(|(.., note)| note.1 == Step::Deadlocked) => {
             "in a deadlock, which the database does not break"
         }
-        None if run.settings.0.off.meets(Line::Idle.into()) => {
+        None if run.settings.0.off.intersects(Line::Idle.into()) => {
             "in vain, because the database never aborts a silent transaction"
         }
         None => return None,
@@ -182,7 +185,7 @@ fn leftovers(run: &Run, request: &Request) -> String {
         _ if is_open && !world.is_up(DATABASE) => {
             "The transaction stays open, because a stopped database cannot even abort it."
         }
-        _ if is_open && run.settings.0.off.meets(Line::Idle.into()) => {
+        _ if is_open && run.settings.0.off.intersects(Line::Idle.into()) => {
             "Without the idle timeout, the transaction stays open and keeps any locks."
         }
         _ if request.is_committed && request.saved.is_none() => {

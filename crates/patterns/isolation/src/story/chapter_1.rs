@@ -73,7 +73,7 @@ fn dirty_read(story: &mut Telling, ana: &Attempt, ben: &Attempt) -> Option<()> {
         .say("The isolation level decides what [[Ben]] sees.")
         .say("Read uncommitted shows Ana's unfinished sale, so he turns 2 customers away.")
         .say("The arrow between their faces shows who would go first if they took turns.")
-        .answers(DIRTY_COUNT, "6 tickets", "He reads the newest versions.");
+        .answer_question(DIRTY_COUNT, "6 tickets", "He reads the newest versions.");
     story.offer(ONE_LEVEL_UP);
     card_declined(story, ana, ben.sold_out?)?.say(
         "Her customers cannot pay, so [[Ana]] rolls back, and 2 seats stay empty. [[Ben]] counted \
@@ -102,7 +102,7 @@ fn committed_read(run: &Run, story: &mut Telling, ana: &Attempt, ben: &Attempt) 
     ben_counts(story, at)
         .say(format!("{}, the database hides Ana's unfinished sale.", with_level(run)))
         .say("[[Ben]] sees only the 4 committed tickets, so he sells the same 2 seats.")
-        .answers(CLEAN_COUNT, "4 tickets", "He reads only committed versions.");
+        .answer_question(CLEAN_COUNT, "4 tickets", "He reads only committed versions.");
     card_declined(story, ana, ben.sold()?)?.say(
         "[[Ana]] rolls back, and [[Ben]]'s customers have the seats. Counting her unfinished \
          sale, a dirty read, would have left those seats empty.",

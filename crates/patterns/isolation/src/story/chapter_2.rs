@@ -100,7 +100,11 @@ fn ana_commits(story: &mut Telling, at: u32) -> &mut ToldPart {
 fn rejected_write(run: &Run, story: &mut Telling, race: &Race) {
     let part = ana_commits(story, race.at);
     part.say(two_sales::ROW_HAS_CHANGED);
-    part.answers(BENS_WRITE, "It is rejected", "It would overwrite a sale that he never saw.");
+    part.answer_question(
+        BENS_WRITE,
+        "It is rejected",
+        "It would overwrite a sale that he never saw.",
+    );
     if run.settings.0.level == Level::Serializable {
         part.say("Serializable changes nothing here, because snapshot already has this rule.");
     }
@@ -110,7 +114,11 @@ fn lost_update(run: &Run, story: &mut Telling, ben: &Attempt, race: &Race) -> Op
     ana_commits(story, ben.saved?)
         .say(two_sales::why_overwritten(run))
         .say("[[Ben]] gets the lock, and his 5 replaces [[Ana]]'s 5.")
-        .answers(BENS_WRITE, "It saves 5", "He computed 3 + 2 before her sale was committed.");
+        .answer_question(
+            BENS_WRITE,
+            "It saves 5",
+            "He computed 3 + 2 before her sale was committed.",
+        );
     story.part("next-step", race.at, NEXT_STEP).focus(&["database"]).say(
         "[[Ben]] commits too. The database counts 6 tickets, but 8 are sold, so his customers \
          stay on the pier. This is a lost update.",

@@ -30,19 +30,19 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     two_sales::result(run, part, &race);
     if race.result == RaceResult::WriteSkew {
         let reason = match run.settings.0.level {
-            Level::Snapshot if !run.settings.0.off.meets(Line::FirstWins.into()) => {
+            Level::Snapshot if !run.settings.0.off.intersects(Line::FirstWins.into()) => {
                 "Snapshot isolation rejects only writes to the same row."
             }
             _ => "Nothing compares one clerk's read with the other's write.",
         };
-        part.answers(SALES, "Both", reason);
+        part.answer_question(SALES, "Both", reason);
         story.offer(STRICTEST_LEVEL);
         story.offer(LOCKS_INSTEAD);
         story.offer(NEW_ROWS);
         story.offer(WAIT_CYCLE);
         return Some(());
     }
-    part.answers(SALES, "Only Ana's", "She commits first, and then the boat is full.");
+    part.answer_question(SALES, "Only Ana's", "She commits first, and then the boat is full.");
     if race.is_aborted() {
         two_sales::next_step(run, story, "after-abort")?;
     }

@@ -13,7 +13,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::settings::Level;
 use crate::text::rules_off::RULES_OFF;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Isolation> =
@@ -30,7 +30,10 @@ pub(crate) static STORY: Story<Isolation> =
             ("read-committed", Level::ReadCommitted.name()),
             ("snapshot", "snapshot (repeatable read)"),
         ])
-        .words(&[Word::node("Ana", color_of(ANA), "A"), Word::node("Ben", color_of(BEN), "B")])
+        .colored_words(&[
+            ColoredWord::node("Ana", color_of(ANA), "A"),
+            ColoredWord::node("Ben", color_of(BEN), "B"),
+        ])
         .fast_forwarding(&[
             ("two-moments", 0..11, "Ana counts the adults, and Ben commits"),
             ("strictest-level", 1..13, "both clerks count and sell, as before"),
@@ -38,4 +41,4 @@ pub(crate) static STORY: Story<Isolation> =
             ("new-rows", 1..10, "Ana locks the rows, and Ben waits"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["read-skew", "phantom", "deadlock"]);
+        .suggested_experiments(&["read-skew", "phantom", "deadlock"]);

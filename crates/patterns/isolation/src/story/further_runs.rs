@@ -71,7 +71,7 @@ fn one_level_up(run: &Run, story: &mut Telling) -> Option<()> {
         .focus(&["database"])
         .say("The lock only delayed [[Ben]], so his 5 replaces [[Ana]]'s 5.")
         .say("The rows total 6, but 8 tickets are sold. This is a lost update.")
-        .answers(RECORDED_ADULTS, "5 adults", "Ben computed his value before waiting.");
+        .answer_question(RECORDED_ADULTS, "5 adults", "Ben computed his value before waiting.");
     Some(())
 }
 

@@ -7,11 +7,11 @@ use crate::engine::commands::Command;
 use crate::engine::message::Statement;
 use crate::engine::note::{Cause, End, Note, Step};
 use crate::engine::protocol::{ANA, BEN, DATABASE, database, name};
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::pluralize;
 use lesson::run::trace::{FaultIntervalKind, PlannedIntervention};
 use lesson::telling::Outcome;
-use pieces::causes::{barrier, clause};
+use pieces::causes::{clause, connection_obstacle};
 use sim::{NodeId, Span};
 
 /// The change in a wait that customers notice.
@@ -104,7 +104,7 @@ fn decided(run: &Run, request: &Request) -> u32 {
     let stops =
         [FaultIntervalKind::Down(request.tx.clerk), FaultIntervalKind::Paused(request.tx.clerk)];
     let stop = run.trace.fault_intervals.iter().rfind(|it| stops.contains(&it.kind));
-    stop.map_or(request.event, |stop| stop.from.max(request.event))
+    stop.map_or(request.event, |stop| stop.start_event.max(request.event))
 }
 
 /// Returns the cell of a committed request, and the predicate of a sentence about it.
@@ -144,13 +144,13 @@ fn boat(run: &Run, writers: &[&str]) -> Outcome {
         _ if is_overbooked && history.anomalies.disorder.is_some() => {
             "The clerks miss each other's writes, and still commit.".to_string()
         }
-        _ => format!("{} each commit a write.", listed(writers)),
+        _ => format!("{} each commit a write.", english_list(writers)),
     };
     let last_commit = run.events(|note| note.1 == Step::Ended(End::Committed)).pop();
     let event = last_commit.filter(|_| is_overbooked).unwrap_or(run.trace.last());
     let tickets = pluralize(history.boat.tickets(), "ticket");
     let outcome = Outcome::new(event, format!("The boat has {tickets} for 6 seats."));
-    let outcome = outcome.failures(usize::from(is_overbooked));
+    let outcome = outcome.failed_results(usize::from(is_overbooked));
     outcome.because(cause).row("boat", "The boat", &format!("{tickets}, 6 seats")).lasting()
 }
 
@@ -183,7 +183,7 @@ fn next_sale(run: &Run) -> Outcome {
     let cause = if obstacles.is_empty() {
         "Every clerk reaches the database.".to_string()
     } else {
-        format!("{}.", capitalize(&listed(&obstacles)))
+        format!("{}.", capitalize(&english_list(&obstacles)))
     };
     let outcome = Outcome::new(run.trace.last(), format!("In the end, {cell} clerks can work."));
     outcome.because(cause).row("clerks", "Clerks able to work", &cell).costing(idle).lasting()
@@ -191,7 +191,7 @@ fn next_sale(run: &Run) -> Outcome {
 
 fn obstacle(run: &Run, clerk: NodeId) -> Option<String> {
     let world = run.end.world;
-    if let Some(barrier) = barrier(run, DATABASE, clerk, run.trace.last()) {
+    if let Some(barrier) = connection_obstacle(run, DATABASE, clerk, run.trace.last()) {
         return Some(clause(run, barrier, run.trace.last()));
     }
     let holder = database(world).locks.holders.iter().flatten().find(|it| it.clerk != clerk)?;

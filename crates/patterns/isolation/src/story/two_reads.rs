@@ -78,12 +78,12 @@ fn second_read(run: &Run, story: &mut Telling, id: &'static str) -> Option<()> {
         4 if level.has_snapshots() && commit_between_reads(run).is_some() => story
             .part(id, at, CONSISTENT)
             .say("[[Ana]]'s snapshot still shows 1 kid, so she counts the correct total, 4.")
-            .answers(KIDS, "1 kid", "Her snapshot predates his commit."),
+            .answer_question(KIDS, "1 kid", "Her snapshot predates his commit."),
         6 => story
             .part(id, at, "Two reads, two moments")
             .say(format!("At {}, [[Ana]] sees the old adults and the new kids.", level.name()))
             .say("She counts 6, but there were always 4. This is read skew.")
-            .answers(KIDS, "3 kids", "Her second read comes after his commit."),
+            .answer_question(KIDS, "3 kids", "Her second read comes after his commit."),
         _ => return None,
     };
     part.focus(&["view-A"]);

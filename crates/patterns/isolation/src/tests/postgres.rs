@@ -2,11 +2,11 @@
 //! of Martin Kleppmann's Hermitage.
 
 use crate::Isolation;
-use lesson::Measured;
+use lesson::RunMeasurements;
 use lesson::run::trace::VerdictStatus;
 
 /// Returns a verdict or a metric as the recording writes it.
-fn cell(run: &Measured, column: &str) -> String {
+fn cell(run: &RunMeasurements, column: &str) -> String {
     match run.verdicts.iter().find(|it| it.name == column).map(|it| &it.status) {
         Some(VerdictStatus::Held) => "holds".into(),
         Some(VerdictStatus::Broken(..)) => "broken".into(),

@@ -12,7 +12,7 @@ use lesson::draw::Room;
 use lesson::link::Link;
 use lesson::live::Dice;
 use lesson::run::trace::VerdictStatus;
-use lesson::{Choice, Direction};
+use lesson::{Choice, SceneOptions};
 
 fn pick(dice: &mut Dice, all: &[&'static str]) -> &'static str {
     dice.pick(all).expect("a choice")
@@ -129,12 +129,12 @@ fn every_moment_of_a_random_schedule_is_laid_out() {
         let query = schedule(seed, level);
         let trace = testing::run::<Isolation>(&query);
         for (event, room) in (0..=trace.last()).zip(Room::ALL.into_iter().cycle()) {
-            let scene = trace.stage().scene(&trace, event, room, &Direction::default());
+            let scene = trace.state_queries().scene(&trace, event, room, &SceneOptions::default());
             let mut scene = scene.expect("a scene");
             scene.place_capsules();
             assert_eq!(scene.layout_problems(), [""; 0], "{room:?}: {query}&at={event}");
             let mut notes = trace.record(event).notes.iter();
-            if notes.any(|note| note.fact == "db-abort" && note.text.contains("deadlock")) {
+            if notes.any(|note| note.fact_id == "db-abort" && note.text.contains("deadlock")) {
                 assert!(scene.summary.contains("Deadlock at"), "{query}&at={event}");
             }
         }

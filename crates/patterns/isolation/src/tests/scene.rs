@@ -2,7 +2,7 @@
 //! the cycle of a deadlock.
 
 use crate::Isolation;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Item, Room, Scene};
 
 const LOST_UPDATE: &str = "sell.A.adults.2 sell.B.adults.2 commit.A commit.B";
@@ -15,7 +15,7 @@ fn scene(settings: &str, interventions: &str, ms: u64, room: Room) -> Scene {
         (1..).zip(interventions.split(' ')).map(|(at, it)| format!("{at}00ms.{it}")).collect();
     let trace = testing::run::<Isolation>(&format!("{settings}&skip=all&do={}", timed.join("~")));
     let event = trace.event_at(sim::Time(ms * 1_000));
-    trace.stage().scene(&trace, event, room, &Direction::default()).expect("a scene")
+    trace.state_queries().scene(&trace, event, room, &SceneOptions::default()).expect("a scene")
 }
 
 fn summary(settings: &str, interventions: &str, ms: u64) -> String {
@@ -32,7 +32,8 @@ fn assert_in_order(text: &str, parts: &[&str]) {
 
 /// Returns the values that stand on red.
 fn red_values(items: &[Item]) -> Vec<&str> {
-    let shapes = items.iter().flat_map(|item| &item.shapes).filter(|it| it.fill == Some(Color::On));
+    let shapes =
+        items.iter().flat_map(|item| &item.shapes).filter(|it| it.fill == Some(Color::TextOnFill));
     let own = shapes.filter_map(|it| Some(it.as_text()?.content.as_str()));
     own.chain(items.iter().flat_map(|item| red_values(&item.children))).collect()
 }

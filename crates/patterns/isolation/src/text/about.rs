@@ -2,7 +2,7 @@
 //! out, where it differs from PostgreSQL, and its sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "isolation",
@@ -20,15 +20,15 @@ pub(crate) const ABOUT: About = About {
               rejects an insert over a newer, locked row, and may doom the other of two \
               candidates.",
     trade_offs: &[
-        good(1, "A snapshot gives all reads one moment, without making them wait."),
-        bad(2, "Neither snapshots nor row locks protect a count from a new row."),
-        good(3, "An atomic update loses nothing, even at read committed."),
-        bad(4, "Transactions that lock rows in different orders can deadlock."),
-        bad(5, "The locks of a crashed client block other writers until a timeout."),
-        bad(6, "Serializable also aborts some transactions that would have done no harm."),
+        advantage(1, "A snapshot gives all reads one moment, without making them wait."),
+        disadvantage(2, "Neither snapshots nor row locks protect a count from a new row."),
+        advantage(3, "An atomic update loses nothing, even at read committed."),
+        disadvantage(4, "Transactions that lock rows in different orders can deadlock."),
+        disadvantage(5, "The locks of a crashed client block other writers until a timeout."),
+        disadvantage(6, "Serializable also aborts some transactions that would have done no harm."),
     ],
     sources: &[
-        cited("Ports and Grittner", "Serializable Snapshot Isolation in PostgreSQL", 2012),
-        cited("Kleppmann", "Hermitage", 2014),
+        citation("Ports and Grittner", "Serializable Snapshot Isolation in PostgreSQL", 2012),
+        citation("Kleppmann", "Hermitage", 2014),
     ],
 };

@@ -7,7 +7,7 @@ use lesson::Moment;
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, Isolation>) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     Some(match envelope.message {
         Message::Statement(id, statement) => {
             format!("{}'s {} to the database {fate}.", id.tx, statement_name(statement))

@@ -98,7 +98,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "both-read" => return option == format!("{} adults", metric(trace, "adults").unwrap()),
         "between-reads" => {
             let mut replies =
-                trace.messages.iter().filter(|it| Some(it.name.to) == trace.node("A"));
+                trace.messages.iter().filter(|it| Some(it.name.to) == trace.node_by_code("A"));
             return replies.find(|it| it.label.contains("kid")).unwrap().label.contains(option);
         }
         part => panic!("no oracle for the question of {part}"),
@@ -108,7 +108,8 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 
 /// Returns the first message that is sent to Ben after `event`.
 fn reply_to_ben(trace: &Trace, event: u32) -> &str {
-    let mut replies = trace.messages.iter().filter(|it| Some(it.name.to) == trace.node("B"));
+    let mut replies =
+        trace.messages.iter().filter(|it| Some(it.name.to) == trace.node_by_code("B"));
     &replies.find(|it| it.sent_by > event).expect("a reply").label
 }
 

@@ -42,7 +42,7 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         let outcomes = lesson.story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
-        assert_eq!(row.cell, *cell, "{query}");
+        assert_eq!(row.cell_text, *cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }
@@ -73,6 +73,8 @@ fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
     };
     assert!(row("0.delay.A-D.3.50ms").is_none_or(|row| !row.is_changed));
     let slow = row("0.delay.A-D.3.2s").expect("a row");
-    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(
+        slow.is_changed && slow.usual_result.contains(" after ") && slow.now.contains(" after ")
+    );
     assert!(slow.cause.contains("Ana's COMMIT is delayed"), "{}", slow.cause);
 }

@@ -1,7 +1,7 @@
 //! The prepared runs: the experiments, the parameter sweeps of **Many runs**, and the defaults of
 //! **Measure**.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -114,12 +114,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How often is a reload stale?",
         watch: "Ana reloads at a random follower 100 ms after “Saved”, without a session. Waiting \
                 for one of the two followers only halves her risk.",
-        claim: 2,
-        base: "workload=reload&reads=any&latency=exponential&timeout=60s",
+        claim_number: 2,
+        base_query: "workload=reload&reads=any&latency=exponential&timeout=60s",
         over: "lag",
         values: &["50ms", "100ms", "200ms", "400ms", "800ms"],
-        spacing: Spacing::Log,
-        lines: MODES,
+        x_scale: AxisScale::Log,
+        declared_series: MODES,
         plots: &[Plot::share("stale")],
         seeds: 200,
     },
@@ -128,12 +128,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What does saving cost?",
         watch: "More followers make a semi-synchronous save faster, because it waits for the \
                 fastest one. A synchronous save waits for the slowest.",
-        claim: 2,
-        base: "workload=reload&latency=exponential&timeout=60s",
+        claim_number: 2,
+        base_query: "workload=reload&latency=exponential&timeout=60s",
         over: "nodes",
         values: &["2", "3", "4", "5"],
-        spacing: Spacing::Linear,
-        lines: MODES,
+        x_scale: AxisScale::Linear,
+        declared_series: MODES,
         plots: &[Plot::of("save_latency_ms")],
         seeds: 200,
     },
@@ -142,12 +142,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How many saved changes does a failover lose?",
         watch: "Ana saves 20 times per second until the leader is cut off. Asynchronous \
                 replication loses every change that was still on its way.",
-        claim: 3,
-        base: "workload=writes&latency=constant&timeout=60s",
+        claim_number: 3,
+        base_query: "workload=writes&latency=constant&timeout=60s",
         over: "lag",
         values: &["25ms", "100ms", "200ms", "400ms"],
-        spacing: Spacing::Linear,
-        lines: MODES,
+        x_scale: AxisScale::Linear,
+        declared_series: MODES,
         plots: &[Plot::of("lost_writes")],
         seeds: 40,
     },
@@ -155,6 +155,9 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 
 /// Returns the defaults of **Measure**: the setting to compare, and the settings under which to
 /// measure.
-pub(crate) fn study() -> Study {
-    Study { compare: Some("replication"), measure: "workload=reload&latency=exponential" }
+pub(crate) fn study() -> StudyDefaults {
+    StudyDefaults {
+        compared_setting: Some("replication"),
+        many_runs_query: "workload=reload&latency=exponential",
+    }
 }

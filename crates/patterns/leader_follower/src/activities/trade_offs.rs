@@ -4,8 +4,8 @@
 use crate::checks::guarantees::{FRESH, MONOTONIC, OWN_WRITES};
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Tell,
-    TradeOffs, Unit, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, OutcomeFn, Picture, Played,
+    Setting, TradeOffs, Unit, has_fact,
 };
 use lesson::run::trace::{RecordKind, Trace};
 use lesson::{Value, Values};
@@ -14,18 +14,18 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("replication", replication, replication_rows),
         Setting::new("reads", reads, read_rows),
-        Setting::new("lag", lag, lag_curves).input(),
+        Setting::new("lag", lag, lag_curves).as_condition(),
     ],
     happenings: &[
-        Happening {
-            is_at: |trace, event| has_fact(trace, event, "save-times-out"),
-            happens: "a save gets no answer",
-            absent: "no save times out",
+        BadEvent {
+            occurs_at: |trace, event| has_fact(trace, event, "save-times-out"),
+            occurred_text: "a save gets no answer",
+            absent_text: "no save times out",
         },
-        Happening {
-            is_at: |trace, event| has_fact(trace, event, "reload-times-out"),
-            happens: "a reload gets no page",
-            absent: "no reload times out",
+        BadEvent {
+            occurs_at: |trace, event| has_fact(trace, event, "reload-times-out"),
+            occurred_text: "a reload gets no page",
+            absent_text: "no reload times out",
         },
     ],
 };
@@ -134,10 +134,11 @@ fn effect(
     change: &Change<'_>,
     script: impl Fn(&Design) -> String,
     figure: Figure,
-    tell: Tell,
+    tell: OutcomeFn,
 ) -> Effect {
     let query = |values| format!("latency=constant&{}", script(&Design::of(values)));
-    Effect::new(id, title, "", figure, tell).per_side([change.before, change.now].map(query))
+    Effect::new(id, title, "", figure, tell)
+        .queries_per_side([change.before, change.now].map(query))
 }
 
 fn share(metric: &'static str) -> Figure {
@@ -161,7 +162,7 @@ fn ben_reloads(change: &Change<'_>, title: &str) -> Effect {
         tell_page,
     )
     .worse("Ben can **see the old address** after Ana has seen “Saved”.")
-    .answering(&["ana-moves"])
+    .spoiling_parts(&["ana-moves"])
 }
 
 fn replication(change: &Change<'_>) -> Effects {
@@ -170,14 +171,14 @@ fn replication(change: &Change<'_>) -> Effects {
         let text = "Nothing: with **only one follower**, both options wait for it.";
         return Effects::default().or_gain(text).or_price(text);
     }
-    let survives = if change.now.several("off") == 0 { "survives" } else { "can survive" };
+    let survives = if change.now.subset_mask("off") == 0 { "survives" } else { "can survive" };
     let script = |it: &Design| it.lost_leader(it.lag / 2);
     let lost = effect(("lost", LEADER_LOST), change, script, share("lost_writes"), tell_loss)
         .better(format!(
             "Once Ana sees “Saved”, her address **{survives} the loss of the leader**."
         ))
         .worse("Ana can see “Saved” and still **lose her change** when the leader fails.")
-        .answering(&["follower-takes-over"]);
+        .spoiling_parts(&["follower-takes-over"]);
     let title = "One follower is slow. Ben reloads there as soon as Ana sees “Saved”.";
     let outdated = ben_reloads(change, title)
         .better("Once Ana sees “Saved”, **no follower shows the old address**.");
@@ -199,7 +200,7 @@ fn replication(change: &Change<'_>) -> Effects {
     let late = effect(("late", SAVES), change, |_| save("", ""), share("timeouts"), tell_save)
         .better("Saves **no longer time out**, because they wait for no follower.")
         .worse("**Saves time out**, because the followers take longer than Ana waits.");
-    Effects::of(match change.words("replication") {
+    Effects::of(match change.keywords("replication") {
         [_, "async"] | ["async", "semi"] => vec![lost, late, wait],
         ["async", _] => vec![outdated, lost, late, blocked, wait],
         _ => vec![outdated, copies, blocked],
@@ -212,7 +213,7 @@ fn reads(change: &Change<'_>) -> Effects {
         effect(("own-change", ANA_RELOADS), change, ana, Figure::broken(OWN_WRITES), tell_page)
             .better("After Ana saves, a lagging follower **cannot show her the old address**.")
             .worse("Ana can save a new address, reload, and **see the old one**.")
-            .answering(&["ana-moves", "saved"]);
+            .spoiling_parts(&["ana-moves", "saved"]);
     let outdated = ben_reloads(change, BEN_RELOADS)
         .better("Ben **sees a saved address at once**, however far the followers lag.");
     let twice = "Ana saves. Ben reloads the page twice, while a follower lags.";
@@ -231,10 +232,10 @@ fn reads(change: &Change<'_>) -> Effects {
             .worse("A reload **may have to wait** until its follower has caught up.")
     };
     let [first, second] = [held(ANA_RELOADS, ana), held(twice, Design::two_reloads)];
-    Effects::of(match change.words("reads") {
+    Effects::of(match change.keywords("reads") {
         ["any", "leader"] => vec![outdated, back, down],
         ["leader", "any"] => vec![own, back, down],
-        _ if change.involves("reads", "any") => vec![own, first, back, second],
+        _ if change.either_side_is("reads", "any") => vec![own, first, back, second],
         _ => vec![outdated, down, second],
     })
 }
@@ -251,7 +252,7 @@ fn lag(change: &Change<'_>) -> Effects {
     let script = |it: &Design| save("", &it.reload(SAVE + between, "Ben"));
     let title = ("outdated", "Ana saves, and Ben reloads at a follower a moment later.");
     let outdated = say(
-        effect(title, change, script, share("stale"), tell_page).answering(&["ana-moves"]),
+        effect(title, change, script, share("stale"), tell_page).spoiling_parts(&["ana-moves"]),
         ["Ben sees a new address sooner", "Ben sees an old address for longer"],
     );
     let script = |it: &Design| it.lost_leader(between);
@@ -354,7 +355,7 @@ fn tell_page(run: &Played<'_>) -> Outcome {
 }
 
 fn tell_second_page(run: &Played<'_>) -> Outcome {
-    if let Some(event) = run.broken(MONOTONIC) {
+    if let Some(event) = run.violation_event(MONOTONIC) {
         return Outcome::new(event, "goes back", "Ben saw Elm St, and now sees Oak St again.");
     }
     Outcome { text: "Ben’s page never goes back in time.".to_string(), ..tell_reload(run) }
@@ -376,9 +377,13 @@ fn failures(
     (query, runs): (String, u32),
     metric: &'static str,
     title: &str,
-    tell: Tell,
+    tell: OutcomeFn,
 ) -> Column {
-    Column::new(id, label, query, runs, share(metric)).failing(|count| count > 0.0, title, tell)
+    Column::new(id, label, query, runs, share(metric)).with_failure_demo(
+        |count| count > 0.0,
+        title,
+        tell,
+    )
 }
 
 fn wait_column(design: &Design) -> Column {
@@ -448,5 +453,5 @@ fn lag_curves(values: &Values) -> Picture {
     };
     let failure = if Design::of(values).acks == 0 { ", or the leader fails," } else { "" };
     picture(columns, &format!("that Ben reloads{failure} 300 ms after Ana clicks Save."))
-        .values("10ms 100ms 200ms 300ms 400ms 500ms 1s 2s 5s")
+        .setting_values("10ms 100ms 200ms 300ms 400ms 500ms 1s 2s 5s")
 }

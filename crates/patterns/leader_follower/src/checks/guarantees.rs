@@ -6,7 +6,9 @@ use crate::LeaderFollower;
 use crate::engine::cast::name;
 use crate::engine::protocol::{Cluster, can_communicate, newest_leader, replicas};
 use crate::settings::{Reads, Replication};
-use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{
+    FinalGuaranteeResult, GuaranteeResult, Unmet, final_guarantee, guarantee, require,
+};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::NodeId;
 use sim::When::Always;
@@ -28,7 +30,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
         "a user’s own change was missing after a reload",
         "no user has missed their own change"
     )
-    .checked(|id| guarantee(id, Always, own_writes).of_history().given(promises_own_writes))
+    .checked(|id| guarantee(id, Always, own_writes).of_history().promised_if(promises_own_writes))
     .excused(|config, world| excuse(config, world, OWN_WRITES))
     .exported_as(OWN_WRITES)
     .ranked(2),
@@ -41,7 +43,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
         "a change disappeared between two reloads",
         "no change has disappeared between two reloads"
     )
-    .checked(|id| guarantee(id, Always, monotonic).of_history().given(has_sessions))
+    .checked(|id| guarantee(id, Always, monotonic).of_history().promised_if(has_sessions))
     .excused(|config, world| excuse(config, world, MONOTONIC))
     .exported_as(MONOTONIC)
     .ranked(3),
@@ -51,7 +53,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
         "This covers the changes of all users, if they were confirmed before the reload began.",
     )
     .reported("a user saw an outdated address", "no user has seen an outdated address")
-    .checked(|id| guarantee(id, Always, fresh).of_history().given(promises_fresh))
+    .checked(|id| guarantee(id, Always, fresh).of_history().promised_if(promises_fresh))
     .excused(|config, world| excuse(config, world, FRESH))
     .exported_as(FRESH)
     .ranked(4),
@@ -61,7 +63,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
         "A change that a user was told is saved survives every failover.",
     )
     .reported("a saved change was lost", "no saved change has been lost")
-    .checked(|id| guarantee(id, Always, durable).given(waits_for_a_follower))
+    .checked(|id| guarantee(id, Always, durable).promised_if(waits_for_a_follower))
     .exported_as(DURABLE)
     .ranked(1),
     Guarantee::new(
@@ -81,7 +83,7 @@ pub(crate) const GUARANTEES: Guarantees<LeaderFollower> = guarantees![
 
 // The settings that promise each guarantee
 
-fn has_sessions(config: &LeaderFollower) -> Finding {
+fn has_sessions(config: &LeaderFollower) -> GuaranteeResult {
     let why = "any node answers a read at once, even if it is behind";
     require(config.reads != Reads::Any, stale_read_cause(config, why))
 }
@@ -96,7 +98,7 @@ fn stale_read_cause(config: &LeaderFollower, lag: &'static str) -> &'static str 
     }
 }
 
-fn waits_for_a_follower(config: &LeaderFollower) -> Finding {
+fn waits_for_a_follower(config: &LeaderFollower) -> GuaranteeResult {
     require(config.acks_needed() > 0, "the leader confirms a change before a follower has it")
 }
 
@@ -104,11 +106,11 @@ fn waits_for_all(config: &LeaderFollower) -> bool {
     config.acks_needed() == config.followers()
 }
 
-fn promises_own_writes(config: &LeaderFollower) -> Finding {
+fn promises_own_writes(config: &LeaderFollower) -> GuaranteeResult {
     if waits_for_all(config) { Ok(()) } else { has_sessions(config) }
 }
 
-fn promises_fresh(config: &LeaderFollower) -> Finding {
+fn promises_fresh(config: &LeaderFollower) -> GuaranteeResult {
     let is_promised = waits_for_all(config) || config.reads == Reads::Leader;
     let why = "a follower may answer before a saved change has reached it";
     require(is_promised, stale_read_cause(config, why))
@@ -148,12 +150,12 @@ fn excuse(config: &LeaderFollower, world: &Cluster, id: &str) -> Option<String> 
 // The read guarantees are checked whenever a node reports anything, so they only need to look at
 // the latest read (`PageLoad`).
 
-fn own_writes(_: &LeaderFollower, world: &Cluster) -> Finding {
+fn own_writes(_: &LeaderFollower, world: &Cluster) -> GuaranteeResult {
     let Some(page) = world.history().pages.last() else { return Ok(()) };
     page.missed_own.as_ref().map_or(Ok(()), |save| Err(describe_missed(world, page, save)))
 }
 
-fn fresh(_: &LeaderFollower, world: &Cluster) -> Finding {
+fn fresh(_: &LeaderFollower, world: &Cluster) -> GuaranteeResult {
     let Some(page) = world.history().pages.last() else { return Ok(()) };
     page.missed.as_ref().map_or(Ok(()), |save| Err(describe_missed(world, page, save)))
 }
@@ -162,7 +164,7 @@ fn describe_missed(world: &Cluster, page: &PageLoad, save: &Reply) -> String {
     super::missed_save::violation(world.history(), &page.reply, save)
 }
 
-fn monotonic(_: &LeaderFollower, world: &Cluster) -> Finding {
+fn monotonic(_: &LeaderFollower, world: &Cluster) -> GuaranteeResult {
     let Some(PageLoad { reply, went_back_from: Some(newer), .. }) = world.history().pages.last()
     else {
         return Ok(());
@@ -170,7 +172,7 @@ fn monotonic(_: &LeaderFollower, world: &Cluster) -> Finding {
     Err(format!("{} saw {newer}, and then {} without that change", name(reply.user), reply.address))
 }
 
-fn durable(_: &LeaderFollower, world: &Cluster) -> Finding {
+fn durable(_: &LeaderFollower, world: &Cluster) -> GuaranteeResult {
     let (id, leader) = newest_leader(world);
     let Some(Reply { user, address, .. }) = world.history().lost_by(leader).next() else {
         return Ok(());
@@ -182,7 +184,7 @@ fn durable(_: &LeaderFollower, world: &Cluster) -> Finding {
     ))
 }
 
-fn converged(_: &LeaderFollower, world: &Cluster) -> FinalFinding {
+fn converged(_: &LeaderFollower, world: &Cluster) -> FinalGuaranteeResult {
     let (id, leader) = newest_leader(world);
     let differing = || replicas(world).filter(|(_, replica)| replica.log != leader.log);
     let is_served = |other: NodeId| leader.is_leader && can_communicate(world, id, other);

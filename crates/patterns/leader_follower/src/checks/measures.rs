@@ -7,16 +7,16 @@ use crate::settings::{Reads, Replication, Workload};
 use crate::story::script::{THINK_TIME, WRITE_INTERVAL, WRITE_PERIOD};
 use crate::{HOP, LeaderFollower};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Latency, Metric, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Latency, Metric, TheoreticalMean};
 
 /// The sentences with which exercises report a metric.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("saved", Count("change", "changes"), "the leader confirmed {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("saved", Count("change", "changes"), "the leader confirmed {}")
         .if_zero("no change has been confirmed yet"),
-    quantity("lost_writes", Count("saved change", "saved changes"), "the store lost {}")
+    metric_statement("lost_writes", Count("saved change", "saved changes"), "the store lost {}")
         .if_zero("no saved change has been lost yet"),
-    quantity("save_latency_ms", Millis, "the first confirmed save took {}")
+    metric_statement("save_latency_ms", Millis, "the first confirmed save took {}")
         .if_unmeasured("no change has been confirmed yet"),
 ];
 
@@ -41,7 +41,7 @@ pub(crate) fn metrics(world: &Cluster) -> Vec<Metric> {
 }
 
 /// Returns the closed-form predictions that apply to these settings.
-pub(crate) fn theory(config: &LeaderFollower) -> Vec<Theory> {
+pub(crate) fn theory(config: &LeaderFollower) -> Vec<TheoreticalMean> {
     // The formulas ignore resends and timeouts, which a long timeout makes negligible.
     let has_long_timeout = config.timeout >= config.lag.times(30);
     if !has_long_timeout || !config.is_reliable || !config.off.is_empty() {
@@ -61,18 +61,22 @@ pub(crate) fn theory(config: &LeaderFollower) -> Vec<Theory> {
 /// Take F followers whose lags are exponential with mean L. On average, the first has the change
 /// after `L/F`, the second `L/(F − 1)` later, and so on. The request, the reply and any awaited
 /// acknowledgment add one network hop each.
-fn save_latency(config: &LeaderFollower) -> Theory {
+fn save_latency(config: &LeaderFollower) -> TheoreticalMean {
     let (hop, lag, acks) = (HOP.as_ms(), config.lag.as_ms(), config.acks_needed());
     let wait: f64 = (0..acks).map(|done| lag / f64::from(config.followers() - done)).sum();
     let mean = if acks == 0 { 2.0 * hop } else { 3.0 * hop + wait };
-    Theory { metric: "save_latency_ms", mean, source: "order statistics of exponential lags" }
+    TheoreticalMean {
+        metric: "save_latency_ms",
+        mean,
+        source: "order statistics of exponential lags",
+    }
 }
 
 /// Returns the predicted share of stale reloads. A reload is stale if two things happen: it goes to
 /// a follower that the leader did not wait for, and it reaches that follower before the saved
 /// change does. An exponential lag is memoryless, so it does not matter how long the change was
 /// already in flight when the leader confirmed the save.
-fn stale_share(config: &LeaderFollower) -> Theory {
+fn stale_share(config: &LeaderFollower) -> TheoreticalMean {
     let (acks, followers) = (config.acks_needed(), config.followers());
     let unacknowledged = f64::from(followers - acks) / f64::from(followers);
     let hops = if acks == 0 { 2.0 } else { 3.0 };
@@ -81,13 +85,13 @@ fn stale_share(config: &LeaderFollower) -> Theory {
         Reads::Any => unacknowledged * libm::exp(-head_start / config.lag.as_ms()),
         Reads::Session | Reads::Leader => 0.0,
     };
-    Theory { metric: "stale", mean, source: "the tail of an exponential lag" }
+    TheoreticalMean { metric: "stale", mean, source: "the tail of an exponential lag" }
 }
 
-fn lost_writes(config: &LeaderFollower) -> Theory {
+fn lost_writes(config: &LeaderFollower) -> TheoreticalMean {
     let (mean, source) = match config.replication {
         Replication::Async => (config.lag.as_ms() / WRITE_INTERVAL.as_ms(), "write rate × lag"),
         Replication::Semi | Replication::Sync => (0.0, "every saved change is on two nodes"),
     };
-    Theory { metric: "lost_writes", mean, source }
+    TheoreticalMean { metric: "lost_writes", mean, source }
 }

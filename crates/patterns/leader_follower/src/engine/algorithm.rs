@@ -6,7 +6,7 @@ use crate::LeaderFollower;
 use crate::checks::guarantees::{CONVERGED, DURABLE, MONOTONIC, OWN_WRITES};
 use crate::settings::{Reads, Replication};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{Commands, shortest};
+use lesson::kit::tables::{Commands, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -57,7 +57,13 @@ const NO_SESSIONS: Option<(&str, &str)> = Some(("reads", "any"));
 /// while the rule is on and breaks it while the rule is off.
 pub(crate) static RULES: [Rule; 8] = [
     Rule {
-        check: shortest("off=remember-write", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
+        check: shortest_violation(
+            "off=remember-write",
+            SAVE_AND_RELOAD,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            OWN_WRITES,
+            6,
+        ),
         off: NO_SESSIONS,
         ..rule(
             "remember-write",
@@ -67,10 +73,10 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "off=remember-read",
             &["save.Ana.elm", "reload.Ben.B", "reload.Ben.C"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             MONOTONIC,
             9,
         ),
@@ -84,10 +90,10 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "replication=semi&off=wait-for-acks",
             SAVE_AND_FAIL_OVER,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             DURABLE,
             9,
         ),
@@ -112,10 +118,10 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "replication=semi&off=fence",
             SAVE_AND_FAIL_OVER,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             DURABLE,
             11,
         ),
@@ -130,10 +136,10 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "nodes=2&off=only-newer",
             &["save.Ana.elm", "save.Ana.pine"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             CONVERGED,
             10,
         ),
@@ -147,7 +153,13 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest("off=wait-for-position", SAVE_AND_RELOAD, Bounds::CALM, OWN_WRITES, 6),
+        check: shortest_violation(
+            "off=wait-for-position",
+            SAVE_AND_RELOAD,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            OWN_WRITES,
+            6,
+        ),
         off: NO_SESSIONS,
         ..rule(
             "wait-for-position",
@@ -158,10 +170,10 @@ pub(crate) static RULES: [Rule; 8] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "replication=semi&off=promote-newest",
             SAVE_AND_FAIL_OVER,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             DURABLE,
             11,
         ),

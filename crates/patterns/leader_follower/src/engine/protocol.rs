@@ -49,7 +49,7 @@ pub(crate) fn newest_leader(world: &Cluster) -> (NodeId, &Replica) {
 
 /// Whether both nodes are running and can exchange messages.
 pub(crate) fn can_communicate(world: &Cluster, a: NodeId, b: NodeId) -> bool {
-    world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
+    world.is_up(a) && world.is_up(b) && world.is_link_intact(a, b) && world.is_link_intact(b, a)
 }
 
 impl Protocol for LeaderFollower {
@@ -64,7 +64,7 @@ impl Protocol for LeaderFollower {
         self.roles()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("user", "phone")]
     }
 
@@ -101,12 +101,12 @@ impl Protocol for LeaderFollower {
 
     pieces::forward! { guarantees: guarantees::GUARANTEES }
 
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Replicate { .. }))
     }
 
     /// A leader resends to a crashed follower forever, which must not keep the run going.
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(
             activity,
             PendingActivity::Timer(Timer::Resend | Timer::FindLeader)
@@ -116,7 +116,7 @@ impl Protocol for LeaderFollower {
 
     /// The run continues while a resend can still reach a follower that needs it, or while a user
     /// is about to ask for a leader whose failover has not reached everyone.
-    fn rests(&self, world: &Cluster) -> Option<Span> {
+    fn settle_time(&self, world: &Cluster) -> Option<Span> {
         let has_work = |(id, leader): (NodeId, &Replica)| {
             replicas(world).any(|(peer, follower)| {
                 let is_waiting = peer != id && leader.awaits_ack_from(peer);

@@ -186,7 +186,7 @@ impl Replica {
     fn schedule_resend(&self, config: &LeaderFollower, io: &mut Io<'_>) {
         // Test `Line::Resend` directly. `io.line` would highlight that pseudocode line now,
         // although it runs only when the timer fires.
-        let resends = !config.off.meets(Line::Resend.into());
+        let resends = !config.off.intersects(Line::Resend.into());
         if resends && self.lagging(config, io.me()).next().is_some() {
             io.arm(Timer::Resend, config.resend_interval());
         }

@@ -121,7 +121,7 @@ impl User {
         self.saved_meanwhile = false;
         self.requests += 1;
         io.arm(Timer::GiveUp(self.requests), config.timeout);
-        OpId { at: io.me(), number: self.requests }
+        OpId { node: io.me(), number: self.requests }
     }
 
     fn receive(&mut self, from: NodeId, message: Message, io: &mut Io<'_>) {
@@ -186,5 +186,5 @@ impl User {
 /// Stops the timeout of an answered request, and returns its id.
 fn finish(request: u32, io: &mut Io<'_>) -> OpId {
     io.disarm(Timer::GiveUp(request));
-    OpId { at: io.me(), number: request }
+    OpId { node: io.me(), number: request }
 }

@@ -25,10 +25,10 @@ pub const PROFILE: Profile = Profile {
         ("replication-lag", "reads=any"),
     ],
     path_rank: 62,
-    home: include_str!("home.txt"),
-    which: include_str!("which.txt"),
-    recap: include_str!("recap.txt"),
-    closing: include_str!("closing.txt"),
+    home_card: include_str!("home.txt"),
+    which_pattern_rows: include_str!("which.txt"),
+    recap_cards: include_str!("recap.txt"),
+    closing_page: include_str!("closing.txt"),
 };
 
 /// Returns a replica's newest address and log position, or a user's address and session position.

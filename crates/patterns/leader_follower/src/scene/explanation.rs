@@ -256,11 +256,11 @@ impl Explanation {
         let spare = frame.height - 32.0 - self.sections.iter().map(Section::height).sum::<f64>();
         let (margin, mut y) = (spare / self.sections.len() as f64, 32.0);
         let sections = self.sections.iter().map(|section| {
-            let area = frame.part(4.0, y, frame.width - 8.0, section.height() + margin);
+            let area = frame.sub_rect(4.0, y, frame.width - 8.0, section.height() + margin);
             y += area.height;
             section.item(area)
         });
-        things::inset("inset", frame, self.title, Color::Edge).children(sections)
+        things::titled_panel("inset", frame, self.title, Color::Edge).children(sections)
     }
 
     /// Describes the panel for a screen reader.

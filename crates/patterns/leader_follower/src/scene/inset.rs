@@ -14,7 +14,7 @@ use crate::engine::protocol::{Node, replicas};
 use crate::engine::replica::{PendingRequest, Replica};
 use lesson::draw::text::{self, MIN_SIZE};
 use lesson::draw::{Anchor, Color, Item, Point, Rect, Shape, Sign, things};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use lesson::live::duration;
 use sim::{NodeId, Span, Status};
 
@@ -51,7 +51,7 @@ fn street(view: &View<'_>) -> String {
 /// Finds a read that is being answered although the replica's log is shorter than the session's.
 /// Returns the replica, its position and the session's position.
 pub(super) fn outranked_read(view: &View<'_>) -> Option<(NodeId, Position, Position)> {
-    view.shot.flights().into_iter().find_map(|(_, reply)| {
+    view.shot.visible_messages().into_iter().find_map(|(_, reply)| {
         let Message::Value { request: number, position: has, .. } = reply.message else {
             return None;
         };
@@ -107,7 +107,7 @@ fn two_leaders(view: &View<'_>) -> Option<Finding> {
 /// Whether a user reaches the leader `id`, and enough followers would acknowledge its next write.
 fn can_confirm(view: &View<'_>, id: NodeId, leader: &Replica) -> bool {
     let (shot, config) = (view.shot, view.config);
-    let is_on = |line: Line| !config.off.meets(line.into());
+    let is_on = |line: Line| !config.off.intersects(line.into());
     let acknowledges = |(other, follower): &(NodeId, &Replica)| {
         let is_fenced = is_on(Line::Fence) && follower.epoch > leader.epoch;
         let keeps_its_log = is_on(Line::OnlyNewer) && follower.end.epoch > leader.epoch;
@@ -171,7 +171,10 @@ fn lag(view: &View<'_>) -> Finding {
         }
         [(id, replica)] => format!("{} is {}behind", letter(id), lag_text(view, replica)),
         [(first, _), (second, _)] => {
-            format!("{} are behind", listed(&[first, second].map(|id| letter(id).to_string())))
+            format!(
+                "{} are behind",
+                english_list(&[first, second].map(|id| letter(id).to_string()))
+            )
         }
         _ => format!("{} nodes are behind", behind.len()),
     };
@@ -213,9 +216,9 @@ pub(super) fn inset(view: &View<'_>) -> Item {
     }
     // The height of the area for the finding, which lies below a horizontal line.
     let height = frame.height * 0.27;
-    let divider = frame.part(12.0, frame.height - height, frame.width - 24.0, 0.0);
-    let chart = frame.part(10.0, 34.0, frame.width - 20.0, frame.height - height - 40.0);
-    things::inset("inset", frame, "Each node over time", Color::Edge)
+    let divider = frame.sub_rect(12.0, frame.height - height, frame.width - 24.0, 0.0);
+    let chart = frame.sub_rect(10.0, 34.0, frame.width - 20.0, frame.height - height - 40.0);
+    things::titled_panel("inset", frame, "Each node over time", Color::Edge)
         .shape(
             Shape::line(&[divider.at(0.0, 0.0), divider.at(divider.width, 0.0)])
                 .stroke(Color::Edge, 1.0),

@@ -43,7 +43,7 @@ impl Layout {
         if self.is_narrow() {
             return UserLayout { feet: phone.at(-26.0, 66.0), bubble: None, phone };
         }
-        let bubble = Some(phone.part(0.0, -40.0, 210.0, 34.0));
+        let bubble = Some(phone.sub_rect(0.0, -40.0, 210.0, 34.0));
         UserLayout { feet: phone.at(-36.0, 18.0), bubble, phone }
     }
 
@@ -104,7 +104,7 @@ impl Layout {
             return track;
         }
         let distance = (track.length() / 2.0).min(66.0);
-        track.resting_before_end(distance)
+        track.pin_messages_before_end(distance)
     }
 
     /// Returns the path of a read or reply that must avoid another, waiting read. The message is
@@ -116,7 +116,7 @@ impl Layout {
             return track;
         }
         let distance = if USERS.contains(&from) { 70.0 } else { track.length() - 70.0 };
-        track.resting_before_end(distance)
+        track.pin_messages_before_end(distance)
     }
 
     /// Returns the middle of the side that faces the users, moved along that side by `shift`.

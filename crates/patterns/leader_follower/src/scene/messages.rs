@@ -10,7 +10,7 @@ use crate::engine::position::Position;
 use crate::engine::protocol::replicas;
 use crate::settings::{Reads, Replication};
 use lesson::SentMessage;
-use lesson::draw::{CapsuleContent, Color, Flight, Progress, Scene};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Scene, SceneMessage};
 use sim::NodeId;
 
 /// Draws the connections to the replicas. A connection is shown if it is cut, if it joins a leader
@@ -32,9 +32,9 @@ pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
             } else if shot.has_cue(ROLES) && (is_stream || other == active_user) {
                 let color =
                     if leads(other) || leads(replica) { Color::Request } else { Color::Answer };
-                scene.add(view.layout.track(other, replica).used(key, color));
+                scene.add(view.layout.track(other, replica).solid_item(key, color));
             } else if is_stream || other == active_user {
-                scene.add(view.layout.track(other, replica).idle(key));
+                scene.add(view.layout.track(other, replica).dotted_item(key));
             }
         }
     }
@@ -42,8 +42,9 @@ pub(super) fn add_tracks(view: &View<'_>, scene: &mut Scene) {
 
 pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
     let held = held_reads(view);
-    let is_held = |delivery: &Flight| held.iter().any(|(it, _)| it.id == delivery.id);
-    let moving: Vec<_> = view.shot.flights().into_iter().filter(|it| !is_held(&it.0)).collect();
+    let is_held = |delivery: &SceneMessage| held.iter().any(|(it, _)| it.id == delivery.id);
+    let moving: Vec<_> =
+        view.shot.visible_messages().into_iter().filter(|it| !is_held(&it.0)).collect();
     let has_held_read = !held.is_empty();
     for (delivery, sent) in moving.into_iter().chain(held) {
         // Hide the leader's `Replicate` messages while the story explains fencing, which a lost one
@@ -53,7 +54,7 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
             continue;
         }
         // The part about the second copy shows the outcome, long after the messages were lost.
-        if view.shot.has_cue(SECOND_COPY) && delivery.progress == Progress::Lost {
+        if view.shot.has_cue(SECOND_COPY) && delivery.progress == DeliveryProgress::Lost {
             continue;
         }
         // The chapter about the failover never mentions ACKs, so their dots would be unexplained.
@@ -63,7 +64,7 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
         // In the narrow layout, hide a `NewEpoch` message that was lost at an earlier event.
         // Otherwise it would jump around to make room for each later message of the failover.
         let is_current = view.shot.trace.record(view.shot.event).message == Some(delivery.id);
-        let was_lost_earlier = delivery.progress == Progress::Lost && !is_current;
+        let was_lost_earlier = delivery.progress == DeliveryProgress::Lost && !is_current;
         let is_new_epoch = matches!(sent.message, Message::NewEpoch { .. });
         if view.layout.is_narrow() && is_new_epoch && was_lost_earlier {
             continue;
@@ -82,13 +83,13 @@ pub(super) fn add_capsules(view: &View<'_>, scene: &mut Scene) {
         if matches!(sent.message, Message::Value { .. } | Message::Saved { .. }) {
             scene.send(delivery, track, content);
         } else {
-            scene.deliver(delivery, track, content);
+            scene.add_absorbed_message(delivery, track, content);
         }
     }
 }
 
 /// Returns the reads that replicas cannot answer yet, as messages that wait at their receivers.
-fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, SentMessage<'s, LeaderFollower>)> {
+fn held_reads<'s>(view: &View<'s>) -> Vec<(SceneMessage, SentMessage<'s, LeaderFollower>)> {
     let shot = view.shot;
     let find = |replica: NodeId, user: NodeId, number: u32| {
         let (event, sent) = shot.deliveries().rfind(|(_, sent)| {
@@ -97,7 +98,10 @@ fn held_reads<'s>(view: &View<'s>) -> Vec<(Flight, SentMessage<'s, LeaderFollowe
             is_match && (sent.from, sent.to) == (user, replica)
         })?;
         let id = shot.trace.record(event).message?;
-        Some((Flight { id, is_reply: false, progress: Progress::Waiting }, sent))
+        Some((
+            SceneMessage { id, is_reply: false, progress: DeliveryProgress::QueuedAtPausedNode },
+            sent,
+        ))
     };
     let running = replicas(shot.world).filter(|(id, _)| shot.world.is_up(*id));
     // Each user waits for at most one read, the latest.
@@ -120,7 +124,7 @@ fn has_loaded_stale_page(view: &View<'_>) -> bool {
 
 fn capsule_content(
     view: &View<'_>,
-    delivery: Flight,
+    delivery: SceneMessage,
     sent: &SentMessage<'_, LeaderFollower>,
 ) -> CapsuleContent {
     let street = |address| icons::label(address, 52.0);
@@ -141,7 +145,8 @@ fn capsule_content(
         ),
         // Replies are usually green, but that would make an outdated address look like a success.
         Message::Value { address, .. } => {
-            let is_stale = delivery.progress == Progress::Arrived && has_loaded_stale_page(view);
+            let is_stale =
+                delivery.progress == DeliveryProgress::Arrived && has_loaded_stale_page(view);
             let color = if is_stale { Color::Bad } else { icons::color(address) };
             plain(&street(address)).colored(color)
         }

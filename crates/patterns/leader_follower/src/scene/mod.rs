@@ -132,20 +132,20 @@ impl<'s> View<'s> {
     /// way or will be resent.
     fn obstacle(&self, id: NodeId) -> Option<Obstacle> {
         let (world, (leader, newest)) = (self.shot.world, self.leader());
-        let is_on_its_way = self.shot.flights().iter().any(|(flight, sent)| {
+        let is_on_its_way = self.shot.visible_messages().iter().any(|(flight, sent)| {
             let is_log =
                 matches!(sent.message, Message::Replicate { end, .. } if *end == newest.end);
             is_log && sent.to == id && flight.is_in_transit()
         });
         let is_down = |node| self.shot.status(node) == Status::Down;
-        if !world.reaches(leader, id) {
+        if !world.is_link_intact(leader, id) {
             Some(Obstacle::Cut)
         } else if is_on_its_way && !is_down(id) {
             None
         } else if is_down(id) || is_down(leader) || !newest.is_leader {
             Some(Obstacle::Outage)
         } else {
-            self.config.off.meets(Line::Resend.into()).then_some(Obstacle::NoResend)
+            self.config.off.intersects(Line::Resend.into()).then_some(Obstacle::NoResend)
         }
     }
 
@@ -153,7 +153,7 @@ impl<'s> View<'s> {
     fn summary(&self) -> String {
         let node = |(id, replica): (NodeId, &Replica)| {
             let role = if replica.is_leader { "the leader" } else { "a follower" };
-            let state = things::outage(self.shot.status(id)).map_or(role, |(word, ..)| word);
+            let state = things::outage_label(self.shot.status(id)).map_or(role, |(word, ..)| word);
             format!("{}, {state}, has {}.", name(id), replica.newest())
         };
         let sentences = replicas(self.shot.world).map(node);

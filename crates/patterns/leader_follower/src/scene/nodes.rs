@@ -50,7 +50,7 @@ fn title(view: &View<'_>, id: NodeId, replica: &Replica) -> String {
         (Status::Up, false) => "Follower",
         (Status::Paused | Status::Down, _) => "Node",
     };
-    let name = match things::outage(status) {
+    let name = match things::outage_label(status) {
         // A narrow title bar has no room for the word "crashed" beside the status sign, so the word
         // goes into the server's name.
         Some((word, ..)) if view.layout.is_narrow() => format!("{letter} {word}"),
@@ -82,12 +82,12 @@ fn log(view: &View<'_>, id: NodeId, replica: &Replica) -> Vec<Item> {
 
 /// Divides a server's body into two slots, or into one if it is very narrow.
 fn slots(frame: Rect) -> Vec<Rect> {
-    let body = frame.part(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
+    let body = frame.sub_rect(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
     let margin = (body.height / 9.0).min(body.width / 24.0);
     let count = if body.width > 100.0 { 2 } else { 1 };
     let width = (body.width - margin) / f64::from(count) - margin;
     let slot = |at| {
-        body.part(
+        body.sub_rect(
             margin + f64::from(at) * (width + margin),
             margin,
             width,
@@ -168,14 +168,14 @@ fn placeholder(replica: &Replica, obstacle: Option<Obstacle>, slot: Rect) -> Ite
 pub(super) fn manager(view: &View<'_>, id: NodeId, manager: &Manager) -> Item {
     let (frame, status) = (view.layout.manager(), view.shot.status(id));
     let color = if manager.epoch == 1 { Color::Soft } else { Color::Ink };
-    let outage = things::outage(status).map(|(word, ..)| word);
+    let outage = things::outage_label(status).map(|(word, ..)| word);
     if view.layout.is_narrow() {
         let title = match (outage, manager.epoch) {
             (Some(word), _) => format!("Manager {word}"),
             (None, 1) => "Failover manager".to_string(),
             (None, epoch) => format!("Manager, epoch {epoch}"),
         };
-        let border = things::outage(status).map_or(color, |(_, color, _)| color);
+        let border = things::outage_label(status).map_or(color, |(_, color, _)| color);
         return Item::new("manager", frame)
             .shape(Shape::rect(frame, 12.0).fill(Color::METAL).stroke(border, 1.5))
             .shape(Shape::label(frame.center(), title, 14.0))

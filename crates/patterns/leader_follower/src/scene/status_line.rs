@@ -10,7 +10,7 @@ use lesson::kit::words::pluralize;
 /// Returns the scene's one-line verdict, which says what saves and reads wait for. Its color is
 /// always neutral, because every setting is a trade-off.
 pub(super) fn verdict(config: &LeaderFollower) -> (String, Color) {
-    let is_off = |line: Line| switched_off(config).meets(line.into());
+    let is_off = |line: Line| switched_off(config).intersects(line.into());
     let acks = if is_off(Line::WaitForAcks) { 0 } else { config.acks_needed() };
     let reads = match config.reads {
         Reads::Leader => "the leader reads",

@@ -50,7 +50,7 @@ pub(super) fn timeline(view: &View<'_>, frame: Rect) -> Item {
         Time(0) => ("0".to_string(), horizon.to_string()),
         _ => (format!("{} ago", duration(horizon)), "now".to_string()),
     };
-    let area = frame.part(22.0, 30.0, frame.width - 24.0, frame.height - 52.0);
+    let area = frame.sub_rect(22.0, 30.0, frame.width - 24.0, frame.height - 52.0);
     let chart = Chart { view, area, start, horizon };
     let tick = |x: f64, text: String, anchor| {
         Shape::text(area.at(x, area.height + 17.0), text, MIN_SIZE).anchor(anchor).fill(Color::Soft)
@@ -108,7 +108,7 @@ impl Chart<'_> {
     fn row(&self, id: NodeId) -> Rect {
         let pitch = self.area.height / f64::from(self.view.config.nodes);
         let height = (pitch - 3.0).min(28.0);
-        self.area.part(
+        self.area.sub_rect(
             0.0,
             pitch * (f64::from(index(id)) + 0.5) - height / 2.0,
             self.area.width,
@@ -130,9 +130,10 @@ impl Chart<'_> {
         for outage in
             shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(id))
         {
-            let before = stored.iter().rfind(|(event, _)| *event <= outage.from);
-            changes.push((outage.from, None));
-            changes.extend(outage.to.zip(before).map(|(restart, it)| (restart, it.1.clone())));
+            let before = stored.iter().rfind(|(event, _)| *event <= outage.start_event);
+            changes.push((outage.start_event, None));
+            changes
+                .extend(outage.end_event.zip(before).map(|(restart, it)| (restart, it.1.clone())));
         }
         changes.retain(|(event, _)| *event <= shot.event);
         sort_by_key(&mut changes, |(event, _)| *event);

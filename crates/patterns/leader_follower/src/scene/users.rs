@@ -71,7 +71,7 @@ fn is_wrong(view: &View<'_>, page: &PageLoad) -> bool {
 }
 
 fn screen<'s>(view: &View<'s>, id: NodeId, user: &'s User) -> Screen<'s> {
-    if let Some((word, color, sign)) = things::outage(view.shot.status(id)) {
+    if let Some((word, color, sign)) = things::outage_label(view.shot.status(id)) {
         Screen::Notice(word, color, sign)
     } else if user.reload.is_some() {
         Screen::Notice("Loading", Color::Warn, Sign::Wait)
@@ -225,11 +225,12 @@ fn phone(
 ) -> Item {
     // A small phone has a thin bezel and no speaker.
     let (bezel, speaker_height) = if frame.height > 120.0 { (6.0, 7.0) } else { (3.0, 0.0) };
-    let glass =
-        frame.part(0.0, speaker_height, frame.width, frame.height - speaker_height).grown(-bezel);
+    let glass = frame
+        .sub_rect(0.0, speaker_height, frame.width, frame.height - speaker_height)
+        .grown(-bezel);
     let speaker = Shape::path(frame.at(frame.width / 2.0, 7.0), "M-12 0h24");
     let (top, bottom) = (26.0 + bezel, session.map_or(bezel, |row| row.height(bezel)));
-    let main = glass.part(0.0, top, glass.width, glass.height - top - bottom);
+    let main = glass.sub_rect(0.0, top, glass.width, glass.height - top - bottom);
     let pane = match screen {
         Screen::WrongAddress(_) => Shape::rect(glass, 11.0).tinted(Color::Bad),
         _ => Shape::rect(glass, 11.0).stroke(Color::Edge, 1.0),
@@ -247,7 +248,7 @@ fn phone(
         }
         None => Item::of_text("title", Shape::label(heading, "Deliver to", 14.0).fill(Color::Soft)),
     };
-    let footer = glass.part(0.0, glass.height - bottom, glass.width, bottom);
+    let footer = glass.sub_rect(0.0, glass.height - bottom, glass.width, bottom);
     Item::new(key, frame)
         .shapes([Shape::rect(frame, 16.0).fill(Color::METAL), pane])
         .shapes((speaker_height > 0.0).then(|| speaker.stroke(Color::Soft, 2.5)))

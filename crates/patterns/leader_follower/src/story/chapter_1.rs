@@ -9,8 +9,8 @@ use crate::LeaderFollower;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER};
 use crate::scene::{NO_POSITIONS, ROLES};
 use crate::settings::Reads;
-use lesson::kit::words::{capitalize, spelled};
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::telling::{Plot, Question, Telling, intern_label};
 
 pub(super) const PROBLEM: Plot<LeaderFollower> = Plot::new("The problem", "reads=any", tell)
     .cues(&[NO_POSITIONS])
@@ -33,8 +33,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn copies(run: &Run, story: &mut Telling) {
     let nodes: Vec<_> = run.settings.replicas().collect();
-    let count = spelled(nodes.len());
-    let title = label(format!("One address, {count} copies"));
+    let count = number_in_words(nodes.len());
+    let title = intern_label(format!("One address, {count} copies"));
     let part = story.part("three-copies", 0, title).focus(keys(&nodes)).say(format!(
         "An online store keeps [[Ana]]’s address on {count} servers, called nodes. The leader \
          takes every change."
@@ -44,7 +44,7 @@ fn copies(run: &Run, story: &mut Telling) {
     } else if run.settings.followers() == 1 {
         part.cues(&[ROLES]).say("One follower copies it and answers reads.");
     } else {
-        let followers = capitalize(&spelled(nodes.len() - 1));
+        let followers = capitalize(&number_in_words(nodes.len() - 1));
         part.cues(&[ROLES]).say(format!("{followers} followers copy it and share the reads."));
     }
     part.say("A [[failover manager]] can replace a failed leader.");
@@ -93,7 +93,7 @@ fn ana_reloads(run: &Run, story: &mut Telling, save: &Request) -> Option<()> {
     if read.is_stale() && save.prompt_confirmation(run).is_some() {
         let reason =
             "“Saved” means only that the leader has the change. A follower may not have it yet.";
-        part.answers(ANAS_PAGE, EITHER, reason);
+        part.answer_question(ANAS_PAGE, EITHER, reason);
     }
     Some(())
 }

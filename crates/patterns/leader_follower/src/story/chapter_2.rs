@@ -14,7 +14,7 @@ use crate::scene::POSITIONS;
 use crate::settings::{Reads, Replication};
 use crate::{HOP, LeaderFollower};
 use lesson::live::duration;
-use lesson::telling::{Plot, Question, Telling, label, labels};
+use lesson::telling::{Plot, Question, Telling, intern_all, intern_label};
 use sim::{NodeId, Span, Status};
 
 pub(super) const PATTERN: Plot<LeaderFollower> = Plot::new("The pattern", "", tell);
@@ -180,14 +180,14 @@ fn state_of_save(run: &Run, save: &Request, at: u32) -> String {
 
 fn ana_reloads(run: &Run, story: &mut Telling, save: &Request, read: &Request) -> Option<()> {
     let node = role(read.node);
-    let title = label(format!("Ana’s read reaches {}", node.trim_matches(['[', ']'])));
+    let title = intern_label(format!("Ana’s read reaches {}", node.trim_matches(['[', ']'])));
     let Some(held) = read.held else {
         let text = anas_page(run, save, read)?;
         next_part(story, ANAS_READ, read.ended, title).focus(keys(&[ANA, read.node])).say(text);
         return Some(());
     };
     let letter = letter(read.node);
-    let text = label(format!(
+    let text = intern_label(format!(
         "Ana reloads at Follower {letter} now. How can {letter} tell that its address is too old?"
     ));
     let options = &[COMPARES, "It checks how long ago she saved", "It asks the leader"];
@@ -196,7 +196,7 @@ fn ana_reloads(run: &Run, story: &mut Telling, save: &Request, read: &Request) -
          message to the leader."
     );
     next_part(story, ANAS_READ, held, title)
-        .focus(labels([&key(read.node), "inset"]))
+        .focus(intern_all([&key(read.node), "inset"]))
         .say(format!(
             "[[Ana]]’s read asks for position 2 or later. {node} is only at position 1, so it \
              holds the read instead of returning [[Oak St]]."
@@ -206,7 +206,7 @@ fn ana_reloads(run: &Run, story: &mut Telling, save: &Request, read: &Request) -
              reads to the leader works too, but then the followers take none of that load.",
         )
         .button("See every read go to the leader", "reads=leader")
-        .answers(Question { text, options }, COMPARES, reason);
+        .answer_question(Question { text, options }, COMPARES, reason);
     Some(())
 }
 
@@ -253,7 +253,7 @@ fn catches_up(run: &Run, story: &mut Telling, save: &Request, reads: [&Request; 
     let (title, text) = if held.is_empty() {
         ("How the reads went", without_waiting(run, reads))
     } else if held.iter().all(|read| read.page().is_some()) {
-        (label(format!("Follower {} catches up", letter(slow))), answers(run, &held))
+        (intern_label(format!("Follower {} catches up", letter(slow))), answers(run, &held))
     } else {
         ("The wait ends", gives_up(run, &held)?)
     };

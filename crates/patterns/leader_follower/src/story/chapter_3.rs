@@ -16,7 +16,7 @@ use crate::scene::{DISCARDS, EPOCH_FIRST, FENCING, LOSS_AFTER_RELOAD, NO_WAIT};
 use crate::settings::Reads;
 use crate::{HOP, LeaderFollower};
 use lesson::live::duration;
-use lesson::telling::{Plot, Question, Telling, ToldPart, labels};
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_all};
 use sim::{NodeId, Status};
 
 const QUERY: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A-B,C~\
@@ -24,7 +24,7 @@ const QUERY: &str = "latency=constant&skip=all&do=100ms.save.Ana.elm~240ms.cut.A
 
 pub(super) const LIMIT: Plot<LeaderFollower> = Plot::new("Where it breaks", QUERY, tell)
     .cues(&[LOSS_AFTER_RELOAD])
-    .scripts(&[chapter_scripts::limit])
+    .scripts_for_settings(&[chapter_scripts::limit])
     .further(FURTHER_RUNS);
 
 const BRINGS_IT_BACK: Question = Question {
@@ -97,7 +97,7 @@ fn without_change(run: &Run, story: &mut Telling) -> Option<()> {
 /// Returns the last event before the failover is due, if the first leader is down then.
 fn before_failover(run: &Run) -> Option<u32> {
     let order = run.orders().into_iter().find(|it| it.node == run.settings.manager())?;
-    let at = order.due - u32::from(order.event == Some(order.due));
+    let at = order.due_event - u32::from(order.event == Some(order.due_event));
     (status(run, FIRST_LEADER, at) == Status::Down).then_some(at)
 }
 
@@ -153,7 +153,7 @@ fn follower_takes_over(
     } else {
         "the first follower that replies"
     };
-    part.focus(labels(["manager", &key(failover.leader)])).say(format!(
+    part.focus(intern_all(["manager", &key(failover.leader)])).say(format!(
         "The [[failover manager]] promotes {choice}, here {new}. Leaders are numbered by epoch: A \
          had 1, {new} gets 2."
     ));
@@ -247,7 +247,7 @@ fn newer_epoch_wins(run: &Run, part: &mut ToldPart, node: &str) {
             "A follower compares epochs first, and positions only within the same epoch. Waiting \
              would not help, because the new leader never had Elm St.",
         )
-        .answers(BRINGS_IT_BACK, "No", reason);
+        .answer_question(BRINGS_IT_BACK, "No", reason);
     if is_on(run, Line::RememberRead) {
         part.detail("Ana’s session moves up to position 1 of epoch 2.");
     }

@@ -13,7 +13,7 @@ use crate::scene::{ELM, LOSS_AFTER_RELOAD, NO_POSITIONS, OAK, user_color};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<LeaderFollower> =
@@ -31,25 +31,25 @@ pub(crate) static STORY: Story<LeaderFollower> =
             ("workload=reload", "save, then reload"),
             ("workload=writes", "saves until a failover"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("second-copy", 8..22, "a follower takes over, and Ana reloads"),
             ("consistent-or-available", 0..5, "the leader still confirms Elm St"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["wait-for-all", "safe-failover", "stay-available"])
+        .suggested_experiments(&["wait-for-all", "safe-failover", "stay-available"])
         .layout_cues(&[LOSS_AFTER_RELOAD, NO_POSITIONS]);
 
-const WORDS: &[Word] = &[
-    Word::node("Ana", user_color(ANA), "Ana"),
-    Word::node("Ben", user_color(BEN), "Ben"),
-    Word::node("Leader A", Color::Ink, "A"),
-    Word::node("Node A", Color::Ink, "A"),
-    Word::node("Leader B", Color::Ink, "B"),
-    Word::node("Follower B", Color::Ink, "B"),
-    Word::node("Follower C", Color::Ink, "C"),
-    Word::node("failover manager", Color::Ink, "M"),
-    Word::new("Oak St", OAK),
-    Word::new("Elm St", ELM),
-    Word::new("crashes", Color::Bad),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Ana", user_color(ANA), "Ana"),
+    ColoredWord::node("Ben", user_color(BEN), "Ben"),
+    ColoredWord::node("Leader A", Color::Ink, "A"),
+    ColoredWord::node("Node A", Color::Ink, "A"),
+    ColoredWord::node("Leader B", Color::Ink, "B"),
+    ColoredWord::node("Follower B", Color::Ink, "B"),
+    ColoredWord::node("Follower C", Color::Ink, "C"),
+    ColoredWord::node("failover manager", Color::Ink, "M"),
+    ColoredWord::new("Oak St", OAK),
+    ColoredWord::new("Elm St", ELM),
+    ColoredWord::new("crashes", Color::Bad),
 ];

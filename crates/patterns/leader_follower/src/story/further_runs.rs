@@ -12,7 +12,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{ANA, BEN, FIRST_LEADER, letter};
 use crate::scene::{CAP_CHOICE, SECOND_COPY};
 use crate::settings::{Reads, Replication};
-use lesson::telling::{Further, Telling, ToldPart, labels};
+use lesson::telling::{Further, Telling, ToldPart, intern_all};
 use sim::Span;
 
 pub(super) const WAIT_FOR_COPY: &str = "second-copy";
@@ -54,7 +54,7 @@ fn second_copy(run: &Run, story: &mut Telling) -> Option<()> {
     let title = if leader_waits(run) { "Wait for a second copy" } else { "No wait for a copy" };
     let at = read.ended.max(save.ended).max(failover.promoted);
     let part = story.part(WAIT_FOR_COPY, at, title);
-    part.focus(labels([&key(failover.leader), "inset"]));
+    part.focus(intern_all([&key(failover.leader), "inset"]));
     let lag = usual_lag(run);
     let new = letter(failover.leader);
     let text = match failover.fate(run, &save) {

@@ -53,7 +53,7 @@ fn of_message(run: &Run, index: usize, fault: MessageFault, event: u32) -> Optio
     let message = &run.end.payloads[index];
     match fault {
         MessageFault::Deliver => None,
-        _ if run.stoppage(receiver, event) == Some(Obstacle::Down(receiver)) => {
+        _ if run.crash_or_pause(receiver, event) == Some(Obstacle::Down(receiver)) => {
             Some("Its receiver has crashed, and misses every message anyway while it is down.")
         }
         MessageFault::Delay(_) if is_slow_copy(run, index) => Some(

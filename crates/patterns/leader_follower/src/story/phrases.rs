@@ -6,8 +6,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{FIRST_LEADER, letter, name, replica};
 use crate::settings::{Reads, Replication};
 use lesson::Latency;
-use lesson::kit::words::listed;
-use lesson::telling::{Telling, ToldPart, labels};
+use lesson::kit::words::english_list;
+use lesson::telling::{Telling, ToldPart, intern_all};
 use sim::NodeId;
 
 /// Appends a part at `event`, or at the previous part if a fault has delayed that one.
@@ -39,7 +39,7 @@ pub(super) fn key(id: NodeId) -> String {
 }
 
 pub(super) fn keys(ids: &[NodeId]) -> &'static [&'static str] {
-    labels(ids.iter().copied().map(key))
+    intern_all(ids.iter().copied().map(key))
 }
 
 /// Names a replica as the scene does while `leader` leads. Marks it if the story has its color.
@@ -56,7 +56,7 @@ pub(super) fn role(id: NodeId) -> String {
 }
 
 pub(super) fn letters(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<_>>())
+    english_list(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<_>>())
 }
 
 /// Returns the lag, which single copies keep to only if it is constant.

@@ -10,7 +10,7 @@ use crate::settings::Workload;
 use crate::{HOP, LeaderFollower};
 use lesson::Cue;
 use lesson::kit::story::command_at;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::{Fault, Intervention, MessageFault, Span, Time};
 
 type Script = Vec<Cue<LeaderFollower>>;
@@ -55,8 +55,8 @@ fn save_and_reload() -> Script {
 }
 
 fn writes_until_failover(config: &LeaderFollower) -> Script {
-    let mut random = Random::stream(config.seed, Tag::Test, [0; 3]);
-    let stop = WRITE_PERIOD.0 + below(&mut random, WRITE_PERIOD.0);
+    let mut random = Random::stream(config.seed, StreamPurpose::Test, [0; 3]);
+    let stop = WRITE_PERIOD.0 + uniform_below(&mut random, WRITE_PERIOD.0);
     let times = (0..=stop).step_by(WRITE_INTERVAL.0 as usize);
     let addresses = [Address::Elm, Address::Pine].into_iter().cycle();
     let saves =

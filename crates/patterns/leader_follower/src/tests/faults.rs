@@ -6,15 +6,15 @@ use crate::LeaderFollower;
 use crate::engine::protocol::replicas;
 use lesson::link::Link;
 use rand_pcg::Pcg32;
-use sim::End;
-use sim::random::below;
+use sim::RunEndReason;
+use sim::random::uniform_below;
 use testing::support::{pick, seeded_rng};
 use testing::{measure_and_check, metric_value, moments};
 
 /// Returns the query of random run `number`. Every save in it writes a different delivery address.
 fn random_run(number: u64) -> String {
     let rng = &mut seeded_rng(0x1ead, number);
-    let nodes = &["A", "B", "C", "D", "E"][..2 + below(rng, 4) as usize];
+    let nodes = &["A", "B", "C", "D", "E"][..2 + uniform_below(rng, 4) as usize];
     let settings = [
         ("replication", ["async", "semi", "sync"]),
         ("reads", ["session", "any", "leader"]),
@@ -35,19 +35,19 @@ fn random_intervention(rng: &mut Pcg32, nodes: &[&str], index: u32) -> String {
     let everyone = [nodes, &["Ana", "Ben", "M"]].concat();
     let (user, node) = (pick(rng, &["Ana", "Ben"]), pick(rng, nodes));
     let (one, other) = (pick(rng, &everyone), pick(rng, &everyone));
-    let (start, length) = (below(rng, 1_500), 1 + below(rng, 400));
+    let (start, length) = (uniform_below(rng, 1_500), 1 + uniform_below(rng, 400));
     let outage = |fault: String, repair: String| format!("{fault}~{}ms.{repair}", start + length);
-    let intervention = match below(rng, 16) {
+    let intervention = match uniform_below(rng, 16) {
         0..=3 => format!("save.{user}.street{index}"),
         4..=7 => format!("reload.{user}.{node}"),
         8 => "failover.M".to_string(),
         9 => outage(format!("split.{node},{user}~{start}ms.failover.M"), "heal".to_string()),
         10 => outage(format!("crash.{one}"), format!("restart.{one}")),
-        11 => outage(format!("crash.{one}.{}", below(rng, 3)), format!("restart.{one}")),
+        11 => outage(format!("crash.{one}.{}", uniform_below(rng, 3)), format!("restart.{one}")),
         12 => outage(format!("pause.{one}"), format!("resume.{one}")),
         13 => outage(format!("split.{node},{user}"), "heal".to_string()),
         14 => outage(format!("cut.{one}-{node}"), "heal".to_string()),
-        _ => format!("delay.{one}-{other}.{}.{length}ms", 1 + below(rng, 4)),
+        _ => format!("delay.{one}-{other}.{}.{length}ms", 1 + uniform_below(rng, 4)),
     };
     format!("{start}ms.{intervention}")
 }
@@ -58,7 +58,13 @@ fn random_runs_break_no_promised_guarantee() {
     for query in (0..effort::cases(2_000)).map(random_run) {
         let run =
             measure_and_check::<LeaderFollower>(&Link::parse(&format!("leader-follower?{query}")));
-        assert!(matches!(run.end, End::Quiet | End::Settled | End::Waiting), "{query}");
+        assert!(
+            matches!(
+                run.end,
+                RunEndReason::NothingPending | RunEndReason::Settled | RunEndReason::MessagesHeld
+            ),
+            "{query}"
+        );
         saves += metric_value(&run.metrics, "saved").unwrap_or_default();
         losses += metric_value(&run.metrics, "lost_writes").unwrap_or_default();
     }

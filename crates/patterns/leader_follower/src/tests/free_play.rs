@@ -36,7 +36,7 @@ fn the_scoreboard_agrees_with_the_metrics() {
     for (index, name, least) in [(0, "saved", 8), (2, "lost_writes", 1)] {
         let count = metric(&game.trace, name).expect("a count") as u64;
         assert!(count >= least, "{name} is {count}");
-        assert_eq!(scores[index].figure, Figure::Count(count), "{name}");
+        assert_eq!(scores[index].value, Figure::Count(count), "{name}");
     }
 }
 

@@ -6,7 +6,7 @@ use crate::LeaderFollower;
 use crate::engine::message::Message;
 use crate::engine::protocol::Node;
 use lesson::run::digest::{DigestMatch, compare};
-use sim::End;
+use sim::RunEndReason;
 use testing::{assert_no_violations, moments, times_of};
 
 const INTERRUPTED: &str = "latency=constant&skip=all&\
@@ -31,7 +31,10 @@ fn the_manager_names_no_leader_after_an_interrupted_failover() {
     assert_eq!(times_of(&trace, "names-no-leader").len(), 1);
     assert_eq!(times_of(&trace, "leads"), [], "the failover is not resumed");
     // The digest of release 0.5.0.
-    assert!(matches!(compare("f16-SnSIGdQQanespRfr22GH", &trace), DigestMatch::Earlier(_)));
+    assert!(matches!(
+        compare("f16-SnSIGdQQanespRfr22GH", &trace),
+        DigestMatch::FromEarlierRelease(_)
+    ));
 }
 
 #[test]
@@ -47,7 +50,10 @@ fn no_crash_of_the_manager_makes_it_name_an_earlier_leader() {
             );
             assert_names_only_the_latest_leader(&query);
             let trace = run(&query);
-            assert!(matches!(trace.end, End::Quiet | End::Settled), "{query}");
+            assert!(
+                matches!(trace.end_reason, RunEndReason::NothingPending | RunEndReason::Settled),
+                "{query}"
+            );
             assert_no_violations(&trace);
             let refusals = times_of(&trace, "names-no-leader").len();
             assert_eq!(refusals, times_of(&trace, "failover-interrupted").len(), "{query}");

@@ -12,7 +12,7 @@ fn query(interventions: &str) -> String {
 
 /// Returns the address on Ana's phone at the end of the run.
 fn on_phone(trace: &Trace) -> String {
-    badges(trace).swap_remove(trace.node("Ana").expect("a user").index())
+    badges(trace).swap_remove(trace.node_by_code("Ana").expect("a user").index())
 }
 
 #[test]
@@ -24,7 +24,10 @@ fn a_duplicated_write_is_appended_once() {
     assert_eq!(replies(&query)[2..], ["Ana saw Pine", "Ana saw Pine"]);
     let trace = run(&query);
     assert_eq!(times_of(&trace, "appends").len(), 2);
-    assert_eq!(compare("f30-qmiYG584-aSU4lj2GJFgp6sHEYfR1LTxvb", &trace), DigestMatch::Earlier(30));
+    assert_eq!(
+        compare("f30-qmiYG584-aSU4lj2GJFgp6sHEYfR1LTxvb", &trace),
+        DigestMatch::FromEarlierRelease(30)
+    );
 }
 
 #[test]
@@ -45,7 +48,7 @@ fn an_overtaken_write_is_ignored_even_after_failovers_and_a_restart() {
 fn a_late_confirmation_does_not_replace_a_newer_address() {
     let trace = run(&query("0.delay.A-Ana.1.500ms~100ms.save.Ana.elm~200ms.save.Ana.pine"));
     assert_eq!((on_phone(&trace).as_str(), times_of(&trace, "confirmed").len()), ("Pine St", 2));
-    assert_eq!(compare("f16-e3c3GGwLHjOq00G_LYe2", &trace), DigestMatch::Earlier(16));
+    assert_eq!(compare("f16-e3c3GGwLHjOq00G_LYe2", &trace), DigestMatch::FromEarlierRelease(16));
 }
 
 #[test]

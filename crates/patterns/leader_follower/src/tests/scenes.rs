@@ -4,13 +4,13 @@
 use super::run;
 use crate::engine::cast::{ANA, BEN};
 use crate::scene::{ELM, OAK};
-use lesson::Direction;
-use lesson::draw::{Color, Form, Progress, Room, Scene};
+use lesson::SceneOptions;
+use lesson::draw::{CapsuleDetail, Color, DeliveryProgress, Room, Scene};
 use sim::Time;
 use view::stage;
 
 fn scene(query: &str, event: u32, room: Room) -> Scene {
-    stage::scene(&run(query), event, room, &Direction::default()).expect("a scene")
+    stage::scene(&run(query), event, room, &SceneOptions::default()).expect("a scene")
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
         let copy =
             |end| scene.capsules.iter().find(|it| it.content.label.ends_with(end)).expect(end);
         let (b, c) = (copy("to B"), copy("to C"));
-        assert_eq!((b.form, c.form), (Form::Full, Form::Full));
+        assert_eq!((b.detail, c.detail), (CapsuleDetail::Full, CapsuleDetail::Full));
         assert!(b.bounds().right() + 8.0 < c.bounds().x);
     }
 }
@@ -55,7 +55,7 @@ fn on_a_phone_the_copies_name_their_receivers_and_stay_apart() {
 fn a_panel_about_a_remedy_stays_away_from_a_run_without_that_remedy() {
     let chapter = &crate::story::chapters::STORY.storyboard().chapters[2];
     for part in chapter.parts.iter().filter(|part| part.further_run("").is_some()) {
-        let direction = Direction { cues: part.cues.to_vec(), ..Direction::default() };
+        let direction = SceneOptions { cues: part.cues.to_vec(), ..SceneOptions::default() };
         let cued = stage::scene(&run(chapter.query), part.event, Room::Wide, &direction);
         let plain = scene(chapter.query, part.event, Room::Wide);
         assert_eq!(cued.expect("a scene").item("inset"), plain.item("inset"), "{}", part.id);
@@ -66,7 +66,11 @@ fn a_panel_about_a_remedy_stays_away_from_a_run_without_that_remedy() {
 fn a_held_read_stays_in_place_while_another_read_and_its_reply_are_under_way() {
     let held = |event| {
         let capsules = scene("", event, Room::Wide).capsules;
-        capsules.iter().find(|it| it.flight.progress == Progress::Waiting).expect("a read").fraction
+        capsules
+            .iter()
+            .find(|it| it.message.progress == DeliveryProgress::QueuedAtPausedNode)
+            .expect("a read")
+            .fraction
     };
     assert_eq!([9, 10].map(held), [held(8); 2]);
 }

@@ -2,7 +2,7 @@
 //! leaves out, and the cited sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 /// Each trade-off has a claim number, by which experiments and sweeps refer to it.
 pub(crate) const ABOUT: About = About {
@@ -17,14 +17,27 @@ pub(crate) const ABOUT: About = About {
               followers often acknowledge first. The leader sends its whole log, and never falls \
               back to asynchronous replication.",
     trade_offs: &[
-        good(1, "Followers share the reads, and a session keeps each user’s own view consistent."),
-        bad(2, "Up-to-date reads for all users cost either slower writes or load on the leader."),
-        good(3, "If the leader waits for one follower, a failover loses no saved change."),
-        bad(4, "A leader that is cut off must either stop confirming or risk losing changes."),
+        advantage(
+            1,
+            "Followers share the reads, and a session keeps each user’s own view consistent.",
+        ),
+        disadvantage(
+            2,
+            "Up-to-date reads for all users cost either slower writes or load on the leader.",
+        ),
+        advantage(3, "If the leader waits for one follower, a failover loses no saved change."),
+        disadvantage(
+            4,
+            "A leader that is cut off must either stop confirming or risk losing changes.",
+        ),
     ],
     sources: &[
-        cited("Terry and others", "Session guarantees for weakly consistent replicated data", 1994),
-        cited(
+        citation(
+            "Terry and others",
+            "Session guarantees for weakly consistent replicated data",
+            1994,
+        ),
+        citation(
             "Gilbert, Lynch",
             "Brewer's conjecture and the feasibility of consistent, available, \
              partition-tolerant web services",

@@ -9,14 +9,14 @@ use crate::engine::note::Note;
 use crate::engine::protocol::Node;
 use lesson::Moment;
 use lesson::kit::words::{capitalize, pluralize};
-use pieces::mishap;
+use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome, World};
 
 type Now<'m> = Moment<'m, LeaderFollower>;
 
 /// Returns the caption of an event, or `None` if the generic one will do.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    if let Some((sent, predicate)) = mishap(now) {
+    if let Some((sent, predicate)) = disturbed_message(now) {
         let message = describe(now, sent.name.from, &sent.message);
         return Some(format!("On its way to {}, {message} {predicate}.", actor(now, sent.name.to)));
     }
@@ -116,7 +116,7 @@ fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
         (Message::Replicate { .. } | Message::Ack { .. }, _) if reads > 0 => {
             format!(" and answers {}", pluralize(reads as u64, "waiting read"))
         }
-        _ if now.is_interrupted() || now.notes().next().is_some() => String::new(),
+        _ if now.crashed_mid_step() || now.notes().next().is_some() => String::new(),
         _ => quiet_effect(now.world.node(to), message).to_string(),
     }
 }

@@ -9,7 +9,7 @@ use crate::engine::note::Note;
 use crate::engine::position::Position;
 use crate::engine::protocol::user;
 use crate::settings::Reads;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::World;
 use std::fmt;
 
@@ -35,7 +35,7 @@ pub(crate) fn note(config: &LeaderFollower, world: &World<LeaderFollower>, note:
         Note::Applied { position, .. } => place(config, *position),
         Note::Shown { .. } if is_stale() => ", from a log that lacks a saved change".to_string(),
         Note::Saved { op, .. } | Note::Shown { op, .. } if config.reads == Reads::Session => {
-            format!(", and its session is at {}", user(world, op.at).session)
+            format!(", and its session is at {}", user(world, op.node).session)
         }
         _ => return plain,
     };
@@ -52,7 +52,7 @@ fn place(config: &LeaderFollower, position: Position) -> String {
 }
 
 fn confirmation(config: &LeaderFollower) -> String {
-    if config.acks_needed() == 0 || config.off.meets(Line::WaitForAcks.into()) {
+    if config.acks_needed() == 0 || config.off.intersects(Line::WaitForAcks.into()) {
         return "confirms at once".to_string();
     }
     format!("waits for {}", pluralize(config.acks_needed(), "ACK"))
@@ -95,7 +95,7 @@ impl fmt::Display for Note {
             Note::Discarded { addresses } => match &addresses[..] {
                 [_] | [_, _] => {
                     let names: Vec<String> = addresses.iter().map(Address::to_string).collect();
-                    format!("It discards {}.", listed(&names))
+                    format!("It discards {}.", english_list(&names))
                 }
                 _ => format!("It discards {} entries.", addresses.len()),
             },

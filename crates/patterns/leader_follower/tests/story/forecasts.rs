@@ -17,7 +17,7 @@ enum Fate {
 fn saves(sequel: &Sequel) -> Result<(), String> {
     use Fate::*;
     let fates = ["Ana", "Ben"].map(|user| save(sequel, user).0);
-    let is_true = match sequel.row.cell.as_str() {
+    let is_true = match sequel.row.cell_text.as_str() {
         "Possible" => fates == [Confirmed; 2],
         "Not possible" => fates == [NoEffect; 2],
         "Only for Ana" => fates == [Confirmed, NoEffect],
@@ -35,7 +35,7 @@ fn saves(sequel: &Sequel) -> Result<(), String> {
 /// Counts the copies of each save that reaches the leader.
 fn followers(sequel: &Sequel) -> Result<(), String> {
     for (fate, copies) in ["Ana", "Ben"].map(|user| save(sequel, user)) {
-        if fate != Fate::NoEffect && !sequel.row.cell.starts_with(&format!("{copies} of")) {
+        if fate != Fate::NoEffect && !sequel.row.cell_text.starts_with(&format!("{copies} of")) {
             return Err(format!("{copies} copies"));
         }
     }
@@ -46,7 +46,7 @@ fn followers(sequel: &Sequel) -> Result<(), String> {
 fn save(sequel: &Sequel, user: &str) -> (Fate, usize) {
     // The reload keeps the run going while lost copies are resent.
     let trace = sequel.with(&[&format!("save.{user}.pine"), "reload.Ben.A"], Span::seconds(5));
-    let leader = authors(sequel.trace, "leads", "").pop().or(trace.node("A"));
+    let leader = authors(sequel.trace, "leads", "").pop().or(trace.node_by_code("A"));
     if authors(&trace, "appends", "Pine").pop() != leader {
         return (Fate::NoEffect, 0);
     }
@@ -57,5 +57,5 @@ fn save(sequel: &Sequel, user: &str) -> (Fate, usize) {
 
 fn authors(trace: &Trace, fact: &str, text: &str) -> Vec<NodeId> {
     let notes = trace.records.iter().flat_map(|record| &record.notes);
-    notes.filter(|it| it.fact == fact && it.text.contains(text)).map(|it| it.node).collect()
+    notes.filter(|it| it.fact_id == fact && it.text.contains(text)).map(|it| it.node).collect()
 }

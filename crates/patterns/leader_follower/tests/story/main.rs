@@ -143,7 +143,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         "It compares its position with her session" => {
             deciding.text.contains("Ana’s read")
                 && deciding.notes.iter().any(|note| note.text.contains("reaches position 2"))
-                && deciding.notes.iter().any(|note| note.fact == "holds-read")
+                && deciding.notes.iter().any(|note| note.fact_id == "holds-read")
         }
         "It checks how long ago she saved" => false,
         "It asks the leader" => !deciding.sent.is_empty(),
@@ -163,7 +163,8 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 }
 
 fn anas_note<'t>(trace: &'t Trace, fact: &str) -> Option<(u32, &'t EventNote)> {
-    let is_wanted = |it: &&EventNote| it.fact == fact && Some(it.node) == trace.node("Ana");
+    let is_wanted =
+        |it: &&EventNote| it.fact_id == fact && Some(it.node) == trace.node_by_code("Ana");
     (0..).zip(&trace.records).find_map(|(at, it)| Some((at, it.notes.iter().find(is_wanted)?)))
 }
 
@@ -184,7 +185,8 @@ fn results(query: &str) -> Vec<String> {
 #[test]
 fn a_second_copy_is_offered_only_after_a_loss() {
     let story = guide::lesson().story().expect("a story");
-    let offers = |query| story.tell((2, None), &run(query)).offered.contains(&"second-copy");
+    let offers =
+        |query| story.tell((2, None), &run(query)).offered_run_ids.contains(&"second-copy");
     assert!(offers(changed!(3, "&reads=leader", "")));
     assert!(!offers(changed!(3, "&lag=100ms", "")));
     assert!(!offers(changed!(3, "&replication=semi", "")));
@@ -208,7 +210,7 @@ fn a_request_that_no_app_sends_has_an_outcome() {
 fn the_chapters_fit_where_a_copy_coincides_with_another_event() {
     let story = guide::lesson().story().expect("a story");
     let limit = story.chapters()[2];
-    let (_, second_copy) = limit.parts[6].runs[0];
+    let (_, second_copy) = limit.parts[6].run_buttons[0];
     let places = [
         ((1, None), ""),
         ((2, None), limit.query),
@@ -281,7 +283,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     ] {
         let all = story.outcomes(&run(query));
         let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
-        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert_eq!(outcome.row.as_ref().unwrap().cell_text, cell, "{query}");
         assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
 }

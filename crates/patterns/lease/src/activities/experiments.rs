@@ -2,7 +2,7 @@
 //!
 //! `story/chapters.rs` picks the experiments to suggest.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Each demonstrates one of the pattern's numbered claims, or switches off one
@@ -275,12 +275,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[Sweep {
     title: "How long a lease should be",
     watch: "The holder crashes at a random moment, and no node can set the price until its lease \
             has expired. A shorter lease is replaced sooner, but it has to be renewed more often.",
-    claim: 7,
-    base: "workload=crash",
+    claim_number: 7,
+    base_query: "workload=crash",
     over: "lease",
     values: &["1s", "2s", "5s", "10s", "20s", "60s"],
-    spacing: Spacing::Log,
-    lines: &[
+    x_scale: AxisScale::Log,
+    declared_series: &[
         Setting { name: "one coordinator", link: "" },
         Setting { name: "three coordinators", link: "coordinator=replicated" },
     ],
@@ -289,4 +289,5 @@ pub(crate) const SWEEPS: &[Sweep] = &[Sweep {
 }];
 
 /// The defaults of **Measure**: the setting to compare, and the settings under which to measure.
-pub(crate) const STUDY: Study = Study { compare: Some("coordinator"), measure: "workload=crash" };
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("coordinator"), many_runs_query: "workload=crash" };

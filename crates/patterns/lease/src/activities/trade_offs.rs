@@ -2,7 +2,7 @@
 //! demonstrate them, and the pictures of **All values**.
 
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
     TradeOffs, Unit, has_fact,
 };
 use lesson::{Value, Values};
@@ -12,15 +12,15 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("lease", lease_effects, lease_picture),
         Setting::new("deadline", deadline_effects, deadline_picture),
-        Setting::new("skew", drift_effects, drift_picture).input(),
+        Setting::new("skew", drift_effects, drift_picture).as_condition(),
         Setting::new("fencing", fencing_effects, fencing_picture),
     ],
-    happenings: &[Happening {
-        is_at: |trace, at| {
+    happenings: &[BadEvent {
+        occurs_at: |trace, at| {
             ["has-no-lease", "drops-update", "write-fails"].iter().any(|it| has_fact(trace, at, it))
         },
-        happens: "a price change is rejected",
-        absent: "no price change is rejected",
+        occurred_text: "a price change is rejected",
+        absent_text: "no price change is rejected",
     }],
 };
 
@@ -108,7 +108,7 @@ fn takeover(change: &Change<'_>) -> Effect {
     let figure = || Figure::metric("unavailable_ms", Unit::Millis);
     with_same_delay(change, |it| Effect::new("takeover", title, crash_query(it), figure(), tell))
         .either(text)
-        .answering(&["crash", "holder-crashes"])
+        .spoiling_parts(&["crash", "holder-crashes"])
 }
 
 /// Returns a run without faults. Its late repair keeps it going for two renewals.
@@ -129,7 +129,7 @@ fn renewals(change: &Change<'_>) -> Effect {
         };
         Outcome::new(event, "renewed", format!("Node A renews {} times a minute.", run.text()))
     });
-    let effect = effect.per_side([change.before, change.now].map(renewal_query));
+    let effect = effect.queries_per_side([change.before, change.now].map(renewal_query));
     match change.amounts("renew") {
         [before, now] if now > before => {
             effect.better("**Fewer renewals** load the coordinator: {now} a minute, not {before}.")
@@ -168,7 +168,7 @@ fn margin(change: &Change<'_>) -> Option<Effect> {
 }
 
 fn tell_holders(run: &Played<'_>) -> Outcome {
-    match run.broken("one") {
+    match run.violation_event("one") {
         Some(event) => {
             Outcome::new(event, "two holders", "Node A still uses the lease when another gets it.")
         }
@@ -222,8 +222,8 @@ fn lease_picture(_: &Values) -> Picture {
         ]
     };
     Picture::new(columns, "constant delays. A crash comes right after Node A gets the lease.")
-        .values("500ms 1s 2s 5s 10s 20s 30s 45s 60s")
-        .base("coordination=lease")
+        .setting_values("500ms 1s 2s 5s 10s 20s 30s 45s 60s")
+        .base_query("coordination=lease")
 }
 
 fn deadline_effects(change: &Change<'_>) -> Effects {
@@ -251,7 +251,7 @@ fn deadline_picture(values: &Values) -> Picture {
         [2, 10, 20, 30, 40, 50, 66, 80, 90, 100].map(|it| format!("{}us", lease.0 * it / 100));
     let lease = Unit::Millis.text(Some(lease.as_ms()));
     let assumes = format!("your lease of {lease}. Node A is cut off right after it gets it.");
-    Picture::new(columns, assumes).values(&all.join(" "))
+    Picture::new(columns, assumes).setting_values(&all.join(" "))
 }
 
 fn drift_effects(change: &Change<'_>) -> Effects {
@@ -272,10 +272,10 @@ fn drift_picture(_: &Values) -> Picture {
     let columns = |values: &Values| {
         let (query, broken) = (cut_query(values), Figure::broken("one"));
         let holders = Column::new("holders", "Runs with two holders at once", query, 1, broken);
-        vec![outage_column(values), holders.failing(|it| it > 0.0, CUT_OFF, tell_holders)]
+        vec![outage_column(values), holders.with_failure_demo(|it| it > 0.0, CUT_OFF, tell_holders)]
     };
     Picture::new(columns, "constant delays. Node A is cut off right after it gets the lease.")
-        .values("-50% -40% -35% -30% -20% -10% 0% 10% 30% 50%")
+        .setting_values("-50% -40% -35% -30% -20% -10% 0% 10% 30% 50%")
 }
 
 /// Returns a run in which Node A pauses between its check and its write, until the next holder has
@@ -294,7 +294,7 @@ fn pause_query(values: &Values) -> String {
 }
 
 fn tell_late_write(run: &Played<'_>) -> Outcome {
-    match (run.broken("order"), run.first("rejects-write")) {
+    match (run.violation_event("order"), run.first("rejects-write")) {
         (Some(event), _) => Outcome::new(event, "overwritten", "The old $95 overwrites $96."),
         (_, Some(event)) => {
             Outcome::new(event, "rejected", "The store rejects the old token and keeps $96.")
@@ -308,7 +308,7 @@ fn fencing_effects(change: &Change<'_>) -> Effects {
     let effects = Effects::of([Effect::new("overwrite", PAUSED, query, broken, tell_late_write)
         .better("A paused former holder **cannot overwrite a newer price** when it resumes.")
         .worse("A paused former holder can resume and **overwrite a newer price**.")
-        .answering(&["old-token", "old-holder"])]);
+        .spoiling_parts(&["old-token", "old-holder"])]);
     if change.now.is_on("fencing") {
         effects
             .or_price("Only complexity: the store must check a token on every write.")
@@ -325,11 +325,8 @@ fn fencing_picture(_: &Values) -> Picture {
         let column = |id, label, figure| Column::new(id, label, pause_query(values), 1, figure);
         let rejected = Figure::metric("rejected", Unit::Number).more_is_better();
         vec![
-            column("overwrite", "Newer price overwritten", Figure::broken("order")).failing(
-                |it| it > 0.0,
-                PAUSED,
-                tell_late_write,
-            ),
+            column("overwrite", "Newer price overwritten", Figure::broken("order"))
+                .with_failure_demo(|it| it > 0.0, PAUSED, tell_late_write),
             column("rejected", "Late writes rejected", rejected),
         ]
     };

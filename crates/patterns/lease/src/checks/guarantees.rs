@@ -9,7 +9,7 @@ use crate::engine::client::Holding;
 use crate::engine::coordinator::{Coordinator, LeaseRecord};
 use crate::engine::safety_margin::drift_safe;
 use crate::{Coordination, Lease};
-use lesson::kit::guarantees::{Finding, guarantee, require};
+use lesson::kit::guarantees::{GuaranteeResult, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::time::TRUE_RATE_PPM;
@@ -89,7 +89,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no write has been accepted after one with a higher token"
     )
     .ranked(3)
-    .checked(|id| lease_guarantee(id, order).given(fenced)),
+    .checked(|id| lease_guarantee(id, order).promised_if(fenced)),
     Guarantee::new(
         HIGHEST,
         "The store rejects tokens lower than the highest it has seen",
@@ -102,7 +102,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no write has passed a higher token at the store"
     )
     .ranked(4)
-    .checked(|id| lease_guarantee(id, highest).given(fenced)),
+    .checked(|id| lease_guarantee(id, highest).promised_if(fenced)),
     Guarantee::new(
         FRESH,
         "No trader buys at an outdated price",
@@ -115,7 +115,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no trader has bought at an outdated price"
     )
     .ranked(1)
-    .checked(|id| guarantee(id, Always, fresh).of_history().given(fenced))
+    .checked(|id| guarantee(id, Always, fresh).of_history().promised_if(fenced))
     .excused(excess_drift),
     Guarantee::new(
         TAKEOVER,
@@ -129,7 +129,7 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
         "no node has taken over from a failed lease holder"
     )
     .ranked(8)
-    .checked(|id| guarantee(id, Sometimes, takeover).of_history().given(leased)),
+    .checked(|id| guarantee(id, Sometimes, takeover).of_history().promised_if(leased)),
     Guarantee::new(
         HOLDER,
         "Only the lease holder starts to set the price",
@@ -147,9 +147,12 @@ pub(crate) const GUARANTEES: Guarantees<Lease> = guarantees![
 /// Creates an invariant about leases or their tokens, which is not judged without leases.
 fn lease_guarantee(
     id: &'static str,
-    holds: fn(&Lease, &World<Lease>) -> Finding,
+    holds: fn(&Lease, &World<Lease>) -> GuaranteeResult,
 ) -> GuaranteeCheck<Lease> {
-    guarantee(id, Always, holds).of_history().given(leased).within(|lease, _| leased(lease))
+    guarantee(id, Always, holds)
+        .of_history()
+        .promised_if(leased)
+        .with_limit_check(|lease, _| leased(lease))
 }
 
 fn leased(lease: &Lease) -> Result<(), String> {

@@ -181,9 +181,13 @@ impl History {
             }
             Note::Accepted { op, price, token } => {
                 let is_out_of_order = *token < self.writes.last_token;
-                let is_late = is_out_of_order || !self.holders.was_last(op.at);
-                let late =
-                    LateWrite { by: op.at, token: *token, replaced: self.price(), is_out_of_order };
+                let is_late = is_out_of_order || !self.holders.was_last(op.node);
+                let late = LateWrite {
+                    by: op.node,
+                    token: *token,
+                    replaced: self.price(),
+                    is_out_of_order,
+                };
                 self.late = DisplayOnly(is_late.then_some(late));
                 self.prices.push(*price);
                 self.writes.accept(*price, *token);
@@ -237,7 +241,7 @@ impl History {
         self.trades.stale += 1;
         let error = (paid - current).abs() * SHARES;
         self.trades.off += error;
-        let (count, sum) = self.trades.by_trader.entry(op.at).or_insert((0, 0));
+        let (count, sum) = self.trades.by_trader.entry(op.node).or_insert((0, 0));
         (*count, *sum) = (*count + 1, *sum + error);
         self.trades.first.get_or_insert(StaleTrade { paid, at, is: current });
     }

@@ -63,9 +63,9 @@ impl Ledger {
     fn store(&mut self, op: OpId, price: i64) {
         let update = self.pending.get(&op).copied();
         // The store skips the node's earlier updates from now on.
-        self.pending.retain(|other, _| other.at != op.at || other.number > op.number);
+        self.pending.retain(|other, _| other.node != op.node || other.number > op.number);
         let newer = self.newest.filter(|newest| update.is_some_and(|it| it.rank < newest.rank));
-        let entry = Entry { by: op.at, price, newer: newer.map(|it| it.price) };
+        let entry = Entry { by: op.node, price, newer: newer.map(|it| it.price) };
         if newer.is_some() {
             self.out_of_order += 1;
             self.first_out_of_order.get_or_insert(entry);
@@ -92,6 +92,6 @@ impl Ledger {
 
     /// Returns the pending update that a node other than `who` began last.
     pub(crate) fn rival_of(&self, who: NodeId) -> Option<Update> {
-        self.pending.values().filter(|it| it.op.at != who).max_by_key(|it| it.rank).copied()
+        self.pending.values().filter(|it| it.op.node != who).max_by_key(|it| it.rank).copied()
     }
 }

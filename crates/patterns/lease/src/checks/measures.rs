@@ -7,16 +7,16 @@ use crate::engine::roles::Node;
 use crate::engine::safety_margin::margin_us;
 use crate::{Keeping, Lease, Mistake, Workload, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Metric, Run, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Metric, Run, TheoreticalMean};
 use sim::{Span, World};
 
 /// The sentences that state the value of a metric in a verdict.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("unavailable_ms", Millis, "the longest wait for the next lease holder was {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("unavailable_ms", Millis, "the longest wait for the next lease holder was {}")
         .if_unmeasured("no node has acquired the lease after a crash yet"),
-    quantity("price", Dollars, "the store ends with a price of {}"),
-    quantity("accepted", Count("write", "writes"), "the store accepted {}")
+    metric_statement("price", Dollars, "the store ends with a price of {}"),
+    metric_statement("accepted", Count("write", "writes"), "the store accepted {}")
         .if_zero("the store has not accepted a write yet"),
 ];
 
@@ -79,7 +79,7 @@ fn margin_ms(lease: &Lease, world: &World<Lease>) -> Option<f64> {
 /// - Three more delays, for `Free`, `Acquire` and `Grant`.
 /// - One fsync, if the coordinator is durable.
 /// - Minus half a renewal interval, the mean time from the last renewal to the crash.
-pub(crate) fn theory(lease: &Lease) -> Vec<Theory> {
+pub(crate) fn theory(lease: &Lease) -> Vec<TheoreticalMean> {
     let is_modeled = lease.is_leased()
         && lease.workload == Workload::Crash
         && lease.mistake == Mistake::None
@@ -102,7 +102,7 @@ pub(crate) fn theory(lease: &Lease) -> Vec<Theory> {
     let gap = gap + 4.0 * lease.delay.as_ms() + fsync;
     let rate = 60_000.0 / lease.renew.as_ms();
     vec![
-        Theory { metric: "unavailable_ms", mean: gap, source: text::GAP_EXPECTED },
-        Theory { metric: "renewals_per_min", mean: rate, source: text::RATE_EXPECTED },
+        TheoreticalMean { metric: "unavailable_ms", mean: gap, source: text::GAP_EXPECTED },
+        TheoreticalMean { metric: "renewals_per_min", mean: rate, source: text::RATE_EXPECTED },
     ]
 }

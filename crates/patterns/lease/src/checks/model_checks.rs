@@ -10,8 +10,8 @@
 //! browser.
 
 use super::guarantees::{FRESH, ONE, ORDER};
-use lesson::kit::tables::{breaks, holds};
-use lesson::{Bounds, Pace, Timers};
+use lesson::kit::tables::{expect_holds, expect_violation};
+use lesson::{Bounds, TimedBounds, Timers};
 use pieces::{ModelChecks, model_checks};
 use sim::Span;
 
@@ -27,26 +27,37 @@ pub(crate) use ticking;
 const DRIFT_RATES_PPM: &[u32] = &[820_000, 1_000_000, 1_220_000];
 
 /// The base timing: nine ticks, clocks without drift, and messages that take no time.
-pub(crate) const BASE_PACE: Pace =
-    Pace { tick: Span::ms(100), ticks: 9, longest: 0, rates: &[], failing: &[], pauses: 0 };
-const DRIFTING: Pace =
-    Pace { longest: 1, rates: &[("A", DRIFT_RATES_PPM), ("L", DRIFT_RATES_PPM)], ..BASE_PACE };
+pub(crate) const BASE_PACE: TimedBounds = TimedBounds {
+    tick: Span::ms(100),
+    ticks: 9,
+    max_delay_ticks: 0,
+    clock_rates: &[],
+    fallible_nodes: &[],
+    pauses: 0,
+};
+const DRIFTING: TimedBounds = TimedBounds {
+    max_delay_ticks: 1,
+    clock_rates: &[("A", DRIFT_RATES_PPM), ("L", DRIFT_RATES_PPM)],
+    ..BASE_PACE
+};
 /// Node A's clock is so slow that it takes seven ticks to count four. That exceeds the drift that
 /// the lease tolerates.
-const EXCESS_DRIFT: Pace = Pace { longest: 1, rates: &[("A", &[571_429])], ..BASE_PACE };
+const EXCESS_DRIFT: TimedBounds =
+    TimedBounds { max_delay_ticks: 1, clock_rates: &[("A", &[571_429])], ..BASE_PACE };
 /// The clock of Node A is a little slow.
-pub(crate) const SLOW: Pace = Pace { rates: &[("A", &[900_000])], ..BASE_PACE };
+pub(crate) const SLOW: TimedBounds = TimedBounds { clock_rates: &[("A", &[900_000])], ..BASE_PACE };
 /// Node A may be paused.
-pub(crate) const PAUSED: Pace = Pace { ticks: 8, failing: &["A"], pauses: 1, ..BASE_PACE };
+pub(crate) const PAUSED: TimedBounds =
+    TimedBounds { ticks: 8, fallible_nodes: &["A"], pauses: 1, ..BASE_PACE };
 /// Messages take up to four ticks.
-pub(crate) const LATE: Pace = Pace { longest: 4, ..BASE_PACE };
+pub(crate) const LATE: TimedBounds = TimedBounds { max_delay_ticks: 4, ..BASE_PACE };
 /// The coordinator may crash.
-pub(crate) const CRASHING: Pace = Pace { failing: &["L"], ..BASE_PACE };
-const BOTH_CRASH: Pace = Pace { failing: &["B", "L"], ..BASE_PACE };
+pub(crate) const CRASHING: TimedBounds = TimedBounds { fallible_nodes: &["L"], ..BASE_PACE };
+const BOTH_CRASH: TimedBounds = TimedBounds { fallible_nodes: &["B", "L"], ..BASE_PACE };
 
 /// Returns bounds for a timed check with the given `pace`, without crashes or lost messages.
-pub(crate) const fn timed(pace: &'static Pace) -> Bounds {
-    Bounds { timers: Timers::Counted(pace), ..Bounds::CALM }
+pub(crate) const fn timed(pace: &'static TimedBounds) -> Bounds {
+    Bounds { timers: Timers::DiscreteTime(pace), ..Bounds::NO_FAULTS_OR_TIMERS }
 }
 
 /// Node B and the coordinator may crash and restart.
@@ -57,7 +68,7 @@ pub(crate) const CRASH_RESTART: Bounds = Bounds { crashes: 2, restarts: 2, ..tim
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "drift",
-        holds(
+        expect_holds(
             "Never two holders while clock speeds differ within the ratio",
             ticking!("renew=600ms"),
             &[],
@@ -68,7 +79,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "slow-clock",
-        breaks(
+        expect_violation(
             "A clock that is too slow makes two holders",
             ticking!("renew=600ms"),
             &[],
@@ -79,7 +90,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "pause",
-        breaks(
+        expect_violation(
             "Without fencing, a paused node overwrites a newer price",
             ticking!("renew=600ms&work=0&fencing=off"),
             &["update.A.95", "update.B.96"],
@@ -90,7 +101,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "pause-fenced",
-        holds(
+        expect_holds(
             "With fencing, no write of a paused node comes too late",
             ticking!("renew=600ms&work=0"),
             &["update.A.95", "update.B.96"],
@@ -101,7 +112,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "pause-fresh",
-        holds(
+        expect_holds(
             "A holder that was paused shows no outdated price",
             ticking!("renew=600ms&work=0"),
             &["update.B.96", "read.T1.A"],
@@ -112,7 +123,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "forgets",
-        holds(
+        expect_holds(
             "Never two holders, though the coordinator forgets its table",
             ticking!("renew=600ms"),
             &[],
@@ -123,7 +134,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "wait-after-crash",
-        breaks(
+        expect_violation(
             "Broken rule: a coordinator forgets and does not wait",
             ticking!("renew=600ms&mistake=no-wait"),
             &[],
@@ -134,7 +145,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "count-from-request",
-        breaks(
+        expect_violation(
             "Broken rule: the holder counts from the grant",
             ticking!("renew=600ms&mistake=from-answer"),
             &[],
@@ -145,7 +156,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "no-late-renewal",
-        breaks(
+        expect_violation(
             "Broken rule: an expired lease is renewed",
             ticking!("renew=300ms&mistake=renew-expired"),
             &[],

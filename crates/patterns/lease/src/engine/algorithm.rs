@@ -11,7 +11,7 @@ use crate::checks::model_checks::{
 };
 use crate::{Coordination, Lease, Mistake};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::shortest;
+use lesson::kit::tables::shortest_violation;
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -60,7 +60,7 @@ lines! {
 impl Lease {
     /// Whether this pseudocode line is switched on.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 }
 
@@ -96,7 +96,13 @@ const PAUSED_HOLDER: &str = "latency=constant&skip=all&do=1s.update.A.95~1.01s.p
 pub(crate) static RULES: [Rule; 12] = [
     Rule {
         off: Some(("mistake", "from-answer")),
-        check: shortest(ticking!("renew=600ms&off=count-from-request"), &[], timed(&LATE), ONE, 13),
+        check: shortest_violation(
+            ticking!("renew=600ms&off=count-from-request"),
+            &[],
+            timed(&LATE),
+            ONE,
+            13,
+        ),
         ..rule(
             "count-from-request",
             ONE,
@@ -107,7 +113,7 @@ pub(crate) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "wall-clock")),
-        check: shortest(
+        check: shortest_violation(
             ticking!("renew=600ms&offset=-3s&off=own-clock"),
             &[],
             timed(&BASE_PACE),
@@ -123,7 +129,7 @@ pub(crate) static RULES: [Rule; 12] = [
         )
     },
     Rule {
-        check: shortest(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
+        check: shortest_violation(ticking!("renew=600ms&off=margin"), &[], timed(&SLOW), ONE, 18),
         ..rule(
             "margin",
             ONE,
@@ -140,7 +146,13 @@ pub(crate) static RULES: [Rule; 12] = [
         PAUSED_HOLDER,
     ),
     Rule {
-        check: shortest(ticking!("renew=600ms&off=step-down"), &[], timed(&BASE_PACE), ONE, 18),
+        check: shortest_violation(
+            ticking!("renew=600ms&off=step-down"),
+            &[],
+            timed(&BASE_PACE),
+            ONE,
+            18,
+        ),
         ..rule(
             "step-down",
             ONE,
@@ -150,7 +162,13 @@ pub(crate) static RULES: [Rule; 12] = [
         )
     },
     Rule {
-        check: shortest("off=check-first", &["update.B.97"], Bounds::CALM, HOLDER, 1),
+        check: shortest_violation(
+            "off=check-first",
+            &["update.B.97"],
+            Bounds::NO_FAULTS_OR_TIMERS,
+            HOLDER,
+            1,
+        ),
         ..rule(
             "check-first",
             HOLDER,
@@ -160,7 +178,13 @@ pub(crate) static RULES: [Rule; 12] = [
         )
     },
     Rule {
-        check: shortest(ticking!("renew=600ms&off=one-at-a-time"), &[], timed(&BASE_PACE), ONE, 8),
+        check: shortest_violation(
+            ticking!("renew=600ms&off=one-at-a-time"),
+            &[],
+            timed(&BASE_PACE),
+            ONE,
+            8,
+        ),
         ..rule(
             "one-at-a-time",
             ONE,
@@ -171,7 +195,7 @@ pub(crate) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "same-token")),
-        check: shortest(
+        check: shortest_violation(
             ticking!("renew=600ms&off=growing-token"),
             &[],
             timed(&BASE_PACE),
@@ -188,7 +212,13 @@ pub(crate) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "renew-expired")),
-        check: shortest(ticking!("renew=300ms&off=no-late-renewal"), &[], timed(&LATE), ONE, 17),
+        check: shortest_violation(
+            ticking!("renew=300ms&off=no-late-renewal"),
+            &[],
+            timed(&LATE),
+            ONE,
+            17,
+        ),
         ..rule(
             "no-late-renewal",
             ONE,
@@ -199,7 +229,13 @@ pub(crate) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "no-wait")),
-        check: shortest(ticking!("renew=600ms&off=wait-after-crash"), &[], CRASH_RESTART, ONE, 8),
+        check: shortest_violation(
+            ticking!("renew=600ms&off=wait-after-crash"),
+            &[],
+            CRASH_RESTART,
+            ONE,
+            8,
+        ),
         ..rule(
             "wait-after-crash",
             ONE,
@@ -209,7 +245,7 @@ pub(crate) static RULES: [Rule; 12] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             ticking!("renew=600ms&off=token-survives"),
             &[],
             Bounds { crashes: 1, restarts: 1, ..timed(&CRASHING) },
@@ -226,7 +262,7 @@ pub(crate) static RULES: [Rule; 12] = [
     },
     Rule {
         off: Some(("mistake", "lower-tokens")),
-        check: shortest(
+        check: shortest_violation(
             ticking!("renew=600ms&work=0&off=reject-lower"),
             &["update.A.95"],
             timed(&PAUSED),

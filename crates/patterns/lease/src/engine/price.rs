@@ -33,7 +33,7 @@ impl Lease {
     fn update(&self, client: &mut Client, price: i64, io: &mut Context<'_, Self>) {
         client.updates += 1;
         let number = client.updates;
-        let op = OpId { at: io.me(), number };
+        let op = OpId { node: io.me(), number };
         if self.coordination == Coordination::None {
             io.line(Line::ChangeCopy);
             client.copied = Some(CachedPrice { price, update: number });
@@ -76,7 +76,7 @@ impl Lease {
         let has_same_lease = client.will_resend(number);
         let Some(write) = client.writing.get_mut(&number) else { return };
         let PendingWrite { price, token, stage } = *write;
-        let op = OpId { at: io.me(), number };
+        let op = OpId { node: io.me(), number };
         if stage == Stage::Sent && !has_same_lease {
             write.stage = Stage::Unknown;
             io.note(Note::Unknown { op, price });
@@ -116,13 +116,13 @@ impl Lease {
                 if client.holds_with(write.token) {
                     client.cache(CachedPrice { price: write.price, update: number });
                 }
-                io.note(Note::Updated { op: OpId { at: io.me(), number }, price: write.price });
+                io.note(Note::Updated { op: OpId { node: io.me(), number }, price: write.price });
                 self.release_if_idle(client, io);
             }
             Message::Reject { number, token, .. } => {
                 let Some(write) = client.writing.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
-                io.note(Note::Failed { op: OpId { at: io.me(), number }, price: write.price });
+                io.note(Note::Failed { op: OpId { node: io.me(), number }, price: write.price });
                 if client.holds_with(token) {
                     self.step_down(client, Loss::Fenced, io);
                 }

@@ -48,7 +48,7 @@ impl Protocol for Lease {
         clients.chain(coordinators).chain([store]).chain(traders).collect()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("trader", "computer")]
     }
 
@@ -127,7 +127,7 @@ impl Protocol for Lease {
 
     /// Nodes never stop requesting and renewing the lease. Those timers and messages therefore
     /// count as background activity, which does not keep a run from ending.
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => {
                 use Timer::{Ask, Deadline, Expiry, Waited};
@@ -157,11 +157,12 @@ impl Protocol for Lease {
     /// A holder resends its write for as long as it has the lease, which can be forever.
     fn is_background_now(&self, world: &World<Self>, node: NodeId, timer: &Timer) -> bool {
         let Timer::Patience(number) = timer else {
-            return self.background(PendingActivity::Timer(timer));
+            return self.is_background(PendingActivity::Timer(timer));
         };
         let store = self.store();
-        let can_be_answered =
-            world.is_up(store) && world.reaches(node, store) && world.reaches(store, node);
+        let can_be_answered = world.is_up(store)
+            && world.is_link_intact(node, store)
+            && world.is_link_intact(store, node);
         !can_be_answered && world.node(node).client().is_some_and(|it| it.will_resend(*number))
     }
 }

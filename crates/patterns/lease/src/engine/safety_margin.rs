@@ -73,7 +73,7 @@ impl Window {
 
     /// Returns the true time at which the window ends on `clock`.
     pub(crate) fn until(&self, clock: &Clock) -> Time {
-        clock.when(self.end())
+        clock.past_or_future_true_time(self.end())
     }
 
     /// Whether the window is still open at monotonic time `now`.

@@ -87,7 +87,7 @@ impl Lease {
                 io.line(Line::TakePrice);
                 if store.record_if_new(from, number) {
                     store.price = price;
-                    io.note(Note::Stored { op: OpId { at: from, number }, price });
+                    io.note(Note::Stored { op: OpId { node: from, number }, price });
                 }
                 io.send(from, Message::Wrote { number });
             }
@@ -103,7 +103,7 @@ impl Lease {
         (from, number, token, price): (NodeId, u32, u32, i64),
         io: &mut Context<'_, Self>,
     ) {
-        let op = OpId { at: from, number };
+        let op = OpId { node: from, number };
         let highest = store.highest;
         if self.fencing && !admits(highest, token) && io.line(Line::RejectLower) {
             store.rejected = Some(token);

@@ -32,7 +32,7 @@ impl Lease {
                 trader.asked += 1;
                 let number = trader.asked;
                 trader.open.insert(number, at);
-                io.note(Note::Asked { op: OpId { at: me, number }, at });
+                io.note(Note::Asked { op: OpId { node: me, number }, at });
                 io.send(at, Message::Ask { number });
                 io.arm(Timer::Patience(number), self.reply_timeout());
             }
@@ -40,10 +40,10 @@ impl Lease {
                 let Some(at) = trader.open.remove(&number) else { return };
                 io.disarm(Timer::Patience(number));
                 trader.last = Some((price, at));
-                io.note(Note::Traded { op: OpId { at: me, number }, at, price });
+                io.note(Note::Traded { op: OpId { node: me, number }, at, price });
             }
             Input::Timer(Timer::Patience(number)) if trader.open.remove(&number).is_some() => {
-                io.note(Note::Unanswered { op: OpId { at: me, number } });
+                io.note(Note::Unanswered { op: OpId { node: me, number } });
             }
             _ => {}
         }

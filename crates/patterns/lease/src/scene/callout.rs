@@ -133,5 +133,7 @@ fn panel(callout: Callout, slot: Rect) -> Item {
         [sign, text(start(row).offset(24.0, 0.0), label, *color)]
     });
     let conclusion = callout.conclusion.map(|it| text(start(lines - 1), it, Color::Ink));
-    things::inset("callout", frame, callout.title, Color::Request).shapes(rows).shapes(conclusion)
+    things::titled_panel("callout", frame, callout.title, Color::Request)
+        .shapes(rows)
+        .shapes(conclusion)
 }

@@ -107,17 +107,17 @@ fn large(server: Item, record: &RecordView, share: f64) -> Item {
     let label = fitting(&record.wordings, frame.width - 24.0);
     let line = bold(frame.at(14.0, top - 2.0), label, record.color, Anchor::Start);
     let timer = record.time_left.map(|span| {
-        let row = frame.part(14.0, top + 4.0, frame.width - 24.0, 18.0);
+        let row = frame.sub_rect(14.0, top + 4.0, frame.width - 24.0, 18.0);
         let time_label = format!("{} left", seconds(span));
         Item::new("countdown", row)
-            .shapes(countdown(row.part(0.0, 4.0, row.width - 78.0, 10.0), share, record.color))
+            .shapes(countdown(row.sub_rect(0.0, 4.0, row.width - 78.0, 10.0), share, record.color))
             .shape(bold(row.at(row.width, 14.0), &time_label, record.color, Anchor::End))
     });
     server.child(Item::of_text(label, line)).children(timer)
 }
 
 fn small(item: Item, (name, status): (&str, Status), record: &RecordView, share: f64) -> Item {
-    let (frame, outage) = (item.bounds, things::outage(status));
+    let (frame, outage) = (item.bounds, things::outage_label(status));
     let outline = match outage {
         Some((_, color, _)) => Shape::rect(frame, 10.0).tinted(color).dash(Dash::Dashed),
         None => Shape::rect(frame, 10.0),
@@ -136,7 +136,7 @@ fn small(item: Item, (name, status): (&str, Status), record: &RecordView, share:
         (lower, available - needed)
     };
     let label = fitting(&record.wordings, rest);
-    let rail = frame.part(8.0, frame.height - 8.0, available, 4.0);
+    let rail = frame.sub_rect(8.0, frame.height - 8.0, available, 4.0);
     item.shape(outline).shapes(countdown(rail, share, record.color)).shapes([
         bold(frame.at(8.0, upper), name, Color::Ink, Anchor::Start),
         bold(frame.at(frame.width - 8.0, y), &note, ink, Anchor::End),

@@ -7,11 +7,11 @@ use super::layout::Layout;
 use super::{SceneContext, cue};
 use crate::engine::message::{Message, Note};
 use crate::text::{message_name, message_title, message_token, price};
-use lesson::draw::{CapsuleContent, Color, Progress, Room, Scene};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Room, Scene};
 use sim::NodeId;
 
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let deliveries = ctx.shot.flights();
+    let deliveries = ctx.shot.visible_messages();
     let ends: Vec<_> =
         deliveries.iter().map(|(_, it)| (it.from.min(it.to), it.from.max(it.to))).collect();
     add_tracks(ctx, scene, &ends);
@@ -30,13 +30,13 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         let track = ctx.layout.track(sent.from, sent.to);
         let mut content = capsule_content(sent.message, &ctx.layout);
         let is_write = matches!(sent.message, Message::Write { .. });
-        if is_write && is_rejected && delivery.progress == Progress::Arrived {
-            delivery.progress = Progress::Lost;
+        if is_write && is_rejected && delivery.progress == DeliveryProgress::Arrived {
+            delivery.progress = DeliveryProgress::Lost;
         }
         // Hide the store's reply during the event that sends it. It would cover the write that has
         // just arrived, and the store already shows its decision.
         let is_decision = matches!(sent.message, Message::Wrote { .. } | Message::Reject { .. });
-        if is_decision && sent.sent_by == ctx.shot.event && !ctx.is_live() {
+        if is_decision && sent.send_event == ctx.shot.event && !ctx.is_live() {
             continue;
         }
         // Messages between nodes and coordinators would distract from a late write. Nodes and
@@ -46,7 +46,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             continue;
         }
         let label = (sent.from.min(sent.to), content.label.clone());
-        if matches!(delivery.progress, Progress::Moving(_)) {
+        if matches!(delivery.progress, DeliveryProgress::Moving(_)) {
             if is_distraction || labels.contains(&label) {
                 content = CapsuleContent::default();
             }
@@ -54,7 +54,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         match sent.message {
             Message::Grant { .. } | Message::Refuse { .. } if ctx.lease.coordinators() == 1 => {
-                scene.deliver(delivery, track, content);
+                scene.add_absorbed_message(delivery, track, content);
             }
             Message::Acquire { .. }
             | Message::Renew { .. }
@@ -63,7 +63,7 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             | Message::Fetch { .. }
             | Message::Fetched { .. }
             | Message::Price { .. }
-            | Message::Loaded { .. } => scene.deliver(delivery, track, content),
+            | Message::Loaded { .. } => scene.add_absorbed_message(delivery, track, content),
             _ => scene.send(delivery, track, content),
         }
     }
@@ -88,12 +88,12 @@ fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene, busy: &[(NodeId, NodeId
             if ctx.shot.is_cut(node, other) {
                 scene.add_cut(&key, &ctx.layout.track(node, other));
             } else if is_usual || busy.contains(&(node, other)) {
-                scene.add(ctx.layout.track(node, other).idle(key));
+                scene.add(ctx.layout.track(node, other).dotted_item(key));
             }
         }
     }
     if let Some(late) = ctx.late_write.filter(|late| !ctx.shot.is_cut(late.by, store)) {
-        scene.add(ctx.layout.track(late.by, store).used("late-write", Color::Bad));
+        scene.add(ctx.layout.track(late.by, store).solid_item("late-write", Color::Bad));
     }
 }
 
@@ -117,17 +117,17 @@ fn add_source(ctx: &SceneContext<'_>, scene: &mut Scene, trader: NodeId, trade: 
     let Note::Traded { op, at, .. } = trade else { return };
     let key = |name: &str| format!("{name}-{}", trader.0);
     let color = if ctx.has_misled(*at) { Color::Bad } else { Color::Answer };
-    scene.add(ctx.layout.track(*at, trader).used(key("answered"), color));
+    scene.add(ctx.layout.track(*at, trader).solid_item(key("answered"), color));
     let mut earlier = ctx.shot.deliveries().rev().map(|(_, sent)| (sent.from, sent.message));
     let is_from_store = earlier.find_map(|(from, message)| match *message {
-        Message::Fetched { trader, number, .. } if (trader, number) == (op.at, op.number) => {
+        Message::Fetched { trader, number, .. } if (trader, number) == (op.node, op.number) => {
             Some(true)
         }
-        Message::Ask { number } if (from, number) == (op.at, op.number) => Some(false),
+        Message::Ask { number } if (from, number) == (op.node, op.number) => Some(false),
         _ => None,
     });
     if is_from_store == Some(true) {
-        scene.add(ctx.layout.track(*at, ctx.lease.store()).used(key("fetched"), color));
+        scene.add(ctx.layout.track(*at, ctx.lease.store()).solid_item(key("fetched"), color));
     }
 }
 
@@ -154,7 +154,7 @@ fn capsule_content(message: &Message, layout: &Layout) -> CapsuleContent {
         let is_to_store = matches!(message, Message::Write { .. } | Message::Load { .. });
         let is_tight = layout.has_large_timeline || layout.room == Room::Presenting;
         if layout.room == Room::Narrow || (is_to_store && is_tight && layout.is_pair) {
-            content.label = content.short.clone();
+            content.label = content.short_label.clone();
         }
     }
     content

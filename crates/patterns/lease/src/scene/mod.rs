@@ -152,10 +152,10 @@ impl<'s> SceneContext<'s> {
     /// Returns the start of a node's latest pause, and its end if it is over.
     fn pause(&self, id: NodeId) -> Option<(Time, Option<Time>)> {
         let (trace, event) = (self.shot.trace, self.shot.event);
-        let mut begun = trace.fault_intervals.iter().filter(|it| it.from <= event);
+        let mut begun = trace.fault_intervals.iter().filter(|it| it.start_event <= event);
         let pause = begun.rfind(|it| it.kind == FaultIntervalKind::Paused(id))?;
-        let end = pause.to.filter(|to| *to <= event);
-        Some((trace.record(pause.from).time, end.map(|to| trace.record(to).time)))
+        let end = pause.end_event.filter(|to| *to <= event);
+        Some((trace.record(pause.start_event).time, end.map(|to| trace.record(to).time)))
     }
 
     /// Returns the last moment at which a node could read its clock: the start of its current

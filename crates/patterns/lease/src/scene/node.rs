@@ -96,7 +96,7 @@ fn node_content(ctx: &SceneContext<'_>, id: NodeId, client: &Client) -> NodeCont
 
 fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent) -> Item {
     let frame = server.bounds;
-    let body = frame.part(0.0, 32.0, frame.width, frame.height - 32.0);
+    let body = frame.sub_rect(0.0, 32.0, frame.width, frame.height - 32.0);
     if ctx.shot.status(id) == Status::Down {
         let message = if ctx.lease.is_leased() { "no more renewals" } else { "no answers" };
         let label = Shape::label(body.center(), message, 14.0).fill(Color::Bad);
@@ -114,7 +114,11 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, server: Item, content: &NodeContent
     server
         .child(content.key.item(bow, scale, color(id)))
         .child(Item::of_text("state", bold(at, state, *ink, Anchor::Start)))
-        .child(price(content, body.part(body.width - 90.0, 0.0, 86.0, body.height - 16.0), 24.0))
+        .child(price(
+            content,
+            body.sub_rect(body.width - 90.0, 0.0, 86.0, body.height - 16.0),
+            24.0,
+        ))
 }
 
 fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
@@ -136,14 +140,14 @@ fn price(content: &NodeContent, slot: Rect, size: f64) -> Item {
 
 fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item, content: &NodeContent) -> Item {
     let (frame, status) = (item.bounds, ctx.shot.status(id));
-    let outage = things::outage(status);
+    let outage = things::outage_label(status);
     let (edge, dash) = outage.map_or((Color::Ink, Dash::Solid), |it| (it.1, Dash::Dashed));
     let ink = outage.map_or(color(id), |it| it.1);
     let body = if status == Status::Down { edge.tint() } else { Color::Panel };
     let mut item = item.shapes([
         Shape::rect(frame, 12.0).solid(body),
-        Shape::rect(frame.part(0.0, 0.0, frame.width, 22.0), 11.0).solid(ink.tint()),
-        Shape::rect(frame.part(0.0, 11.0, frame.width, 11.0), 0.0).solid(ink.tint()),
+        Shape::rect(frame.sub_rect(0.0, 0.0, frame.width, 22.0), 11.0).solid(ink.tint()),
+        Shape::rect(frame.sub_rect(0.0, 11.0, frame.width, 11.0), 0.0).solid(ink.tint()),
         Shape::rect(frame, 12.0).hollow().stroke(edge, 1.5).dash(dash),
         bold(frame.at(9.0, 16.5), &text::node(id), ink, Anchor::Start),
     ]);

@@ -43,11 +43,14 @@ pub(super) fn strip(ctx: &SceneContext<'_>) -> Option<Item> {
     let title = bold(frame.at(1.0, 14.0), fitting(&titles, frame.width - 2.0), ink, Anchor::Start);
     let (mut item, mut x) = (Item::new("history", frame).shape(title), 0.0);
     for (text, color) in prices {
-        let cell = frame.part(x, frame.height - CELL_HEIGHT, pitch(&text) - 3.0, CELL_HEIGHT);
+        let cell = frame.sub_rect(x, frame.height - CELL_HEIGHT, pitch(&text) - 3.0, CELL_HEIGHT);
         x += pitch(&text);
         let outline = Shape::rect(cell, 4.0).tinted(color).stroke(color, 1.0);
-        let (outline, ink) =
-            if color == Color::Bad { (outline.fill(color), Color::On) } else { (outline, color) };
+        let (outline, ink) = if color == Color::Bad {
+            (outline.fill(color), Color::TextOnFill)
+        } else {
+            (outline, color)
+        };
         item = item.shapes([outline, Shape::label(cell.center(), text, MIN_SIZE).fill(ink)]);
     }
     Some(item.part_of(ctx.lease.store()))

@@ -50,7 +50,8 @@ pub(super) fn fencing(ctx: &SceneContext<'_>) -> Vec<Item> {
 }
 
 pub(super) fn cylinder(ctx: &SceneContext<'_>) -> Item {
-    let (frame, outage) = (ctx.layout.store, things::outage(ctx.shot.status(ctx.lease.store())));
+    let (frame, outage) =
+        (ctx.layout.store, things::outage_label(ctx.shot.status(ctx.lease.store())));
     let (half, side) = (frame.width as i32 / 2, frame.height as i32 - 14);
     let body = format!("M-{half} 7v{side}a{half} 7 0 0 0 {} 0v-{side}z", 2 * half);
     let lid = format!("M-{half} 7a{half} 7 0 0 0 {0} 0a{half} 7 0 0 0-{0} 0z", 2 * half);
@@ -95,7 +96,8 @@ fn gate(ctx: &SceneContext<'_>, decision: Option<Decision>) -> [Item; 2] {
     let center = frame.center();
     let bar = Rect::around(center, frame.width - 8.0, 12.0);
     let height = if is_small { 32.0 } else { ctx.layout.store.bottom() - frame.y };
-    let post = |x: f64| Shape::rect(frame.part(x, -4.0, 9.0, height + 4.0), 3.0).fill(Color::WOOD);
+    let post =
+        |x: f64| Shape::rect(frame.sub_rect(x, -4.0, 9.0, height + 4.0), 3.0).fill(Color::WOOD);
     let stripes = (0..(bar.width as i32 - 8) / 20).map(|at| format!("M{} -5h10v10h-10z", at * 20));
     let stripes = Shape::path(bar.at(12.0, 6.0), stripes.collect::<String>());
     let dash = if ctx.lease.is_enabled(Line::RejectLower) { Dash::Solid } else { Dash::Dashed };

@@ -129,8 +129,9 @@ pub(super) fn recent(lease: &Lease, shot: &Shot<'_, Lease>) -> Vec<Term> {
 fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
     let crashes =
         shot.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(term.by));
-    let event =
-        crashes.map(|it| it.from).find(|at| (term.renewal_event..=shot.event).contains(at))?;
+    let event = crashes
+        .map(|it| it.start_event)
+        .find(|at| (term.renewal_event..=shot.event).contains(at))?;
     Some((event, shot.trace.record(event).time)).filter(|(_, time)| *time < term.to)
 }
 
@@ -138,15 +139,17 @@ fn crash(shot: &Shot<'_, Lease>, term: &Term) -> Option<(u32, Time)> {
 /// Accounts for the changes of the clock's rate so far.
 fn end_time(shot: &Shot<'_, Lease>, (node, event): (NodeId, u32), span: Span) -> Time {
     let clocks = &shot.trace.clocks;
-    let mut clock = clocks.after(node, event);
+    let mut clock = clocks.clock_after(node, event);
     let start = clock.monotonic(shot.trace.record(event).time);
     let end = LocalTime(start.0.saturating_add_unsigned(span.0));
-    for piece in clocks.of(node) {
-        if (event..=shot.event).contains(&piece.from) && piece.clock.monotonic(piece.since) < end {
+    for piece in clocks.intervals_of(node) {
+        if (event..=shot.event).contains(&piece.start_event)
+            && piece.clock.monotonic(piece.since) < end
+        {
             clock = piece.clock;
         }
     }
-    clock.when(end)
+    clock.past_or_future_true_time(end)
 }
 
 /// Returns the moment until which a majority of the coordinators reserves a holder's lease. `held`

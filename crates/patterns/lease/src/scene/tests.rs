@@ -3,14 +3,14 @@
 
 use crate::Lease;
 use crate::story::chapters::STORY;
-use lesson::draw::{Color, Item, Progress, Room, Scene};
+use lesson::draw::{Color, DeliveryProgress, Item, Room, Scene};
 use lesson::run::Trace;
-use lesson::{Direction, Tone};
+use lesson::{SceneOptions, Tone};
 use testing::{experiment, metric, run};
 use view::stage;
 
 fn scene(trace: &Trace, event: u32, room: Room) -> Scene {
-    stage::scene(trace, event, room, &Direction::default()).expect("a scene")
+    stage::scene(trace, event, room, &SceneOptions::default()).expect("a scene")
 }
 
 fn part(id: &str, room: Room) -> Scene {
@@ -20,13 +20,14 @@ fn part(id: &str, room: Room) -> Scene {
         .iter()
         .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    let direction =
+        SceneOptions { cues: [chapter.cues, part.cues].concat(), ..SceneOptions::default() };
     stage::scene(&run::<Lease>(chapter.query), part.event, room, &direction).expect("a scene")
 }
 
 /// Returns the last event that announces `fact`.
 fn last_event_with(trace: &Trace, fact: &str) -> u32 {
-    let has_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_it = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).rfind(has_it).expect(fact)
 }
 
@@ -137,7 +138,7 @@ fn every_moment_with_the_large_timeline_is_laid_out() {
     for chapter in STORY.storyboard().chapters {
         let trace = run::<Lease>(chapter.query);
         for (event, room) in (0..=trace.last()).flat_map(|it| Room::ALL.map(|room| (it, room))) {
-            let direction = STORY.storyboard().direction(chapter, event, "");
+            let direction = STORY.storyboard().scene_options(chapter, event, "");
             if direction.cues.contains(&super::cue::TIMELINE) {
                 let scene = stage::scene(&trace, event, room, &direction).expect("a scene");
                 assert_eq!(scene.layout_problems(), [""; 0], "{} at {event}", chapter.title);
@@ -174,7 +175,7 @@ fn each_question_is_answered_by_its_run_and_not_before() {
 
     let decided = part("late-write-arrives", Room::Wide);
     assert!(!is_red(&part("old-holder", Room::Wide), "gate") && is_red(&decided, "gate"));
-    assert!(decided.capsules.iter().any(|it| it.flight.progress == Progress::Lost));
+    assert!(decided.capsules.iter().any(|it| it.message.progress == DeliveryProgress::Lost));
     assert_eq!(correct_answer(2), "Reject it");
 }
 
@@ -190,7 +191,7 @@ fn a_late_write_marks_its_sender_and_the_trader_but_not_the_holder() {
             assert_eq!(scene.verdict.expect("a verdict").0, "A newer price was overwritten");
         }
         assert_eq!(metric(&trace, "stale_dollars"), Some(100.0));
-        let cards = trace.stage().cards(trade);
+        let cards = trace.state_queries().cards(trade);
         assert_eq!([cards[0].tone, cards[1].tone], [Tone::Bad, Tone::Warn], "{id}");
     }
 }
@@ -269,7 +270,7 @@ fn the_poster_takes_its_prices_from_the_run() {
 
 #[test]
 fn the_large_timeline_does_not_hide_a_trader_in_trouble() {
-    let direction = Direction { cues: vec![super::cue::TIMELINE], ..Direction::default() };
+    let direction = SceneOptions { cues: vec![super::cue::TIMELINE], ..SceneOptions::default() };
     for (query, word) in [("do=9s.crash.T1", "crashed"), ("do=9s.split.T1", "no answer")] {
         let trace = run::<Lease>(query);
         let scene = stage::scene(&trace, trace.last(), Room::Wide, &direction).expect("a scene");

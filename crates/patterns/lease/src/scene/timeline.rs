@@ -60,12 +60,12 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     // On a wide axis, the marks above the bars fit beside the title.
     let rise = if ctx.layout.has_large_timeline { 6.0 } else { 2.0 };
     let top = if is_short { 3.0 } else { frame.height / 2.0 - height - rise };
-    let row = frame.part(96.0, top, frame.width - 108.0, height);
+    let row = frame.sub_rect(96.0, top, frame.width - 108.0, height);
     let held = terms.iter().filter(|it| it.is_holder_side()).collect();
     let timeline = Timeline { ctx, terms, held, row, from, to };
     let (result, ink) = timeline.conclusion();
     let border = if timeline.overlaps().is_empty() { Color::Edge } else { Color::Bad };
-    let mut inset = things::inset("inset", frame, "The lease over time", border);
+    let mut inset = things::titled_panel("inset", frame, "The lease over time", border);
     if is_short {
         inset.shapes.truncate(1);
     }
@@ -93,7 +93,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
 /// too short to contain its own label.
 fn legend(frame: Rect) -> Item {
     let word = bold(frame.at(frame.width - 12.0, 22.0), "margin", Color::Warn, Anchor::End);
-    let swatch = Shape::rect(frame.part(frame.width - 82.0, 11.0, 18.0, 12.0), 3.0);
+    let swatch = Shape::rect(frame.sub_rect(frame.width - 82.0, 11.0, 18.0, 12.0), 3.0);
     Item::of_text("legend", word).shape(swatch.tinted(Color::Warn).stroke(Color::Warn, 0.8))
 }
 
@@ -267,7 +267,7 @@ impl Timeline<'_> {
     fn awaits_reply(&self, holder: NodeId) -> bool {
         let first = self.ctx.lease.nodes;
         let coordinators = first..first + self.ctx.lease.coordinators();
-        self.ctx.shot.flights().iter().any(|(delivery, sent)| {
+        self.ctx.shot.visible_messages().iter().any(|(delivery, sent)| {
             delivery.is_in_transit() && sent.to == holder && coordinators.contains(&sent.from.0)
         })
     }

@@ -47,7 +47,7 @@ pub(super) fn items(ctx: &SceneContext<'_>, number: u16) -> Vec<Item> {
     if ctx.layout.has_large_timeline {
         return vec![person.node(id)];
     }
-    let speech = match (things::outage(ctx.shot.status(id)), trade) {
+    let speech = match (things::outage_label(ctx.shot.status(id)), trade) {
         (Some((word, color, _)), _) => Some(("has", word.to_string(), color)),
         _ if is_unanswered => Some(("no", "answer".to_string(), Color::Warn)),
         (None, Some(trade)) => {

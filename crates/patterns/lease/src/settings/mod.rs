@@ -24,29 +24,30 @@ settings! {
         /// The renewal interval, measured from one request to the next.
         renew: Span, range(|it| within_the_lease(it, 1)),
             default(|it| Value::Span(percent_of(it, "lease", 40))),
-            when(leased);
+            applies_when(leased);
         /// How long a holder uses its lease, on its own clock, counted from just before its
         /// request.
         deadline: Span, range(|it| within_the_lease(it, 2)),
             default(|it| Value::Span(percent_of(it, "lease", 66))),
-            when(leased);
+            applies_when(leased);
         /// The timeout before a request is retried.
-        retry: Span, group(Group::More), range(retry_range), default(default_retry), when(leased);
+        retry: Span, group(Group::More), range(retry_range), default(default_retry),
+            applies_when(leased);
         /// Number of nodes that serve the price.
         nodes: u16, range(|_| (2, 5)), default(|_| Value::Number(2));
         /// Whether the store rejects a write whose token is lower than one that it has already
         /// seen.
-        fencing: bool, default(|_| Value::Choice(Switch::On.word())), when(leased);
+        fencing: bool, default(|_| Value::Choice(Switch::On.word())), applies_when(leased);
         /// The kind of coordinator.
-        keeping as coordinator: Keeping, when(leased);
+        keeping as coordinator: Keeping, applies_when(leased);
         /// The time from a node's check that it holds the lease until it sends its write.
         work: Span, group(Group::More), range(|_| (0, 1_000_000)),
-            default(|_| Value::Span(Span::ms(20))), when(leased);
+            default(|_| Value::Span(Span::ms(20))), applies_when(leased);
         /// The events that happen without user input: the story's script, or a random crash.
-        workload: Workload, group(Group::More), when(leased);
+        workload: Workload, group(Group::More), applies_when(leased);
         /// The latency of an fsync.
         force: Span, group(Group::More), range(|_| (0, 1_000_000)),
-            default(|_| Value::Span(Span::ms(10))), when(durable);
+            default(|_| Value::Span(Span::ms(10))), applies_when(durable);
     }
     and {
         /// The drift of Node A's clock, in parts per million. Positive is fast.
@@ -60,10 +61,11 @@ settings! {
         /// The mean one-way network delay.
         delay: Span = Param::delay(|_| Value::Span(Span::ms(20))), |it: &Values| it.span("delay");
         /// The legacy way to switch off a rule, kept so that old links work. `off` replaces it.
-        mistake: Mistake = Param::mistake::<Mistake>().when(leased).offering(is_applicable),
+        mistake: Mistake = Param::mistake::<Mistake>().applies_when(leased)
+            .offers_when(is_applicable),
             |it: &Values| it.choice("mistake");
         /// Lines of the algorithm that are switched off.
-        off: Lines = Param::off(algorithm::OFF_VALUES).when(leased),
+        off: Lines = Param::off(algorithm::OFF_VALUES).applies_when(leased),
             |it| off::<Line>(&algorithm::RULES, it);
     }
 }
@@ -121,7 +123,7 @@ fn clock_param(
 ) -> Param {
     let phrase = phrase_by_id(id, SETTINGS);
     let param = Param::number(phrase.id, phrase.title, decimals, unit).about(phrase.text);
-    param.range(range).default(|_| Value::Number(0)).when(leased)
+    param.range(range).default(|_| Value::Number(0)).applies_when(leased)
 }
 
 choice! {

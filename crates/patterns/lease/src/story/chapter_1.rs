@@ -5,8 +5,8 @@ use super::facts::requests::{Fate, Trade, Update};
 use crate::Lease;
 use crate::engine::roles::{A, B};
 use crate::scene::cue;
-use lesson::kit::words::{capitalize, spelled};
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::telling::{Plot, Question, Telling, intern_label};
 
 pub(super) const PROBLEM: Plot<Lease> =
     Plot::new("The problem", "coordination=none&latency=constant&skip=4~5~6", tell)
@@ -46,7 +46,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
              too much for the same 100 shares.",
     );
     first?;
-    part.answers(
+    part.answer_question(
         SECOND_PRICE,
         "$100",
         "Node B answers from its own copy and has no way to know that the copy is outdated.",
@@ -56,7 +56,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn two_nodes(run: &Run, story: &mut Telling) {
     let count = usize::from(run.settings.nodes);
-    let title = label(format!("{} nodes, one stock", capitalize(&spelled(count))));
+    let title = intern_label(format!("{} nodes, one stock", capitalize(&number_in_words(count))));
     let (nodes, any) = if count == 2 {
         ("[[Node A]] and [[Node B]]", "either")
     } else {

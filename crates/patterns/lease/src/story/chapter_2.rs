@@ -23,7 +23,7 @@ use sim::sorted::sort_by_key;
 
 pub(super) const PATTERN: Plot<Lease> = Plot::new("The pattern", "", tell)
     .cues(&[cue::GRADUAL, cue::NO_HISTORY])
-    .scripts(&[chapter_scripts::failing_holder]);
+    .scripts_for_settings(&[chapter_scripts::failing_holder]);
 
 fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     if !run.settings.is_leased() {
@@ -47,8 +47,8 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     sort_by_key(&mut story.parts, |part| part.event);
     // An early crash ends the parts about the first holder, unless that node restarts.
     let crash = next_fault_interval(run, grant.at, &FaultIntervalKind::Down(A))
-        .filter(|it| it.to.is_none());
-    story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.from));
+        .filter(|it| it.end_event.is_none());
+    story.parts.retain(|part| crash.is_none_or(|crash| part.event < crash.start_event));
     takeover::tell(run, story)?;
     told.into_iter().collect()
 }
@@ -57,7 +57,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 fn two_holders(run: &Run, story: &mut Telling) -> Option<()> {
     let at = Update::stored(run, B, 96)?.ended;
     for id in [A, B] {
-        time_left(run, id, at).filter(|_| run.stoppage(id, at).is_none())?;
+        time_left(run, id, at).filter(|_| run.crash_or_pause(id, at).is_none())?;
     }
     story.part("two-holders", at, "Two nodes hold the lease").focus(NODE_B).say(
         "[[Node B]] has asked too, and holds a lease while [[Node A]] still uses its own. As if \
@@ -74,7 +74,7 @@ fn first_write(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
 
 fn lock_with_limit(lease: &Lease, story: &mut Telling) {
     let part = story.part("lock-with-limit", 0, "A lock with a time limit");
-    part.focus(grantor_focus(lease)).cues(&[cue::DEFINITION]).lasting();
+    part.focus(grantor_focus(lease)).cues(&[cue::DEFINITION]).keep_cues();
     part.say("Traders lose money if nodes disagree on a stock's price.");
     part.say("Only the holder of a lease, a lock that expires, may set it.");
     if lease.coordinators() == 1 {
@@ -88,7 +88,7 @@ fn lock_with_limit(lease: &Lease, story: &mut Telling) {
 }
 
 fn gets_key(lease: &Lease, story: &mut Telling, grant: Grant) {
-    let part = story.part("gets-key", grant.at, "One node gets the key").focus(NODE_A).lasting();
+    let part = story.part("gets-key", grant.at, "One node gets the key").focus(NODE_A).keep_cues();
     let grantor = capitalize(grantor(lease));
     part.say(format!("{grantor} grants [[Node A]] the lease, drawn as a key."));
     if lease.is_enabled(Line::GrowingToken) {
@@ -127,7 +127,7 @@ fn stops_first(run: &Run, story: &mut Telling, grant: Grant) -> Option<()> {
     let part = story.part("stops-first", at, "When the holder stops");
     // A narrow scene with more nodes or coordinators may have no room for the timeline.
     part.focus(if lease.coordinators() == 1 && lease.nodes == 2 { &["inset"] } else { NODE_A });
-    part.cues(&[cue::TIMELINE]).lasting();
+    part.cues(&[cue::TIMELINE]).keep_cues();
     let grantor = capitalize(grantor(lease));
     let effect = if rejected.is_some() { ", so it rejects [[Node B]]" } else { "" };
     part.say(format!("{grantor} reserves the lease for {}{effect}.", lease.lease));
@@ -196,7 +196,7 @@ fn margin_limit(lease: &Lease, part: &mut ToldPart) {
 fn holder_writes(lease: &Lease, story: &mut Telling, write: Update) -> Option<()> {
     let token = Some(write.token).filter(|token| *token > 0)?;
     let part = story.part("holder-writes", write.ended, "The holder sets the price");
-    part.focus(&["store"]).lasting().say(format!("[[Node A]] writes $95 with token {token}."));
+    part.focus(&["store"]).keep_cues().say(format!("[[Node A]] writes $95 with token {token}."));
     match without_fencing(lease) {
         Some(setting) => part.say(format!(
             "{setting}, the [[store]] would also accept a late write from a former holder. The \
@@ -256,7 +256,8 @@ fn renews(run: &Run, story: &mut Telling) -> Option<()> {
 /// Tells that Node A reaches its deadline before any node or connection has failed.
 fn lapses(run: &Run, story: &mut Telling) -> Option<()> {
     let lease = run.settings;
-    let is_early = |event: &u32| run.trace.fault_intervals.iter().all(|fault| fault.from > *event);
+    let is_early =
+        |event: &u32| run.trace.fault_intervals.iter().all(|fault| fault.start_event > *event);
     let is_lapse = |by, it: &Note| by == A && matches!(it, Note::Lost { why: Loss::Expired, .. });
     let lapse = first_event(run, 0, &is_lapse).filter(is_early)?;
     let again = Grant::after(run, lapse).filter(|it| it.to == A && is_early(&it.at));

@@ -26,7 +26,7 @@ macro_rules! paused {
 
 pub(super) const LIMIT: Plot<Lease> = Plot::new("Where it breaks", paused!(""), tell)
     .cues(&[cue::NO_HISTORY])
-    .scripts(&[chapter_scripts::paused_holder, chapter_scripts::released_pause]);
+    .scripts_for_settings(&[chapter_scripts::paused_holder, chapter_scripts::released_pause]);
 
 const DELAYED_WRITE: &str = "latency=constant&skip=all&do=1s.update.A.95~0.delay.A-S.2.7s~\
                              0.drop.A-S.3~0.drop.A-S.4~1.5s.cut.A-L~6s.update.B.96";
@@ -51,7 +51,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let late = Update::find(run, A, 95)?;
     let pause = next_fault_interval(run, late.began, &FaultIntervalKind::Paused(A))?;
     if late.fate == Fate::NoLease {
-        story.part("worst-pause", pause.from, "A pause without a write").focus(NODE_A).say(
+        story.part("worst-pause", pause.start_event, "A pause without a write").focus(NODE_A).say(
             "[[Node A]] [[pauses]], as any program can for seconds. But it has rejected the \
              change to $95, so that write cannot arrive late.",
         );
@@ -59,7 +59,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     (late.token > 0).then_some(())?;
     let sends = |_, note: &Note| matches!(note, Note::Writing { op, .. } if *op == late.op);
     let sent = first_event(run, late.began, &sends);
-    let has_left = sent.unwrap_or(late.ended) < pause.from;
+    let has_left = sent.unwrap_or(late.ended) < pause.start_event;
     if has_left {
         harmless_pause(run, story, pause, late);
     } else {
@@ -100,7 +100,7 @@ fn worst_pause(lease: &Lease, story: &mut Telling, pause: &FaultInterval) {
     } else {
         "skips the lease check"
     };
-    story.part("worst-pause", pause.from, "A pause at the worst moment").focus(NODE_A).say(
+    story.part("worst-pause", pause.start_event, "A pause at the worst moment").focus(NODE_A).say(
         format!(
             "[[Node A]] {checks} and prepares to write $95. Right before sending, it [[pauses]]. A \
          program can freeze for seconds, for example while it frees unused memory (garbage \
@@ -110,7 +110,8 @@ fn worst_pause(lease: &Lease, story: &mut Telling, pause: &FaultInterval) {
 }
 
 fn harmless_pause(run: &Run, story: &mut Telling, pause: &FaultInterval, write: Update) {
-    let part = story.part("worst-pause", pause.from, "A pause after the write").focus(NODE_A);
+    let part =
+        story.part("worst-pause", pause.start_event, "A pause after the write").focus(NODE_A);
     part.say("[[Node A]] [[pauses]], as any program can for seconds.");
     if write.fate == Fate::Stored && !expires(run, 0, write.ended) {
         part.say("But it has already sent its write of $95, so fencing has no late write to stop.");
@@ -125,11 +126,11 @@ fn others_move_on(
     pause: &FaultInterval,
     newer: Update,
 ) -> Option<()> {
-    let is_paused = |event: &u32| pause.to.is_none_or(|resumed| *event < resumed);
+    let is_paused = |event: &u32| pause.end_event.is_none_or(|resumed| *event < resumed);
     let traded = Trade::after(run, newer.ended, B).filter(|it| it.paid.is_some());
     let at = traded.map(|it| it.ended).filter(is_paused).unwrap_or(newer.ended);
-    let left = rounded(time_left(run, A, pause.from)?);
-    if !is_paused(&at) || !expires(run, pause.from, newer.began) {
+    let left = rounded(time_left(run, A, pause.start_event)?);
+    if !is_paused(&at) || !expires(run, pause.start_event, newer.began) {
         return None;
     }
     let part = story.part("others-move-on", at, "The others move on");
@@ -150,7 +151,7 @@ fn others_move_on(
 }
 
 fn old_holder(run: &Run, story: &mut Telling, pause: &FaultInterval, sent: u32) -> Option<()> {
-    let length = rounded(run.span(pause.from, pause.to?));
+    let length = rounded(run.span(pause.start_event, pause.end_event?));
     let part = story.part("old-holder", sent, "The old holder resumes").focus(NODE_A);
     part.say(format!(
         "After {length}, [[Node A]] resumes and sends its write, unaware that its lease has \
@@ -190,7 +191,7 @@ fn store_accepts(part: &mut ToldPart, setting: &str, token: u32) {
          expired. The old $95 overwrites the $96 that [[Node B]] set."
     ));
     let reason = format!("{setting}, the store treats a former holder like the current one.");
-    part.answers(LATE_WRITE, ACCEPT, reason);
+    part.answer_question(LATE_WRITE, ACCEPT, reason);
 }
 
 fn store_rejects(lease: &Lease, part: &mut ToldPart, token: u32, highest: u32) {
@@ -204,7 +205,7 @@ fn store_rejects(lease: &Lease, part: &mut ToldPart, token: u32, highest: u32) {
          nor the coordinator for that."
     );
     let is_original = token == 33 && lease.is_enabled(Line::CheckFirst);
-    part.answers(if is_original { TOKEN_33 } else { LATE_WRITE }, REJECT, reason);
+    part.answer_question(if is_original { TOKEN_33 } else { LATE_WRITE }, REJECT, reason);
     part.detail(format!(
         "Fencing protects only after the store has seen the newer token. Until then, it would \
          accept token {token}, even from an expired lease."

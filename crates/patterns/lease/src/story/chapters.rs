@@ -13,7 +13,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Lease> =
@@ -37,7 +37,7 @@ pub(crate) static STORY: Story<Lease> =
             ("workload=story", "the story"),
             ("workload=crash", "the holder crashes"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("holder-crashes", 23..26, "Node A renews again"),
             ("next-holder", 30..35, "Trader 2 reads from the store"),
@@ -46,22 +46,22 @@ pub(crate) static STORY: Story<Lease> =
             ("others-move-on", 12..17, "Node B prepares a write"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["two-writers", "paused", "slow-clock"])
+        .suggested_experiments(&["two-writers", "paused", "slow-clock"])
         .layout_cues(&[BOTH_TRADES, GRADUAL, NO_HISTORY, TIMELINE]);
 
-const WORDS: &[Word] = &[
-    Word::node("Node A", Color::Id(0), "A"),
-    Word::node("Node B", Color::Id(1), "B"),
-    Word::node("Trader 1", Color::Id(3), "T1"),
-    Word::node("Trader 2", Color::Id(4), "T2"),
-    Word::node("coordinator", Color::Ink, "L"),
-    Word::node("store", Color::Ink, "S"),
-    Word::new("$100", Color::Bad),
-    Word::new("margin", Color::Warn),
-    Word::new("Renew", Color::Request),
-    Word::new("fencing token", Color::Warn),
-    Word::new("token", Color::Warn),
-    Word::new("token 34", Color::Warn),
-    Word::new("pauses", Color::Warn),
-    Word::new("rejects", Color::Bad),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Node A", Color::Id(0), "A"),
+    ColoredWord::node("Node B", Color::Id(1), "B"),
+    ColoredWord::node("Trader 1", Color::Id(3), "T1"),
+    ColoredWord::node("Trader 2", Color::Id(4), "T2"),
+    ColoredWord::node("coordinator", Color::Ink, "L"),
+    ColoredWord::node("store", Color::Ink, "S"),
+    ColoredWord::new("$100", Color::Bad),
+    ColoredWord::new("margin", Color::Warn),
+    ColoredWord::new("Renew", Color::Request),
+    ColoredWord::new("fencing token", Color::Warn),
+    ColoredWord::new("token", Color::Warn),
+    ColoredWord::new("token 34", Color::Warn),
+    ColoredWord::new("pauses", Color::Warn),
+    ColoredWord::new("rejects", Color::Bad),
 ];

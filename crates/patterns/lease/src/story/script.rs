@@ -58,5 +58,5 @@ pub(super) fn conditional_lines(run: &Run) -> Vec<(u32, String)> {
 
 /// Whether the store has just accepted a price from a node other than Node A.
 fn has_new_writer(now: &Now) -> bool {
-    now.notes().any(|(_, note)| matches!(note, Note::Accepted { op, .. } if op.at != A))
+    now.notes().any(|(_, note)| matches!(note, Note::Accepted { op, .. } if op.node != A))
 }

@@ -14,9 +14,9 @@ use crate::engine::message::Note;
 use crate::engine::roles::{A, B};
 use crate::scene::cue;
 use crate::text::node;
-use lesson::kit::words::{capitalize, counted};
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::run::trace::FaultIntervalKind;
-use lesson::telling::{Obstacle, Question, Telling, ToldPart, label, labels};
+use lesson::telling::{Obstacle, Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 const WAIT: Question = Question {
@@ -35,14 +35,14 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let Some(crash) = next_fault_interval(run, told, &FaultIntervalKind::Down(A)) else {
         return cut_off(run, story);
     };
-    holder_crashes(run, story, crash.from);
-    let grant = Grant::after(run, crash.from).filter(|it| it.to != A)?;
-    next_holder(run, story, crash.from, grant)?;
+    holder_crashes(run, story, crash.start_event);
+    let grant = Grant::after(run, crash.start_event).filter(|it| it.to != A)?;
+    next_holder(run, story, crash.start_event, grant)?;
     let part = successor_writes(run, story, grant)?;
-    if time_left(run, A, crash.from).is_none() {
+    if time_left(run, A, crash.start_event).is_none() {
         return Some(());
     }
-    let wait = rounded(run.span(crash.from, grant.at));
+    let wait = rounded(run.span(crash.start_event, grant.at));
     part.say(format!("For {wait} after the crash, no node could change the price."));
     let lease = run.settings;
     if Margin::of(lease) == Margin::Exceeded {
@@ -64,7 +64,7 @@ pub(super) fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn holder_crashes(run: &Run, story: &mut Telling, crash: u32) {
-    let part = story.part("holder-crashes", crash, "The holder crashes").focus(NODE_A).lasting();
+    let part = story.part("holder-crashes", crash, "The holder crashes").focus(NODE_A).keep_cues();
     if time_left(run, A, crash).is_some() {
         part.cues(&[cue::PLAIN_LOCK]).say(
             "[[Node A]] crashes, so it cannot give the lease back. A plain lock would now stay \
@@ -93,7 +93,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
         format!(
             "[[Node A]] never heard of {}. Each grant takes a token and blocks other nodes until \
              it expires.",
-            counted(unheard, "more grant")
+            count_in_words(unheard, "more grant")
         )
     } else if has_expired {
         format!("[[Node A]] has not renewed for {}, so its lease has expired.", lease.lease)
@@ -122,7 +122,7 @@ fn next_holder(run: &Run, story: &mut Telling, crash: u32, grant: Grant) -> Opti
 }
 
 fn crash_lasts(run: &Run, event: u32) -> bool {
-    run.stoppage(A, event) == Some(Obstacle::Down(A))
+    run.crash_or_pause(A, event) == Some(Obstacle::Down(A))
 }
 
 /// Asks how long the takeover takes, unless it follows the crash at once or lags behind the expiry.
@@ -144,12 +144,12 @@ fn answer_wait(run: &Run, part: &mut ToldPart, crash: u32, grant: Grant) -> Opti
         "The coordinator cannot tell a crash from a slow network. The last renewal came {when} the \
          crash and reserved the lease for {length}."
     );
-    part.answers(question, question.options[1], reason);
+    part.answer_question(question, question.options[1], reason);
     Some(())
 }
 
 fn lease_passes(story: &mut Telling, at: u32, grant: Grant) -> &mut ToldPart {
-    let title = label(format!("The lease passes to {}", node(grant.to)));
+    let title = intern_label(format!("The lease passes to {}", node(grant.to)));
     story.part("next-holder", at, title).cues(&[cue::TIMELINE])
 }
 
@@ -161,7 +161,7 @@ fn successor_writes<'s>(
     let write = Update::stored(run, grant.to, 96)?;
     second_token(run, story, "successor-asks-twice", grant, write.began);
     let part = story.part("updates-continue", write.ended, "Updates continue");
-    part.focus(labels([&node_key(grant.to), "store"])).cues(&[cue::TIMELINE]);
+    part.focus(intern_all([&node_key(grant.to), "store"])).cues(&[cue::TIMELINE]);
     let token = marked_token(part, write.token);
     Some(part.say(format!("[[{}]] writes $96 with {token}.", node(grant.to))))
 }
@@ -171,7 +171,7 @@ fn cut_off(run: &Run, story: &mut Telling) -> Option<()> {
     let connection = (A, lease.coordinator_ids().next()?);
     let is_cut =
         |kind: &_| matches!(kind, FaultIntervalKind::Cut(all) if all.contains(&connection));
-    let cut = run.trace.fault_intervals.iter().find(|it| is_cut(&it.kind))?.from;
+    let cut = run.trace.fault_intervals.iter().find(|it| is_cut(&it.kind))?.start_event;
     if Margin::of(lease) != Margin::Exceeded || lease.coordinators() > 1 {
         return None;
     }

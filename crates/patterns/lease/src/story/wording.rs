@@ -7,7 +7,7 @@ use crate::engine::store::TokenPolicy;
 use crate::text;
 use lesson::draw::Color;
 use lesson::kit::names::letter;
-use lesson::telling::{Telling, ToldPart, labels};
+use lesson::telling::{Telling, ToldPart, intern_all};
 use sim::time::Percent;
 use sim::{NodeId, Span};
 
@@ -70,7 +70,7 @@ pub(super) fn second_token(
     until: u32,
 ) {
     let Some(second) = first.repeated(run).filter(|it| it.at < until) else { return };
-    story.part(id, second.at, "A second grant").focus(labels([node_key(first.to)])).say(format!(
+    story.part(id, second.at, "A second grant").focus(intern_all([node_key(first.to)])).say(format!(
         "[[{}]] had asked again, because the reply took longer than its retry timeout of {}. That \
          request is granted too, so token {} replaces token {}.",
         text::node(first.to),

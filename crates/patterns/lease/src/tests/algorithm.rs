@@ -45,7 +45,7 @@ fn a_mistake_is_a_line_that_is_off() {
 /// Finds the first event that announces `fact`. Returns the pseudocode lines that the event
 /// executed, and the one among them that is highlighted.
 fn lines_of<'t>(trace: &'t Trace, fact: &str) -> (Vec<&'t str>, &'t str) {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     rules::highlighted_lines(trace, (0..=trace.last()).find(has_fact).expect("it happens"))
 }
 

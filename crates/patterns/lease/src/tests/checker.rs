@@ -6,7 +6,7 @@ use crate::checks::guarantees;
 use crate::engine::message::Command;
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::{Explored, Fault, NodeId, Span, TimedChecker};
+use sim::{Fault, NodeId, SearchOutcome, Span, TimedChecker};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
@@ -25,7 +25,7 @@ fn timed_checker(query: &str, commands: Vec<(NodeId, Command)>) -> TimedChecker<
     TimedChecker {
         tick: Span::ms(100),
         ticks: 9,
-        longest: 1,
+        max_delay_ticks: 1,
         states_max: 300_000,
         ..TimedChecker::new(lease, commands)
     }
@@ -33,7 +33,7 @@ fn timed_checker(query: &str, commands: Vec<(NodeId, Command)>) -> TimedChecker<
 
 /// Returns the moves of the shortest counterexample.
 #[track_caller]
-fn path(explored: &Explored<Lease>, lease: &Lease) -> Vec<String> {
+fn path(explored: &SearchOutcome<Lease>, lease: &Lease) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.code(lease)).collect()
 }
@@ -58,7 +58,7 @@ fn shortest(checker: &TimedChecker<Lease>, guarantee: &str) -> Vec<String> {
 #[test]
 fn the_bound_is_exact() {
     let with = |rate: u32| TimedChecker {
-        rates: vec![(A, vec![rate, 1_000_000])],
+        clock_rates: vec![(A, vec![rate, 1_000_000])],
         ..timed_checker(NOT_RENEWED, vec![])
     };
     let states =
@@ -77,8 +77,9 @@ fn the_bound_is_exact() {
 fn three_clocks_within_the_bound_never_make_two_holders() {
     let rates = || vec![820_000, 1_000_000, 1_220_000];
     let all = vec![(A, rates()), (B, rates()), (L, rates())];
-    let slow = TimedChecker { rates: all.clone(), ..timed_checker(NOT_RENEWED, vec![]) };
-    let checker = TimedChecker { rates: all, longest: 0, ..timed_checker(RENEWED, vec![]) };
+    let slow = TimedChecker { clock_rates: all.clone(), ..timed_checker(NOT_RENEWED, vec![]) };
+    let checker =
+        TimedChecker { clock_rates: all, max_delay_ticks: 0, ..timed_checker(RENEWED, vec![]) };
     let lossy = TimedChecker { drops: 1, ticks: 8, ..checker.clone() };
     let found = [
         proves(&slow, guarantees::ONE),
@@ -88,7 +89,8 @@ fn three_clocks_within_the_bound_never_make_two_holders() {
     ];
     assert_eq!(found, [37_381, 1_152, 8_321, 8_321]);
     // The ratio of 122% to 75% is 1.63.
-    let beyond = TimedChecker { rates: vec![(A, vec![750_000]), (L, vec![1_220_000])], ..slow };
+    let beyond =
+        TimedChecker { clock_rates: vec![(A, vec![750_000]), (L, vec![1_220_000])], ..slow };
     let path = shortest(&beyond, guarantees::ONE);
     assert_eq!(path.len(), 18, "{path:#?}");
 }
@@ -98,8 +100,8 @@ fn a_pause_needs_fencing() {
     let commands = vec![(A, Command::Update(95)), (B, Command::Update(96))];
     let with = |fencing: &str| TimedChecker {
         pauses: 1,
-        failing: vec![A],
-        longest: 0,
+        fallible_nodes: vec![A],
+        max_delay_ticks: 0,
         ticks: 8,
         ..timed_checker(&format!("{NOT_RENEWED}&fencing={fencing}"), commands.clone())
     };
@@ -116,8 +118,8 @@ fn a_coordinator_that_crashes_grants_nothing_twice() {
         let checker = TimedChecker {
             crashes: 2,
             restarts: 2,
-            longest: 0,
-            failing: vec![B, L],
+            max_delay_ticks: 0,
+            fallible_nodes: vec![B, L],
             ..timed_checker(&format!("{NOT_RENEWED}&coordinator={coordinator}"), vec![])
         };
         let states = proves(&checker, guarantees::ONE);
@@ -130,10 +132,10 @@ fn a_coordinator_that_crashes_grants_nothing_twice() {
 fn a_majority_of_three_is_exclusive() {
     let checker = TimedChecker {
         ticks: 7,
-        longest: 0,
+        max_delay_ticks: 0,
         crashes: 1,
         restarts: 1,
-        failing: vec![L],
+        fallible_nodes: vec![L],
         ..timed_checker(&format!("{NOT_RENEWED}&coordinator=replicated"), vec![])
     };
     let states = proves(&checker, guarantees::ONE);

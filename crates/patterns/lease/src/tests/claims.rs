@@ -11,7 +11,7 @@ use crate::text::cards::wording;
 use lesson::Picture;
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
-use sim::{End, Span, Status, Time};
+use sim::{RunEndReason, Span, Status, Time};
 use testing::{
     assert_holds, assert_no_violations, assert_violated, metric, moments, promised, verdict_status,
 };
@@ -41,7 +41,7 @@ fn the_default_link_runs_the_scenario() {
     assert!(order.is_sorted(), "{order:?}");
     assert_metrics(&observed, &[("stale_trades", 0.0), ("accepted", 2.0), ("price", 96.0)]);
     assert!(matches!(verdict_status(&observed, TAKEOVER), VerdictStatus::Reached(_)));
-    assert_eq!(observed.end, End::Settled);
+    assert_eq!(observed.end_reason, RunEndReason::Settled);
     let occurred = observed.parts.iter().filter(|part| part.at.is_some());
     let questions = occurred.filter_map(|part| part.question.as_ref());
     let answers: Vec<usize> =
@@ -107,7 +107,7 @@ fn claim_3_waiting_is_enough() {
 
 /// Returns the pictures on the first two nodes' cards after event `at`.
 fn pictures(trace: &Trace, at: u32) -> Vec<Option<Picture>> {
-    let cards = trace.stage().cards(at);
+    let cards = trace.state_queries().cards(at);
     cards.into_iter().take(2).map(|card| card.picture).collect()
 }
 
@@ -156,7 +156,7 @@ fn a_node_that_resumes_too_late_does_not_seem_to_hold_the_lease() {
     let resumes = trace.event_at(Time(17_999_999)) + 1;
     let known = [price("$96", Some("lease")), price("?", Some("no lease"))];
     assert_eq!(pictures(&trace, resumes), known);
-    assert_eq!(trace.stage().cards(resumes)[1].badge, "");
+    assert_eq!(trace.state_queries().cards(resumes)[1].badge, "");
 }
 
 #[test]

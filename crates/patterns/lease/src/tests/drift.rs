@@ -151,7 +151,7 @@ fn a_clock_that_is_set_later_does_not_extend_a_lease() {
     let paused = "skip=all&do=1s.update.A.95~1010ms.pause.A";
     let held = |query: &str| {
         let trace = run(query);
-        let a = trace.node("A").expect("a node");
+        let a = trace.node_by_code("A").expect("a node");
         let own_bars = trace.state_intervals.iter().filter(|bar| bar.node == a);
         own_bars.map(|bar| bar.end(&trace)).collect::<Vec<_>>()
     };

@@ -126,7 +126,7 @@ fn a_late_grant_is_ignored_after_the_higher_token_has_expired() {
     assert_eq!(times!(observed, "A", Note::Holds { token: 33, .. }), [0_u64; 0]);
     assert_no_violations(&observed);
     let old_digest = "f40-LvBCqUALqFdLjQ3romzlo-dtBkhgUqIVmweE60Ddl8AV";
-    assert_eq!(compare(old_digest, &observed), DigestMatch::Earlier(40));
+    assert_eq!(compare(old_digest, &observed), DigestMatch::FromEarlierRelease(40));
 }
 
 #[test]
@@ -158,6 +158,6 @@ fn a_late_grant_does_not_replace_a_higher_token() {
         assert_eq!(first!(observed, "A", Note::Holds { token: 34, .. }), 1_030_000);
         assert_eq!(times!(observed, "A", Note::Holds { token: 33, .. }), [0_u64; 0]);
         assert_no_violations(&observed);
-        assert_eq!(compare(old_digest, &observed), DigestMatch::Earlier(events));
+        assert_eq!(compare(old_digest, &observed), DigestMatch::FromEarlierRelease(events));
     }
 }

@@ -67,7 +67,7 @@ impl Deref for Observed {
 
 impl Observed {
     fn times(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
-        let node = self.node(code).expect("a node of this code");
+        let node = self.node_by_code(code).expect("a node of this code");
         let matching = self.notes.iter().filter(|(_, who, note)| *who == node && predicate(note));
         matching.map(|(time, ..)| time.0).collect()
     }
@@ -91,13 +91,13 @@ fn observe_experiment(id: &str) -> Observed {
 /// interval of state, such as holding the lease. One that is still open ends with the run. `code`
 /// is the node's short name.
 fn bars(trace: &Trace, code: &str) -> Vec<(String, u64, u64)> {
-    let node = trace.node(code).expect("a node");
+    let node = trace.node_by_code(code).expect("a node");
     let own_bars = trace.state_intervals.iter().filter(|bar| bar.node == node);
     let time = |at: u32| trace.record(at).time.0;
     own_bars
         .map(|bar| {
-            let to = bar.to.unwrap_or(trace.last());
-            (bar.what.words.clone(), time(bar.from), time(to))
+            let to = bar.end_event.unwrap_or(trace.last());
+            (bar.state.words.clone(), time(bar.start_event), time(to))
         })
         .collect()
 }

@@ -19,7 +19,7 @@ fn assert_no_write_after_loss(query: &str) {
             _ => None,
         });
         lost_tokens.extend(lost);
-        for id in &now.step.sent {
+        for id in &now.step.sent_envelopes {
             let sent = &now.envelopes[*id as usize];
             if let Message::Write { token, .. } = sent.message {
                 assert!(

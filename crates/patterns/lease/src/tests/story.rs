@@ -104,7 +104,7 @@ fn captions_follow_the_active_rules() {
 fn tokens_are_badges() {
     let observed = observe("latency=constant&skip=all&do=1s.update.A.95");
     assert_eq!(first!(observed, "A", Note::Holds { token: 33, tenure: Tenure::New, .. }), 40_000);
-    let cards = observed.stage().cards(observed.last());
+    let cards = observed.state_queries().cards(observed.last());
     let badges: Vec<&str> = cards.iter().map(|card| card.badge.as_str()).collect();
     assert_eq!(badges, ["#33", "", "#33", "#33", "", ""]);
 }
@@ -115,7 +115,7 @@ fn tokens_are_badges() {
 fn the_store_card_reflects_the_token_policy() {
     let highest = |query: &str, at: u32| {
         let observed = observe(&format!("latency=constant&skip=all&{query}"));
-        let card = observed.stage().cards(at.min(observed.last())).swap_remove(3);
+        let card = observed.state_queries().cards(at.min(observed.last())).swap_remove(3);
         let row = card.rows.into_iter().find(|row| row.name == text::cards::wording::HIGHEST);
         row.expect("the store tells it").value
     };

@@ -10,7 +10,7 @@ use testing::story_oracles::{DEFAULTS, Oracle, Suite, check_story};
 /// that its clock keeps the settings that it had at `at`.
 fn holds(trace: &Trace, node: NodeId, at: u32, then: u32) -> bool {
     let time = trace.record(then).time;
-    let intervals = trace.stage().node_states(at, node);
+    let intervals = trace.state_queries().node_states(at, node);
     intervals.iter().any(|it| it.sole.is_some() && it.until.is_none_or(|until| until > time))
 }
 
@@ -21,18 +21,22 @@ fn fault_on_holder(
     node_of: fn(&FaultIntervalKind) -> Option<NodeId>,
 ) -> Option<u32> {
     let found = trace.fault_intervals.iter().find(|interval| {
-        let (Some(node), at) = (node_of(&interval.kind), interval.from) else { return false };
-        let stepped_down = trace.record(at).notes.iter().any(|it| it.fact == "stops");
+        let (Some(node), at) = (node_of(&interval.kind), interval.start_event) else {
+            return false;
+        };
+        let stepped_down = trace.record(at).notes.iter().any(|it| it.fact_id == "stops");
         !stepped_down && holds(trace, node, at.saturating_sub(1), at)
     });
-    found.map(|interval| interval.from)
+    found.map(|interval| interval.start_event)
 }
 
 /// Returns the first event at which a node acquired the lease while another node still held it.
 fn two_holders(trace: &Trace) -> Option<u32> {
     let bar = |at: u32| &trace.state_intervals[at as usize];
-    let all =
-        trace.overlaps().into_iter().map(|it| (bar(it.intervals.0).node, bar(it.intervals.1).from));
+    let all = trace
+        .overlaps()
+        .into_iter()
+        .map(|it| (bar(it.intervals.0).node, bar(it.intervals.1).start_event));
     // A later clock change moves the end of an interval that was measured on that clock.
     all.into_iter().find(|(other, at)| holds(trace, *other, *at, *at)).map(|(_, at)| at)
 }
@@ -40,7 +44,7 @@ fn two_holders(trace: &Trace) -> Option<u32> {
 /// Returns the events at which a node acquired the lease, with the node and its token.
 fn acquisitions(trace: &Trace) -> Vec<(u32, NodeId, u32)> {
     let all = announced(trace, "holds").flat_map(|at| {
-        let notes = trace.record(at).notes.iter().filter(|note| note.fact == "holds");
+        let notes = trace.record(at).notes.iter().filter(|note| note.fact_id == "holds");
         notes.filter_map(move |note| Some((at, note.node, parse_token(note.flag.as_deref()?)?)))
     });
     all.collect()
@@ -61,7 +65,7 @@ fn token(message: &Message) -> Option<u32> {
 fn stale_write_in_flight(trace: &Trace) -> Option<u32> {
     let acquired = acquisitions(trace);
     let found = trace.messages.iter().filter_map(|message| {
-        let end = trace.end_time(message).unwrap_or(trace.record(trace.last()).time);
+        let end = trace.message_end_time(message).unwrap_or(trace.record(trace.last()).time);
         let token = token(message)?;
         let mut later = acquired.iter().filter(|(_, _, later)| *later > token);
         let (at, ..) = later.find(|(at, ..)| trace.record(*at).time < end)?;

@@ -15,6 +15,6 @@ fn claim_7_short_leases_fail_over_faster_and_cost_more() {
     let longest = [1.0, 2.0, 5.0, 10.0, 20.0, 60.0].map(|s: f64| 1_000.0 * s);
     for (row, lease) in leases.survey.lines[0].rows.iter().zip(longest) {
         let summary = row.summary(leases.plot("unavailable_ms")).expect("a crash");
-        assert!(summary.tail <= lease + 4.0 * 30.0, "{}: {summary:?}", row.value);
+        assert!(summary.p999 <= lease + 4.0 * 30.0, "{}: {summary:?}", row.value);
     }
 }

@@ -8,7 +8,7 @@ use crate::engine::roles::{A, B};
 use crate::text::price;
 use lesson::draw::{Color, Room};
 use lesson::run::Trace;
-use lesson::{Direction, Lesson};
+use lesson::{Lesson, SceneOptions};
 use testing::{assert_no_violations, metric, narration};
 use view::stage;
 
@@ -36,13 +36,13 @@ fn stored(observed: &Observed) -> Vec<(i64, bool)> {
 
 /// Returns the prices that the last scene's history shows, and whether each is red.
 fn shown(trace: &Trace, room: Room) -> Vec<(String, bool)> {
-    let scene = stage::scene(trace, trace.last(), room, &Direction::default()).expect("a scene");
+    let scene = stage::scene(trace, trace.last(), room, &SceneOptions::default()).expect("a scene");
     assert_eq!(scene.layout_problems(), [""; 0]);
     let inside = scene.item("store").expect("the store").children.first();
     let shapes = &scene.item("history").or(inside).expect("the history").shapes;
     let prices = shapes.iter().filter_map(|shape| {
         let text = shape.as_text().filter(|text| text.content.starts_with('$'))?;
-        Some((text.content.clone(), matches!(shape.fill, Some(Color::Bad | Color::On))))
+        Some((text.content.clone(), matches!(shape.fill, Some(Color::Bad | Color::TextOnFill))))
     });
     prices.collect()
 }

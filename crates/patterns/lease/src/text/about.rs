@@ -1,7 +1,7 @@
 //! Holds the pattern's title and the text of **About**: the idea, its trade-offs, what the model
 //! leaves out, and the cited sources.
 
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 use lesson::{About, TradeOff};
 
 const TITLE: &str = "Leases";
@@ -16,16 +16,16 @@ requests and updates survive every crash, because they are reserved on disk ahea
 Those disk writes are not shown, take no time and are not in the costs.";
 
 const TRADE_OFFS: &[TradeOff] = &[
-    good(1, "Only one node sets the price, and it shows its own copy"),
-    good(3, "If the holder crashes, waiting is enough to replace it"),
-    good(6, "The clocks may show different times"),
-    good(5, "A store that has seen a newer fencing token rejects a late write"),
-    good(11, "The holder stops using the lease before another node gets it"),
-    bad(3, "After a crash no node can set the price until the lease expires"),
-    bad(7, "A shorter lease costs more renewals"),
-    bad(6, "Clocks must not run at very different speeds"),
-    bad(5, "A lease alone does not stop a write that comes too late"),
-    bad(8, "Without its coordinator, no node can keep the lease"),
+    advantage(1, "Only one node sets the price, and it shows its own copy"),
+    advantage(3, "If the holder crashes, waiting is enough to replace it"),
+    advantage(6, "The clocks may show different times"),
+    advantage(5, "A store that has seen a newer fencing token rejects a late write"),
+    advantage(11, "The holder stops using the lease before another node gets it"),
+    disadvantage(3, "After a crash no node can set the price until the lease expires"),
+    disadvantage(7, "A shorter lease costs more renewals"),
+    disadvantage(6, "Clocks must not run at very different speeds"),
+    disadvantage(5, "A lease alone does not stop a write that comes too late"),
+    disadvantage(8, "Without its coordinator, no node can keep the lease"),
 ];
 
 pub(crate) const ABOUT: About = About {
@@ -36,14 +36,18 @@ pub(crate) const ABOUT: About = About {
     omitted: OMITTED,
     trade_offs: TRADE_OFFS,
     sources: &[
-        cited(
+        citation(
             "Gray, Cheriton",
             "Leases: an efficient fault-tolerant mechanism for distributed file cache consistency",
             1989,
         ),
-        cited("Burrows", "The Chubby lock service for loosely-coupled distributed systems", 2006),
-        cited("Kleppmann", "How to do distributed locking", 2016),
-        cited("The Kubernetes authors", "client-go, package leaderelection", 2016),
-        cited("Lampson", "How to build a highly available system using consensus", 1996),
+        citation(
+            "Burrows",
+            "The Chubby lock service for loosely-coupled distributed systems",
+            2006,
+        ),
+        citation("Kleppmann", "How to do distributed locking", 2016),
+        citation("The Kubernetes authors", "client-go, package leaderelection", 2016),
+        citation("Lampson", "How to build a highly available system using consensus", 1996),
     ],
 };

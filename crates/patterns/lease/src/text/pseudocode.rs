@@ -36,8 +36,8 @@ fn adapt_to_settings(code: &mut Pseudocode<Line>, lease: &Lease) {
             code.reword(Line::OnGrant, "on Grant(t) from 2 of 3:");
             code.remove(Line::GrowingToken);
             code.replace(Line::Grant, PROMISE);
-            code.add_after(Line::Ask, ON_PROMISE);
-            code.add_after(Line::OnAcquire, ON_CONFIRM);
+            code.add_after_handler(Line::Ask, ON_PROMISE);
+            code.add_after_handler(Line::OnAcquire, ON_CONFIRM);
             code.replace_handler(Line::OnRenew, REPLICATED_RENEW);
         }
     }

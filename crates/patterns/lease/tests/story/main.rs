@@ -147,11 +147,11 @@ fn is_true_of_takeover(asked: &Asked, option: &str) -> bool {
 
 fn next<'t>(asked: &Asked<'t>, node: &str, fact: &str) -> Option<&'t Record> {
     let mut later = asked.trace.records[asked.event as usize..].iter();
-    later.find(|it| it.node == asked.trace.node(node) && has_fact(it, fact))
+    later.find(|it| it.node == asked.trace.node_by_code(node) && has_fact(it, fact))
 }
 
 fn has_fact(record: &Record, fact: &str) -> bool {
-    record.notes.iter().any(|note| note.fact == fact)
+    record.notes.iter().any(|note| note.fact_id == fact)
 }
 
 fn link(query: &str) -> Link {
@@ -164,7 +164,7 @@ fn scripted(index: usize, settings: &str) -> Trace {
     let story = lesson.story().expect("a story");
     let mut changed = link(&format!("{settings}&{}", story.chapters()[index].query));
     let values = lesson.params().resolve(&changed.params).0;
-    if let Some(script) = &story.scripts((index, None), &values)[0] {
+    if let Some(script) = &story.scripts_for_settings((index, None), &values)[0] {
         changed = Link { params: changed.params, ..link(script) };
     }
     let trace = lesson.run(&changed);
@@ -251,7 +251,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     ] {
         let all = story.outcomes(&lease::guide::lesson().run(&link(query)));
         let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
-        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert_eq!(outcome.row.as_ref().unwrap().cell_text, cell, "{query}");
         assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
 }

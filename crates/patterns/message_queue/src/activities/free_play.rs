@@ -7,20 +7,21 @@ use crate::engine::message::{Customer, Message, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, SHOP};
 use lesson::live::{
-    AnyIntervention, Button, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Task, duration,
+    ActionStyle, AnyIntervention, Button, Dice, Figure, Journal, Play, ScoreSpec, Setup, Task,
+    duration,
 };
 use lesson::run::Trace;
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{Finished, Observer, Verdict, Wording, unless_down};
+use pieces::free_play::{FeedWording, FinishedRequest, Observer, RequestResult, disable_if_down};
 use sim::{DeliveryStatus, Intervention, MessageFault, NodeId, OpId, Span, Status, Time, World};
 
 const RUSH: u32 = 6;
 
-const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
-const LAG: ScoreName = ScoreName { id: "lag", label: "Lag" };
-const REPEATS: ScoreName = ScoreName { id: "repeats", label: "Repeats" };
-const DEAD_LETTERS: ScoreName = ScoreName { id: "dead_letters", label: "Dead letters" };
-const LOST: ScoreName = ScoreName { id: "lost", label: "Lost" };
+const PARCELS: ScoreSpec = ScoreSpec { id: "parcels", label: "Parcels" };
+const LAG: ScoreSpec = ScoreSpec { id: "lag", label: "Lag" };
+const REPEATS: ScoreSpec = ScoreSpec { id: "repeats", label: "Repeats" };
+const DEAD_LETTERS: ScoreSpec = ScoreSpec { id: "dead_letters", label: "Dead letters" };
+const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Lost" };
 
 const BACKLOG: Task = Task {
     id: "lag",
@@ -49,14 +50,14 @@ impl FreePlay {
     fn count_lost(
         &mut self,
         now: &Moment<'_, MessageQueue>,
-        finished: &[Finished],
+        finished: &[FinishedRequest],
         journal: &mut Journal,
     ) {
         // With a commit after the work, the only bad result is a dead letter.
         for request in finished.iter().filter(|it| it.is_bad && !now.protocol.commits_after()) {
             let order = order_of(now.world, request.op);
             self.lost.push(order);
-            journal.incident("An order was lost.", &format!("{order} gets no parcel."));
+            journal.add_incident("An order was lost.", &format!("{order} gets no parcel."));
         }
         // An offset that moves back can bring a lost order back.
         for (_, note) in now.notes() {
@@ -64,14 +65,14 @@ impl FreePlay {
                 self.lost.retain(|lost| lost != order);
             }
         }
-        journal.count(LOST, self.lost.len() as u64, Tone::Bad);
+        journal.set_count(LOST, self.lost.len() as u64, Tone::Bad);
     }
 }
 
 /// Whether free play loses an order at `event`.
 pub(crate) fn loses_order(trace: &Trace, event: u32) -> bool {
     let Some(live) = trace.live() else { return false };
-    let count = |event| match live.journal.score_at(LOST, event).figure {
+    let count = |event| match live.journal.score_at(LOST, event).value {
         Figure::Count(count) => count,
         _ => 0,
     };
@@ -80,25 +81,26 @@ pub(crate) fn loses_order(trace: &Trace, event: u32) -> bool {
 
 impl Play<MessageQueue> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all",
+        opening_query: "skip=all",
         opens_at: Time(0),
         slowdown_tenths: 25,
         greeting: "The shop is open.",
         traffic: Some((2, "A customer now places an order every {}.")),
         tasks: &[BACKLOG, REBALANCE, REJECTION],
         scores: &[PARCELS, LAG, REPEATS, LOST, DEAD_LETTERS],
-        requests: "Wait for each parcel",
+        request_bars_label: "Wait for each parcel",
     };
 
     fn buttons(settings: &MessageQueue, shot: &Shot<'_, MessageQueue>) -> Vec<Button> {
         let request = |id, label: &'static str, intervention, target: String| {
-            let button = Button::new(id, label, Style::Request).does(intervention, target);
-            unless_down(button, shot.status(SHOP), "shop")
+            let button =
+                Button::new(id, label, ActionStyle::Request).with_action(intervention, target);
+            disable_if_down(button, shot.status(SHOP), "shop")
         };
         let customer = next_customer(shot.world);
         let from = format!("from {}", customer.name());
         let rush = AnyIntervention::command(SHOP, "rush", [Arg::Number(RUSH.into())]);
-        let crash = Button::new("crash", "Crash a packer", Style::Crash);
+        let crash = Button::new("crash", "Crash a packer", ActionStyle::Crash);
         let is_alive = |it: &_| shot.status(settings.node_of(*it)) != Status::Down;
         let busy = settings.packer_ids().find(|it| shot.world.job(settings.node_of(*it)).is_some());
         vec![
@@ -106,15 +108,16 @@ impl Play<MessageQueue> for FreePlay {
             request("rush", "Start a rush", rush, format!("{RUSH} orders at once")),
             request("poison", "Send a bad address", order("poison", customer), from),
             match busy.or_else(|| settings.packer_ids().find(is_alive)) {
-                Some(packer) => {
-                    crash.does(AnyIntervention::crash(settings.node_of(packer)), packer.to_string())
-                }
+                Some(packer) => crash.with_action(
+                    AnyIntervention::crash(settings.node_of(packer)),
+                    packer.to_string(),
+                ),
                 None => crash.unavailable("all are down"),
             },
         ]
     }
 
-    fn title(
+    fn feed_title(
         _: &MessageQueue,
         _: &World<MessageQueue>,
         action: &Intervention<MessageQueue>,
@@ -143,27 +146,28 @@ impl Play<MessageQueue> for FreePlay {
         let lag = broker.map_or(0, |it| it.lag());
         for (_, note) in now.notes() {
             match *note {
-                Note::Appended(..) => journal.task(BACKLOG, lag == 6),
+                Note::Appended(..) => journal.complete_task_if(BACKLOG, lag == 6),
                 Note::Rebalanced { .. } => {
-                    let entry = journal.step(Style::Notice, "The broker rebalanced.");
-                    journal.tell(entry, &note.to_string());
-                    journal.task(REBALANCE, true);
+                    let entry =
+                        journal.add_protocol_step(ActionStyle::Notice, "The broker rebalanced.");
+                    journal.add_sentence(entry, &note.to_string());
+                    journal.complete_task_if(REBALANCE, true);
                 }
                 Note::Rejected { .. } => {
-                    journal.incident("The broker rejected a commit.", &note.to_string());
-                    journal.task(REJECTION, true);
+                    journal.add_incident("The broker rejected a commit.", &note.to_string());
+                    journal.complete_task_if(REJECTION, true);
                 }
                 Note::Skipped(_) | Note::ShippedAgain(_) => {
-                    journal.incident("The dock got an order again.", &note.to_string());
+                    journal.add_incident("The dock got an order again.", &note.to_string());
                 }
                 _ => {}
             }
         }
         let dead_letters = broker.map_or(0, |it| it.dead_letters.len());
-        journal.count(PARCELS, now.world.dock().parcels.len() as u64, Tone::Plain);
-        journal.count(LAG, lag.into(), Tone::Plain);
-        journal.count(REPEATS, now.world.history().counts.0.repeats.into(), Tone::Warn);
-        journal.count(DEAD_LETTERS, dead_letters as u64, Tone::Warn);
+        journal.set_count(PARCELS, now.world.dock().parcels.len() as u64, Tone::Plain);
+        journal.set_count(LAG, lag.into(), Tone::Plain);
+        journal.set_count(REPEATS, now.world.history().counts.0.repeats.into(), Tone::Warn);
+        journal.set_count(DEAD_LETTERS, dead_letters as u64, Tone::Warn);
     }
 }
 
@@ -176,20 +180,20 @@ fn order(verb: &'static str, customer: Customer) -> AnyIntervention {
     AnyIntervention::command(SHOP, verb, [Arg::Word(customer.name().to_string())])
 }
 
-const WORDING: Wording<MessageQueue> = Wording {
+const WORDING: FeedWording<MessageQueue> = FeedWording {
     crash: |now, node| crash(now, node).to_string(),
-    recovery: |_, _| "The node handles messages again.".to_string(),
+    recovery_consequence: |_, _| "The node handles messages again.".to_string(),
     message_fault: |now, message, fault| match fault {
         MessageFault::Drop if now.protocol.queue && *message != Message::Heartbeat => {
             "A request without a reply is repeated after 1\u{a0}s.".to_string()
         }
         _ => format!("The fault has hit this message: {message}."),
     },
-    waiting: |_| "Waiting for the dock",
-    result,
-    lost,
-    batch: |batch| {
-        let (shipped, wait) = (batch.count - batch.bad, duration(batch.wait));
+    waiting_status: |_| "Waiting for the dock",
+    request_result: result,
+    loss_reason: lost,
+    batch_result: |batch| {
+        let (shipped, wait) = (batch.count - batch.bad_count, duration(batch.wait));
         format!("{shipped} of {} orders shipped within {wait}.", batch.count)
     },
 };
@@ -204,11 +208,13 @@ fn crash(now: &Moment<'_, MessageQueue>, node: NodeId) -> &'static str {
     }
 }
 
-fn result(_: &Moment<'_, MessageQueue>, note: &Note, wait: Span) -> Verdict {
+fn result(_: &Moment<'_, MessageQueue>, note: &Note, wait: Span) -> RequestResult {
     match note {
-        Note::Shipped(order) => Verdict::good(format!("{order} shipped after {}.", duration(wait))),
-        Note::DeadLettered(order) => Verdict::bad(format!("{order} became a dead letter.")),
-        _ => Verdict::bad("Packing failed, and the order was dropped."),
+        Note::Shipped(order) => {
+            RequestResult::good(format!("{order} shipped after {}.", duration(wait)))
+        }
+        Note::DeadLettered(order) => RequestResult::bad(format!("{order} became a dead letter.")),
+        _ => RequestResult::bad("Packing failed, and the order was dropped."),
     }
 }
 
@@ -225,6 +231,6 @@ fn lost(now: &Moment<'_, MessageQueue>, op: OpId) -> Option<String> {
     let has_ended =
         |status| matches!(status, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
     carriers
-        .all(|it| has_ended(it.journey))
+        .all(|it| has_ended(it.status))
         .then(|| format!("{order} is lost: no node will pack it."))
 }

@@ -4,7 +4,7 @@
 use super::free_play::loses_order;
 use crate::MessageQueue;
 use lesson::kit::trade_offs::{
-    Change, Effect, Effects, Happening, Picture, Setting, TradeOffs, has_fact,
+    BadEvent, Change, Effect, Effects, Picture, Setting, TradeOffs, has_fact,
 };
 use lesson::{Value, Values};
 use sim::Time;
@@ -18,11 +18,15 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("packers", packers, packers_picture),
     ],
     happenings: &[
-        Happening { is_at: loses_order, happens: "an order is lost", absent: "no order is lost" },
-        Happening {
-            is_at: |trace, at| has_fact(trace, at, "repeat"),
-            happens: "an order reaches the dock again",
-            absent: "the dock skips no repeat",
+        BadEvent {
+            occurs_at: loses_order,
+            occurred_text: "an order is lost",
+            absent_text: "no order is lost",
+        },
+        BadEvent {
+            occurs_at: |trace, at| has_fact(trace, at, "repeat"),
+            occurred_text: "an order reaches the dock again",
+            absent_text: "the dock skips no repeat",
         },
     ],
 };
@@ -69,7 +73,7 @@ fn commit(change: &Change<'_>) -> Effects {
         .worse("A crash while packing **loses the order**, because it is already committed.");
     let repeated = late_crash(change.now)
         .metric("repeats")
-        .per_side([change.before, change.now].map(after_shipping))
+        .queries_per_side([change.before, change.now].map(after_shipping))
         .better("After a crash, **no order is packed again** once it has shipped.")
         .worse("A crash before the commit sends a shipped order **to the dock again**.");
     Effects::of([lost, repeated])

@@ -44,7 +44,7 @@ fn obstacle(settings: &MessageQueue, world: &World<MessageQueue>, order: Order) 
 
 /// Returns a fault that stops the whole group, or cuts off one of the `needed` packers.
 fn outage(settings: &MessageQueue, world: &World<MessageQueue>, needed: &[NodeId]) -> Reason {
-    let is_cut = |a, b| !world.reaches(a, b) || !world.reaches(b, a);
+    let is_cut = |a, b| !world.is_link_intact(a, b) || !world.is_link_intact(b, a);
     if !world.is_up(BROKER) || !world.is_up(settings.dock()) {
         Some("the broker or the dock is not running at the end")
     } else if packers(settings).iter().all(|node| !world.is_up(*node)) {

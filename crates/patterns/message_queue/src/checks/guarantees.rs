@@ -4,7 +4,7 @@ use super::excuses;
 use crate::MessageQueue;
 use crate::engine::message::Order;
 use crate::engine::protocol::{Cluster, Node};
-use lesson::kit::guarantees::{Finding, guarantee, require};
+use lesson::kit::guarantees::{GuaranteeResult, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally};
 use sim::{Status, World};
@@ -21,7 +21,7 @@ pub(crate) const GUARANTEES: Guarantees<MessageQueue> = guarantees![
         "Checked at the end of the run: no order is lost or left waiting.",
     )
     .reported("not every order has shipped", "every order shipped or became a dead letter")
-    .checked(|id| guarantee(id, Finally, check_handled).given(is_at_least_once))
+    .checked(|id| guarantee(id, Finally, check_handled).promised_if(is_at_least_once))
     .excused(excuses::unhandled),
     Guarantee::new(
         ONCE,
@@ -39,7 +39,7 @@ pub(crate) const GUARANTEES: Guarantees<MessageQueue> = guarantees![
         "a customer's parcels shipped out of order",
         "no first parcel has shipped out of order"
     )
-    .checked(|id| guarantee(id, Always, check_in_order).of_history().given(is_at_least_once)),
+    .checked(|id| guarantee(id, Always, check_in_order).of_history().promised_if(is_at_least_once)),
     Guarantee::new(
         FORWARD,
         "A committed offset never moves back",
@@ -47,17 +47,17 @@ pub(crate) const GUARANTEES: Guarantees<MessageQueue> = guarantees![
     )
     .reported("an offset moved back", "no offset has moved back")
     .checked(|id| {
-        let forward = guarantee(id, Always, check_forward).of_history().given(has_offsets);
-        forward.within(|settings, _| has_offsets(settings))
+        let forward = guarantee(id, Always, check_forward).of_history().promised_if(has_offsets);
+        forward.with_limit_check(|settings, _| has_offsets(settings))
     }),
 ];
 
-fn is_at_least_once(settings: &MessageQueue) -> Finding {
+fn is_at_least_once(settings: &MessageQueue) -> GuaranteeResult {
     require(settings.queue, "without a queue, nothing keeps the orders or their sequence")?;
     require(settings.commits_after(), "the offset moves on before the order has shipped")
 }
 
-fn has_offsets(settings: &MessageQueue) -> Finding {
+fn has_offsets(settings: &MessageQueue) -> GuaranteeResult {
     require(settings.queue, "without a queue, there are no offsets")
 }
 
@@ -82,7 +82,7 @@ pub(crate) fn is_kept(world: &World<MessageQueue>, order: Order) -> bool {
     })
 }
 
-fn check_handled(settings: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+fn check_handled(settings: &MessageQueue, world: &World<MessageQueue>) -> GuaranteeResult {
     // Without a queue, a message that waits at the paused packer may be an order's only copy.
     let is_paused = |packer| world.slot(settings.node_of(packer)).status == Status::Paused;
     let may_be_unread = !settings.queue && settings.packer_ids().any(is_paused);
@@ -98,17 +98,17 @@ fn check_handled(settings: &MessageQueue, world: &World<MessageQueue>) -> Findin
     })
 }
 
-fn check_once(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+fn check_once(_: &MessageQueue, world: &World<MessageQueue>) -> GuaranteeResult {
     let twice = world.history().shipped_twice;
     twice.map_or(Ok(()), |order| Err(format!("order {order} got a second parcel")))
 }
 
-fn check_in_order(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+fn check_in_order(_: &MessageQueue, world: &World<MessageQueue>) -> GuaranteeResult {
     let overtaken = world.history().overtaken;
     overtaken.map_or(Ok(()), |(order, later)| Err(format!("{later} shipped before {order}")))
 }
 
-fn check_forward(_: &MessageQueue, world: &World<MessageQueue>) -> Finding {
+fn check_forward(_: &MessageQueue, world: &World<MessageQueue>) -> GuaranteeResult {
     world.history().moved_back.map_or(Ok(()), |(partition, from, to)| {
         Err(format!("the offset of partition {partition} moved from {from} back to {to}"))
     })

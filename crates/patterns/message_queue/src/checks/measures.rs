@@ -6,23 +6,27 @@ use crate::engine::broker::Broker;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
 use lesson::statement::Unit::{self, Count, Millis};
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
 const ORDERS: Unit = Count("order", "orders");
 
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("parcels", Count("parcel", "parcels"), "the dock shipped {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("parcels", Count("parcel", "parcels"), "the dock shipped {}")
         .if_zero("no parcel has shipped"),
-    quantity("repeats", Count("repeat", "repeats"), "the dock received {}")
+    metric_statement("repeats", Count("repeat", "repeats"), "the dock received {}")
         .if_zero("no order reached the dock twice"),
-    quantity("missing", ORDERS, "{} never shipped").if_zero("no order is missing"),
-    quantity("idle_packers", Count("packer", "packers"), "{} stood idle without a partition")
-        .if_zero("every packer had a partition"),
-    quantity("finish_ms", Millis, "the last parcel shipped at {}")
+    metric_statement("missing", ORDERS, "{} never shipped").if_zero("no order is missing"),
+    metric_statement(
+        "idle_packers",
+        Count("packer", "packers"),
+        "{} stood idle without a partition",
+    )
+    .if_zero("every packer had a partition"),
+    metric_statement("finish_ms", Millis, "the last parcel shipped at {}")
         .if_unmeasured("no parcel has shipped"),
-    quantity("overtakes", ORDERS, "{} shipped before an earlier one")
+    metric_statement("overtakes", ORDERS, "{} shipped before an earlier one")
         .if_zero("no order overtook an earlier one"),
 ];
 

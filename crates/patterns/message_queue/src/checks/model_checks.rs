@@ -1,7 +1,7 @@
 //! The model checks (**Proofs** in the lab), with their bounds.
 
 use super::guarantees::{FORWARD, IN_ORDER, ONCE};
-use lesson::kit::tables::{Commands, breaks, holds};
+use lesson::kit::tables::{Commands, expect_holds, expect_violation};
 use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
@@ -21,7 +21,12 @@ macro_rules! takeover {
             $($moves,)+
             "deliver.P2-B.Poll",
         ];
-        Bounds { opening, crashes: 1, timers: Timers::AtMost(3), ..Bounds::CALM }
+        Bounds {
+            opening_moves: opening,
+            crashes: 1,
+            timers: Timers::AtMost(3),
+            ..Bounds::NO_FAULTS_OR_TIMERS
+        }
     }};
 }
 
@@ -32,11 +37,18 @@ pub(crate) const COMMITTED: Bounds =
 const CLAIMED: Bounds = takeover!("deliver.P1-B.Commit", "deliver.B-P1.Committed", PACKS);
 
 const fn survives(title: &'static str, guarantee: &'static str) -> Check {
-    holds(title, "partitions=1", TWO_ORDERS, PACKED, guarantee, 44_945)
+    expect_holds(title, "partitions=1", TWO_ORDERS, PACKED, guarantee, 44_945)
 }
 
 const fn commit_first(title: &'static str) -> Check {
-    breaks(title, "commit=before&partitions=1&work=100ms", TWO_ORDERS, CLAIMED, IN_ORDER, 19)
+    expect_violation(
+        title,
+        "commit=before&partitions=1&work=100ms",
+        TWO_ORDERS,
+        CLAIMED,
+        IN_ORDER,
+        19,
+    )
 }
 
 pub(crate) const CHECKS: ModelChecks = model_checks![

@@ -4,7 +4,7 @@
 use crate::checks::guarantees::{FORWARD, HANDLED, IN_ORDER, ONCE};
 use crate::checks::model_checks::{COMMITTED, PACKED, TWO_ORDERS};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::shortest;
+use lesson::kit::tables::shortest_violation;
 use lesson::{Rule, lines};
 use pieces::rule;
 
@@ -50,7 +50,13 @@ pub(crate) static RULES: [Rule; 5] = [
         "skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~1.5s.resume.P1",
     ),
     Rule {
-        check: shortest("partitions=1&work=100ms&off=fence", TWO_ORDERS, COMMITTED, FORWARD, 21),
+        check: shortest_violation(
+            "partitions=1&work=100ms&off=fence",
+            TWO_ORDERS,
+            COMMITTED,
+            FORWARD,
+            21,
+        ),
         ..rule(
             "fence",
             FORWARD,
@@ -71,7 +77,13 @@ pub(crate) static RULES: [Rule; 5] = [
         "skip=all&do=100ms.poison.S.Ana~200ms.rush.S.6",
     ),
     Rule {
-        check: shortest("partitions=1&work=100ms&off=dedup", TWO_ORDERS, PACKED, ONCE, 15),
+        check: shortest_violation(
+            "partitions=1&work=100ms&off=dedup",
+            TWO_ORDERS,
+            PACKED,
+            ONCE,
+            15,
+        ),
         ..rule(
             "dedup",
             ONCE,

@@ -32,7 +32,7 @@ pub enum Cause {
 
 /// Returns the operation that lasts from placing `order` to its parcel.
 pub(crate) fn op(order: Order) -> OpId {
-    OpId { at: SHOP, number: order.number }
+    OpId { node: SHOP, number: order.number }
 }
 
 describe! {

@@ -85,9 +85,9 @@ fn will_rebalance(
 
 /// Whether the heartbeats of the packer at `node` can reach the broker.
 pub(crate) fn is_heard(world: &World<MessageQueue>, node: NodeId) -> bool {
-    world.is_up(node) && world.reaches(node, BROKER)
+    world.is_up(node) && world.is_link_intact(node, BROKER)
 }
 
 pub(crate) fn can_talk(world: &World<MessageQueue>, a: NodeId, b: NodeId) -> bool {
-    world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
+    world.is_up(a) && world.is_up(b) && world.is_link_intact(a, b) && world.is_link_intact(b, a)
 }

@@ -161,7 +161,7 @@ impl Protocol for MessageQueue {
 
     pieces::forward! { guarantees: GUARANTEES }
 
-    fn rests(&self, world: &World<Self>) -> Option<Span> {
+    fn settle_time(&self, world: &World<Self>) -> Option<Span> {
         progress::rests(self, world)
     }
 
@@ -175,7 +175,7 @@ impl Protocol for MessageQueue {
         *timer != Timer::Pack || progress::has_flapping_member(self, world)
     }
 
-    fn background(&self, routine: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, routine: PendingActivity<'_, Self>) -> bool {
         match routine {
             PendingActivity::Timer(timer) => *timer != Timer::Pack,
             PendingActivity::Message(message) => Self::is_routine(message),

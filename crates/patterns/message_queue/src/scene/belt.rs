@@ -79,7 +79,7 @@ fn conveyor(slots: &Slots) -> Vec<Shape> {
     let mut shapes = vec![Shape::rect(belt, radius).fill(Color::Soft)];
     for offset in slots.first..slots.end() {
         let center = Point::new(slots.record(offset).center().x, y);
-        shapes.push(Shape::label(center, offset.to_string(), MIN_SIZE).fill(Color::On));
+        shapes.push(Shape::label(center, offset.to_string(), MIN_SIZE).fill(Color::TextOnFill));
     }
     for offset in slots.first..=slots.end() {
         let x = slots.edge(offset).max(belt.x + radius).min(belt.right() - radius);
@@ -108,7 +108,7 @@ fn records(view: &View<'_>, slots: &Slots, partition: &Partition) -> Vec<Item> {
 }
 
 fn stack(frame: Rect, count: usize) -> Item {
-    let sheet = |x, y| frame.part(x, y, frame.width - 4.0, frame.height * 0.92);
+    let sheet = |x, y| frame.sub_rect(x, y, frame.width - 4.0, frame.height * 0.92);
     let front = sheet(0.0, frame.height * 0.08);
     Item::new("stack", frame)
         .shapes([sheet(4.0, 0.0), front].map(|it| Shape::rect(it, 2.0).stroke(Color::Soft, 1.3)))

@@ -9,7 +9,7 @@ use crate::engine::note::Note;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{
-    CapsuleContent, Color, Dash, Item, Point, Progress, Rect, Scene, Shape, Sign, Track,
+    CapsuleContent, Color, Dash, DeliveryProgress, Item, Point, Rect, Scene, Shape, Sign, Track,
 };
 use pieces::scene::Connection;
 use sim::NodeId;
@@ -29,7 +29,13 @@ pub(crate) fn add(view: &View<'_>, scene: &mut Scene) {
     let entrances = if view.layout.is_narrow() { 1 } else { broker.partitions.len() };
     for index in 0..entrances {
         let track = view.layout.order_track(index);
-        add_line(view, scene, [SHOP, BROKER], &track, track.idle(format!("entrance-{index}")));
+        add_line(
+            view,
+            scene,
+            [SHOP, BROKER],
+            &track,
+            track.dotted_item(format!("entrance-{index}")),
+        );
     }
     add_messages(view, scene, [SHOP, BROKER], &|index| view.layout.order_track(index.unwrap_or(0)));
     for packer in view.settings.packer_ids() {
@@ -63,11 +69,11 @@ fn add_messages(
     let mut unrouted = Scene::new(scene.room);
     Connection::new(ends, route(None)).draw(&mut unrouted, view.shot, |it| capsule(view, it));
     for mut capsule in unrouted.capsules {
-        let track = route(partition_of(view, capsule.flight.id));
-        let sender = view.shot.trace.messages[capsule.flight.id as usize].name.from;
+        let track = route(partition_of(view, capsule.message.id));
+        let sender = view.shot.trace.messages[capsule.message.id as usize].name.from;
         capsule.track = if sender == ends[0] { track } else { track.reversed() };
-        if capsule.flight.progress == Progress::Arrived && rejection(view).is_some() {
-            capsule.flight.progress = Progress::Lost;
+        if capsule.message.progress == DeliveryProgress::Arrived && rejection(view).is_some() {
+            capsule.message.progress = DeliveryProgress::Lost;
         }
         scene.capsules.push(capsule);
     }
@@ -107,13 +113,19 @@ fn add_supply(view: &View<'_>, scene: &mut Scene, broker: &Broker, packer: Packe
     };
     let track = route(former);
     if former.is_some() {
-        let mut line = track.idle(format!("former-{}", packer.0));
+        let mut line = track.dotted_item(format!("former-{}", packer.0));
         line.shapes[0] = line.shapes[0].clone().stroke(Color::Bad, 2.0).dash(Dash::Dashed);
         let is_silent = !view.shot.world.is_up(node);
         let cross = is_silent.then(|| Sign::Cross.shape(track.at(0.75), Color::Bad, 1.3));
         add_line(view, scene, [BROKER, node], &track, line.shapes(cross));
     } else if owned.is_none() {
-        add_line(view, scene, [BROKER, node], &track, track.idle(format!("spare-{}", packer.0)));
+        add_line(
+            view,
+            scene,
+            [BROKER, node],
+            &track,
+            track.dotted_item(format!("spare-{}", packer.0)),
+        );
     }
     add_messages(view, scene, [BROKER, node], &route);
     if let Some((_, generation)) =
@@ -155,7 +167,7 @@ fn chute(view: &View<'_>, partition: usize, track: &Track, color: Color) -> Item
     // One line draws all ribs, by following a wall from each to the next.
     let ribs: Vec<Point> =
         (0..=RIBS).flat_map(|it| [1.0, -1.0, 1.0].map(|side| wall(it, side))).collect();
-    let mut item = track.idle(format!("chute-{partition}"));
+    let mut item = track.dotted_item(format!("chute-{partition}"));
     let band = |color, width| item.shapes[0].clone().dash(Dash::Solid).stroke(color, width);
     item.shapes = vec![
         band(color, 2.0 * radius + 1.5),
@@ -186,7 +198,7 @@ fn add_dock_track(view: &View<'_>, scene: &mut Scene, packer: PackerId) {
         ("shipped", Color::Bad)
     };
     let head = Shape::path(track.at(1.0), "M1 0l-12-7v14z").solid(color);
-    scene.add(track.used(format!("delivery-{}", packer.0), color).shape(head));
+    scene.add(track.solid_item(format!("delivery-{}", packer.0), color).shape(head));
     let lines = [verb, &repeat.order.to_string()];
     let key = format!("delivered-{}", packer.0);
     scene.add(caption(&key, track.at(0.5).offset(0.0, 9.0), lines, color));
@@ -206,7 +218,7 @@ fn capsule(view: &View<'_>, message: &Message) -> CapsuleContent {
     let is_this = |id: &u32| shot.payloads[*id as usize] == *message;
     let mut content = message.describe().capsule(message);
     if let Some(order) = message.order() {
-        content.short = order.to_string();
+        content.short_label = order.to_string();
         if matches!(message, Message::Record { .. }) {
             // The full label would hide the chute.
             content.label = order.to_string();

@@ -27,8 +27,9 @@ pub(crate) fn item(view: &View<'_>) -> Item {
     let node = view.settings.dock();
     let status = view.shot.status(node);
     let (columns, rows, eaves) = if view.layout.is_narrow() { (3, 1, 22.0) } else { (2, 3, 40.0) };
-    let walls = frame.part(2.0, eaves, frame.width - 4.0, frame.height - eaves);
-    let grid = Grid::new(walls.part(1.0, 0.0, walls.width - 2.0, walls.height), columns, rows, 0.0);
+    let walls = frame.sub_rect(2.0, eaves, frame.width - 4.0, frame.height - eaves);
+    let grid =
+        Grid::new(walls.sub_rect(1.0, 0.0, walls.width - 2.0, walls.height), columns, rows, 0.0);
     let shelf = |row: usize| {
         let board = Rect { y: grid.cell(row * columns).bottom() - 6.0, height: 6.0, ..frame };
         Shape::rect(board, 2.0).fill(Color::WALL)
@@ -58,7 +59,7 @@ fn roof(frame: Rect) -> Shape {
 
 /// Names the dock with its outage, or with its number of parcels once some may be out of view.
 fn title(view: &View<'_>, places: usize) -> String {
-    if let Some((word, ..)) = things::outage(view.shot.status(view.settings.dock())) {
+    if let Some((word, ..)) = things::outage_label(view.shot.status(view.settings.dock())) {
         return format!("Dock: {word}");
     }
     let count = view.shot.world.dock().parcels.len();
@@ -141,5 +142,8 @@ pub(crate) fn place(order: Order, content: Place, cell: Rect) -> Item {
 fn tag(parcel: Rect, word: &str, color: Color) -> [Shape; 2] {
     let center = parcel.at(parcel.width / 2.0, -1.0);
     let frame = Rect::around(center, text::width(word, MIN_SIZE) + 8.0, 18.0);
-    [Shape::rect(frame, 5.0).solid(color), Shape::label(center, word, MIN_SIZE).fill(Color::On)]
+    [
+        Shape::rect(frame, 5.0).solid(color),
+        Shape::label(center, word, MIN_SIZE).fill(Color::TextOnFill),
+    ]
 }

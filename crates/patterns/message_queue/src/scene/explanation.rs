@@ -10,7 +10,7 @@ use crate::engine::note::{Cause, Note};
 use crate::engine::packer::TRIES;
 use crate::engine::protocol::{BROKER, Cluster};
 use lesson::draw::Color;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::pluralize;
 
 /// The content of the inset. Each text has a full and a short wording.
@@ -171,7 +171,7 @@ fn moves(broker: &Broker) -> [String; 2] {
         None => ["No partition moves"; 2].map(String::from),
         Some(None) => ["No packer is left"; 2].map(String::from),
         Some(Some(owner)) => [
-            format!("{noun} {} {verb} to {owner}", listed(&numbers)),
+            format!("{noun} {} {verb} to {owner}", english_list(&numbers)),
             format!("{owner} takes over"),
         ],
     }

@@ -59,21 +59,24 @@ pub(crate) fn slip(order: Order, stamp: Stamp, frame: Rect) -> Item {
     let name = name(order, frame.at(frame.width / 2.0, frame.height - 10.5), frame.width);
     let item = item.shape(name.fill(ink));
     if frame.height >= 36.0 {
-        let area = frame.part(0.0, 3.0, frame.width, frame.height - 22.0);
+        let area = frame.sub_rect(0.0, 3.0, frame.width, frame.height - 22.0);
         return item.child(emblem(order, stamp, area, ink));
     }
     if !order.is_poison {
         return item;
     }
     let corner = frame.at(9.0, frame.height - 25.0);
-    item.shapes([Shape::circle(corner, 9.0).solid(Color::Bad), skull(corner, Color::On, 0.7)])
+    item.shapes([
+        Shape::circle(corner, 9.0).solid(Color::Bad),
+        skull(corner, Color::TextOnFill, 0.7),
+    ])
 }
 
 /// Draws a slip without its name, 24 × 30 units.
 pub(crate) fn small_slip(order: Order, stamp: Stamp, center: Point) -> Item {
     let frame = Rect::around(center, 24.0, 30.0);
     let (paper, ink) = paper(order, stamp, frame);
-    let emblem = emblem(order, stamp, frame.part(0.0, 5.0, 24.0, 22.0), ink);
+    let emblem = emblem(order, stamp, frame.sub_rect(0.0, 5.0, 24.0, 22.0), ink);
     Item::new(format!("order-{}", order.number), frame).shape(paper).child(emblem)
 }
 
@@ -84,7 +87,9 @@ fn paper(order: Order, stamp: Stamp, frame: Rect) -> (Shape, Color) {
     let sheet = Shape::polygon(&corners.map(|(x, y)| frame.at(x, y)));
     let color = customer_color(order.customer);
     match stamp {
-        Stamp::Open if order.is_poison => (sheet.tinted(Color::Bad).fill(Color::Bad), Color::On),
+        Stamp::Open if order.is_poison => {
+            (sheet.tinted(Color::Bad).fill(Color::Bad), Color::TextOnFill)
+        }
         Stamp::Open => (sheet.tinted(color), color),
         Stamp::Committed if !order.is_poison => {
             (sheet.tinted(Color::Edge).fill(Color::WALL), Color::Soft)

@@ -32,7 +32,7 @@ pub(crate) fn item(view: &View<'_>, explanation: &Explanation<'_>) -> Item {
     // The line fades with its picture, and so never slides across another one.
     let key = format!("line-{}", picture.as_ref().map_or("", |it| &it.key));
     let line = Item::of_text(key, line.fit(width));
-    things::inset("inset", frame, title, border).children(picture).child(line)
+    things::titled_panel("inset", frame, title, border).children(picture).child(line)
 }
 
 /// Draws a picture from `left`, the middle of its left edge.
@@ -104,7 +104,7 @@ fn two_deliveries(repeat: &Repeat, left: Point) -> Item {
         .child(becomes(repeat.order, left))
         .shapes(icons::worker(left.offset(77.0, 16.0), first, Mood::Plain, 0.6))
         .shapes(parcel(left.offset(108.0, 4.0), 1.0, Color::Ink))
-        .shape(Sign::Plus.shape(left.offset(139.0, 2.0), Color::Ink, 0.8))
+        .shape(Sign::MedicalCross.shape(left.offset(139.0, 2.0), Color::Ink, 0.8))
         .shapes(icons::worker(left.offset(166.0, 16.0), second, Mood::Plain, 0.6));
     let result = left.offset(197.0, 4.0);
     if repeat.is_skipped {

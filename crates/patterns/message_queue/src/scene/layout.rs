@@ -104,7 +104,7 @@ impl Layout {
         let is_full = layout.is_narrow() && layout.partitions > 2;
         if broker.is_some_and(|it| !it.dead_letters.is_empty()) && !is_full {
             let frame = layout.broker;
-            layout.tray = Some(frame.part(6.0, frame.height - 30.0, frame.width - 12.0, 24.0));
+            layout.tray = Some(frame.sub_rect(6.0, frame.height - 30.0, frame.width - 12.0, 24.0));
         }
         layout
     }
@@ -127,7 +127,8 @@ impl Layout {
         let free = height - FLAG - thickness - 2.0;
         let record_height = free.min(self.record_height);
         let padding = 2.0 + (free - record_height - BRACKET).max(0.0) / 2.0;
-        let belt = frame.part(5.0, padding + FLAG + record_height, frame.width - 10.0, thickness);
+        let belt =
+            frame.sub_rect(5.0, padding + FLAG + record_height, frame.width - 10.0, thickness);
         Row { frame, belt, record_height }
     }
 

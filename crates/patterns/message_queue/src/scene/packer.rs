@@ -36,20 +36,20 @@ pub(crate) fn item(view: &View<'_>, packer: PackerId, frame: Rect) -> Item {
     let status = view.shot.status(node);
     let state = state(view, packer);
     let height = frame.height - view.layout.bench_height;
-    let left = frame.part(0.0, 0.0, frame.width * 0.47, height);
-    let right = frame.part(left.width, 0.0, frame.width - left.width, height);
+    let left = frame.sub_rect(0.0, 0.0, frame.width * 0.47, height);
+    let right = frame.sub_rect(left.width, 0.0, frame.width - left.width, height);
 
     let mood = if state.color == Color::Bad { Mood::Sad } else { Mood::Plain };
     let figure = icons::worker(left.at(left.width / 2.0, height), packer, mood, height / 57.0);
     let opacity = if status == Status::Up { 1.0 } else { 0.5 };
     let held = view.shot.world.job(node).map(|job| held(job.order, right));
-    let outage = things::outage(status).map(|(word, color, sign)| {
+    let outage = things::outage_label(status).map(|(word, color, sign)| {
         Item::new(word, right).shape(sign.shape(right.center(), color, height / 30.0))
     });
-    let table = frame.part(0.0, height, frame.width, view.layout.bench_height);
+    let table = frame.sub_rect(0.0, height, frame.width, view.layout.bench_height);
     let color = match state.color {
         Color::Bad if view.layout.is_narrow() => Color::Bad,
-        _ => things::outage(status).map_or(packer_color(packer), |(_, color, _)| color),
+        _ => things::outage_label(status).map_or(packer_color(packer), |(_, color, _)| color),
     };
     let item = Item::new(format!("packer-{}", packer.0), frame)
         .node(node)
@@ -86,7 +86,7 @@ fn held(order: Order, area: Rect) -> Item {
 
 fn state(view: &View<'_>, packer: PackerId) -> State {
     let node = view.settings.node_of(packer);
-    if let Some((word, color, sign)) = things::outage(view.shot.status(node)) {
+    if let Some((word, color, sign)) = things::outage_label(view.shot.status(node)) {
         return State::new(word, color, Some(sign));
     }
     if let Some(job) = view.shot.world.job(node) {

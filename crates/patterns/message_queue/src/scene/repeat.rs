@@ -69,7 +69,9 @@ fn cause(settings: &MessageQueue, shot: &Now<'_>, order: Order) -> Option<[Strin
     let node = earlier.name.to;
     let had = |kind: FaultIntervalKind| {
         let mut faults = shot.trace.fault_intervals.iter().filter(|it| it.kind == kind);
-        faults.any(|it| it.from < later.sent_by && it.to.is_none_or(|to| to > earlier.sent_by))
+        faults.any(|it| {
+            it.start_event < later.sent_by && it.end_event.is_none_or(|to| to > earlier.sent_by)
+        })
     };
     let fate = if had(FaultIntervalKind::Down(node)) {
         "crashed"

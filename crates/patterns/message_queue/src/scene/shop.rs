@@ -26,24 +26,27 @@ pub(crate) fn item(view: &View<'_>) -> Item {
     let latest: Vec<&Order> = Customer::ALL.iter().filter_map(latest_of).collect();
     let height = HEADER + ROW * latest.len().max(1) as f64 + 10.0;
     let frame = Rect::around(most.center(), most.width, height);
-    let row = |index: usize| frame.part(4.0, HEADER + ROW * index as f64, frame.width - 8.0, ROW);
-    let door = frame.part(frame.width / 2.0 - 13.0, height - 47.0, 26.0, 40.0);
+    let row =
+        |index: usize| frame.sub_rect(4.0, HEADER + ROW * index as f64, frame.width - 8.0, ROW);
+    let door = frame.sub_rect(frame.width / 2.0 - 13.0, height - 47.0, 26.0, 40.0);
     let door = Item::new("door", door).shape(Shape::rect(door, 1.0).fill(Color::WOOD));
     building(view, frame)
-        .shape(Shape::rect(frame.part(0.0, height - 7.0, frame.width, 7.0), 3.0).fill(Color::WALL))
+        .shape(
+            Shape::rect(frame.sub_rect(0.0, height - 7.0, frame.width, 7.0), 3.0).fill(Color::WALL),
+        )
         .shape(Shape::label(frame.at(frame.width / 2.0, 14.0), "Shop", 15.0))
-        .child(awning(view, frame.part(0.0, 27.0, frame.width, 26.0)))
+        .child(awning(view, frame.sub_rect(0.0, 27.0, frame.width, 26.0)))
         .children(latest.iter().enumerate().map(|(index, order)| tally(**order, row(index))))
         .children(latest.is_empty().then_some(door))
 }
 
 fn building(view: &View<'_>, frame: Rect) -> Item {
-    let walls = Shape::rect(frame.part(3.0, 0.0, frame.width - 6.0, frame.height), 3.0);
+    let walls = Shape::rect(frame.sub_rect(3.0, 0.0, frame.width - 6.0, frame.height), 3.0);
     Item::new("shop", frame).node(SHOP).shape(casing(walls, view.shot.status(SHOP)))
 }
 
 fn awning(view: &View<'_>, frame: Rect) -> Item {
-    if let Some((word, color, _)) = things::outage(view.shot.status(SHOP)) {
+    if let Some((word, color, _)) = things::outage_label(view.shot.status(SHOP)) {
         return Tile::text(&[word], color).item("status", frame);
     }
     let width = frame.width / 5.0;

@@ -6,7 +6,7 @@ use super::{View, packer};
 use crate::engine::broker::Partition;
 use crate::engine::message::Order;
 use crate::engine::protocol::Cluster;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::pluralize;
 
 /// Maximum number of orders that one list names.
@@ -55,5 +55,5 @@ fn list(heading: &str, orders: &[Order]) -> String {
     if orders.len() > NAMED {
         names.push(format!("{} more", orders.len() - NAMED));
     }
-    format!(" {heading}: {}.", listed(&names))
+    format!(" {heading}: {}.", english_list(&names))
 }

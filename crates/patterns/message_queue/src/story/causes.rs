@@ -11,8 +11,8 @@ use crate::engine::message::{Message, Order, PackerId};
 use crate::engine::note::Note;
 use crate::engine::progress::{can_talk, is_heard};
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use lesson::kit::words::listed;
-use pieces::causes::{barrier, because, clause, hindrance, messages};
+use lesson::kit::words::english_list;
+use pieces::causes::{because_clause, clause, connection_obstacle, message_obstacle, messages};
 use sim::{NodeId, Status};
 
 /// Returns the event at which `order` is lost, and the cause.
@@ -23,17 +23,17 @@ pub(super) fn why_lost(run: &Run, order: Order) -> Option<(u32, String)> {
     if run.settings.queue {
         let took = run.events(|note| *note == Note::Took(order)).pop()?;
         let packer = packer_of(run, took)?;
-        let at = crash(run, packer, took)?.from;
+        let at = crash(run, packer, took)?.start_event;
         job_before(run, packer, at).filter(|job| job.order == order)?;
         return Some((at, format!("{packer} crashes between committing and shipping.")));
     }
     let Some((at, _)) = lost_call(run, order) else {
-        let at = crash(run, PACKER_1, event_of(run, 0, Note::Ordered(order))?)?.from;
+        let at = crash(run, PACKER_1, event_of(run, 0, Note::Ordered(order))?)?.start_event;
         return Some((at, "Packer 1 crashes with the only copy.".into()));
     };
     let (call, _) = messages(run, at, &|_, it| *it == Message::Order(order)).pop()?;
-    let down = run.stoppage(call.name.to, at).filter(|_| is_down(run, PACKER_1, at));
-    let why = because(run, down.or(hindrance(run, call, at)), at);
+    let down = run.crash_or_pause(call.name.to, at).filter(|_| is_down(run, PACKER_1, at));
+    let why = because_clause(run, down.or(message_obstacle(run, call, at)), at);
     Some((at, format!("The shop’s only call does not arrive{why}.")))
 }
 
@@ -109,19 +109,19 @@ pub(super) fn partitions_obstacle(run: &Run, partition: &Partition) -> Option<St
                 return packers_obstacle(run, heir);
             }
             let faults = run.settings.packer_ids().map(|it| packers_obstacle(run, it));
-            Some(listed(&faults.collect::<Option<Vec<String>>>()?))
+            Some(english_list(&faults.collect::<Option<Vec<String>>>()?))
         }
     }
 }
 
 /// Whether a lasting fault cuts every packer off from the broker while all of them still run.
 fn is_cut_first(run: &Run) -> bool {
-    run.trace.fault_intervals.iter().filter(|it| it.to.is_none()).any(|fault| {
+    run.trace.fault_intervals.iter().filter(|it| it.end_event.is_none()).any(|fault| {
         run.settings.packer_ids().map(|it| run.settings.node_of(it)).all(|node| {
             let is_cut = |event| run.is_cut_off(node, BROKER, event);
-            is_cut(fault.from)
+            is_cut(fault.start_event)
                 && is_cut(run.trace.last())
-                && run.stoppage(node, fault.from).is_none()
+                && run.crash_or_pause(node, fault.start_event).is_none()
         })
     })
 }
@@ -139,11 +139,11 @@ pub(super) fn packers_obstacle(run: &Run, packer: PackerId) -> Option<String> {
 /// Returns a clause that says why two nodes cannot talk at the end, if so.
 pub(super) fn obstacle(run: &Run, from: NodeId, to: NodeId) -> Option<String> {
     let last = run.trace.last();
-    Some(clause(run, barrier(run, from, to, last)?, last))
+    Some(clause(run, connection_obstacle(run, from, to, last)?, last))
 }
 
 /// Returns a clause that says that `node` is not running at the end, if so.
 pub(super) fn outage(run: &Run, node: NodeId) -> Option<String> {
     let last = run.trace.last();
-    Some(clause(run, run.stoppage(node, last)?, last))
+    Some(clause(run, run.crash_or_pause(node, last)?, last))
 }

@@ -6,7 +6,7 @@ use super::outcomes::lost;
 use crate::MessageQueue;
 use crate::engine::note::Note;
 use lesson::telling::{Plot, Question, Telling};
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 const QUERY: &str = "queue=off&skip=all&do=100ms.crash.P1~200ms.order.S.Ana~1s.restart.P1";
 
@@ -46,13 +46,13 @@ fn direct_call(run: &Run, story: &mut Telling) -> Option<()> {
     }
     let (at, loss) = lost_call(run, ANA_1).filter(|_| lost(run.end).contains(&ANA_1))?;
     let cause = match loss {
-        Loss::Down => NEEDS_BOTH,
+        LossReason::Down => NEEDS_BOTH,
         _ => "The network did not deliver it, and a direct call keeps no copy.",
     };
     let reason = "The shop sends it only once, and nothing keeps it for the packer.";
     let part = story.part("direct-call", at, "A direct call").focus(&["packer-1"]);
     part.say("The order is [[lost]], and a restart will not bring it back.").say(cause);
-    part.answers(ANAS_ORDER, "It never ships", reason).detail(
+    part.answer_question(ANAS_ORDER, "It never ships", reason).detail(
         "The shop could retry, but it would have to keep every order until a packer is free, and \
          know which packers are running. A message queue does both for it.",
     );
@@ -72,6 +72,10 @@ fn through_the_broker(run: &Run, story: &mut Telling) -> Option<()> {
         "The [[broker]] has kept the order until [[{packer}]] asked for work, so [[Ana]] gets her \
          parcel. A direct call to the crashed packer would have lost it."
     ));
-    part.answers(ANAS_ORDER, "It ships a little later", "The order waits on the broker’s disk.");
+    part.answer_question(
+        ANAS_ORDER,
+        "It ships a little later",
+        "The order waits on the broker’s disk.",
+    );
     Some(())
 }

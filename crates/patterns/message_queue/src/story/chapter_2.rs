@@ -46,7 +46,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 
 fn log(run: &Run, story: &mut Telling) -> Option<()> {
     let Some((at, _)) = appended(run, ANA_1) else {
-        let part = story.part("log", crash(run, PACKER_1, 0)?.from, "A log in between");
+        let part = story.part("log", crash(run, PACKER_1, 0)?.start_event, "A log in between");
         part.focus(&["broker"]).say(CRASHED);
         part.say("Orders can wait in a log on disk, but only if they reach the [[broker]].");
         return None;
@@ -135,7 +135,7 @@ fn by_key(run: &Run, story: &mut Telling) -> Option<()> {
     let has_met_partitions = event_of(run, 0, Note::Took(BEN_1)).is_some_and(|took| took < at);
     if has_met_partitions && owner.is_some_and(|owner| is_down(run, owner, at)) {
         let reason = "The customer alone decides, even if that partition’s packer is down.";
-        part.answers(WHICH_PARTITION, "The one with her first order", reason);
+        part.answer_question(WHICH_PARTITION, "The one with her first order", reason);
     }
     Some(())
 }
@@ -201,7 +201,7 @@ fn silence(run: &Run, story: &mut Telling) -> Option<()> {
     };
     let whose = if run.settings.partitions == 1 { "the only" } else { "[[Ana]]’s" };
     part.say(format!("gives {whose} partition to [[{successor}]]. This is called a rebalance."));
-    if run.stoppage(run.settings.node_of(successor), removal.at).is_some() {
+    if run.crash_or_pause(run.settings.node_of(successor), removal.at).is_some() {
         part.say(format!("But [[{successor}]] has stopped."));
     } else if run.is_cut_off(BROKER, run.settings.node_of(successor), removal.at) {
         part.say(format!("But [[{successor}]] is unreachable."));
@@ -214,7 +214,7 @@ fn silence(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn keeps_its_partition(run: &Run, story: &mut Telling) -> Option<()> {
-    let restart = crash(run, PACKER_1, 0)?.to;
+    let restart = crash(run, PACKER_1, 0)?.end_event;
     if run.settings.is_on(Line::Rebalance) {
         story.part("silence", restart?, "A short silence").focus(&["packer-1"]).say(
             "[[Packer 1]] is back before the [[broker]] has given its partition to another \
@@ -250,7 +250,7 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
         );
         return Some(());
     }
-    let begun = run.trace.fault_intervals.iter().filter(|it| it.from <= at);
+    let begun = run.trace.fault_intervals.iter().filter(|it| it.start_event <= at);
     let crashes = begun.filter(|it| matches!(it.kind, FaultIntervalKind::Down(_))).count();
     let which = if crashes > 1 { "[[Packer 1]]’s" } else { "The" };
     part.say(format!("{which} crash cost time, but no order was lost."));
@@ -266,7 +266,7 @@ fn catching_up(run: &Run, story: &mut Telling) -> Option<()> {
 /// Tells a run in which the settings let no other packer take over.
 fn still_waiting(run: &Run, story: &mut Telling) -> Option<()> {
     appended(run, ANA_2)?;
-    crash(run, PACKER_1, 0).filter(|crash| crash.to.is_none())?;
+    crash(run, PACKER_1, 0).filter(|crash| crash.end_event.is_none())?;
     let who_waits = if run.settings.packers == 1 {
         format!("{ONE_PACKER}, [[Ana]] and [[Ben]] get")
     } else if !run.settings.is_on(Line::Rebalance) && shipped(run, ANA_2).is_none() {

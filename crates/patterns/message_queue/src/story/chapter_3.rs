@@ -10,7 +10,7 @@ use crate::engine::message::Order;
 use crate::engine::note::Note;
 use crate::engine::packer::Stage;
 use crate::engine::protocol::Cluster;
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::telling::{Plot, Question, Telling, intern_label};
 
 const QUERY: &str = "off=dedup&skip=all&do=100ms.order.S.Ana~200ms.order.S.Ana~600ms.pause.P1~\
                      5s.resume.P1~6s.poison.S.Ben~6.2s.order.S.Ben~6.4s.order.S.Ben";
@@ -124,7 +124,7 @@ fn takes_over(run: &Run, story: &mut Telling, pause: &Pause, removal: Removal) -
         );
         (both_done.or(meanwhile(Note::Took(order)))?, text)
     };
-    let part = story.part("takes-over", at, label(format!("{packer} takes over")));
+    let part = story.part("takes-over", at, intern_label(format!("{packer} takes over")));
     part.focus(focus_on(packer, &[])).say(text);
     if both_done.is_some() {
         part.say("It ships and commits both of her orders, which moves the flag to 2.");
@@ -174,7 +174,11 @@ fn rejected_commit(run: &Run, story: &mut Telling, pause: &Pause) -> Option<u32>
          between the two steps has the same result.",
     );
     if pause.job.order == ANA_1 && pause.job.stage == Stage::Packing {
-        part.answers(WHAT_IS_STOPPED, "Its commit", "Parcels never pass through the broker.");
+        part.answer_question(
+            WHAT_IS_STOPPED,
+            "Its commit",
+            "Parcels never pass through the broker.",
+        );
     }
     Some(at)
 }

@@ -12,7 +12,7 @@ use crate::scene::{CUSTOMER_COLORS, PACKER_COLORS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<MessageQueue> =
@@ -20,22 +20,22 @@ pub(crate) static STORY: Story<MessageQueue> =
         .nouns(&[("Shop", "the shop"), ("Broker", "the broker"), ("Dock", "the dock")])
         .settings(&[("commit", "Commit"), ("partitions", "Partitions"), ("packers", "Packers")])
         .value_names(&[("after", "after work"), ("before", "before work")])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[("bad-address", 58..74, "the packers poll and send heartbeats")])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["commit-first", "third-packer", "no-keys"]);
+        .suggested_experiments(&["commit-first", "third-packer", "no-keys"]);
 
-const WORDS: &[Word] = &[
-    Word::new("Ana", CUSTOMER_COLORS[0]),
-    Word::new("Ben", CUSTOMER_COLORS[1]),
-    Word::node("shop", Color::Ink, "S"),
-    Word::node("broker", Color::Ink, "B"),
-    Word::node("dock", Color::Ink, "D"),
-    Word::node("Packer 1", PACKER_COLORS[0], "P1"),
-    Word::node("Packer 2", PACKER_COLORS[1], "P2"),
-    Word::node("Packer 3", PACKER_COLORS[2], "P3"),
-    Word::new("flag", Color::Warn),
-    Word::new("lost", Color::Bad),
-    Word::new("at least once", Color::Warn),
-    Word::new("at most once", Color::Warn),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::new("Ana", CUSTOMER_COLORS[0]),
+    ColoredWord::new("Ben", CUSTOMER_COLORS[1]),
+    ColoredWord::node("shop", Color::Ink, "S"),
+    ColoredWord::node("broker", Color::Ink, "B"),
+    ColoredWord::node("dock", Color::Ink, "D"),
+    ColoredWord::node("Packer 1", PACKER_COLORS[0], "P1"),
+    ColoredWord::node("Packer 2", PACKER_COLORS[1], "P2"),
+    ColoredWord::node("Packer 3", PACKER_COLORS[2], "P3"),
+    ColoredWord::new("flag", Color::Warn),
+    ColoredWord::new("lost", Color::Bad),
+    ColoredWord::new("at least once", Color::Warn),
+    ColoredWord::new("at most once", Color::Warn),
 ];

@@ -11,7 +11,10 @@ use lesson::kit::words::capitalize;
 use lesson::live::duration;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Obstacle;
-use pieces::causes::{barrier, because, clause, hindrance, holdups, messages, noun, setbacks};
+use pieces::causes::{
+    because_clause, clause, connection_obstacle, holdups, message_obstacle, message_obstacles,
+    messages, noun_for_node,
+};
 use sim::{NodeId, Time};
 
 /// The way of one customer's orders. Numbers are events.
@@ -77,12 +80,12 @@ impl Journey {
         if !run.settings.queue {
             return format!("{packer} is running when the call arrives.");
         }
-        if barrier(run, BROKER, run.settings.node_of(packer), shipped).is_some() {
+        if connection_obstacle(run, BROKER, run.settings.node_of(packer), shipped).is_some() {
             return format!(
                 "{packer} has already fetched {order}, and ships it without the broker."
             );
         }
-        if barrier(run, SHOP, BROKER, shipped).is_some() {
+        if connection_obstacle(run, SHOP, BROKER, shipped).is_some() {
             return format!("The log already has {order}, so {packer} ships it without the shop.");
         }
         format!(
@@ -113,18 +116,19 @@ impl Journey {
                 _ => return None,
             };
             let until = self.needs_until(run, node)?;
-            let end =
-                interval.to.filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
+            let end = interval
+                .end_event
+                .filter(|it| *it <= until && run.trace.record(*it).time >= start)?;
             let is_packer =
                 interval.kind == FaultIntervalKind::Down(run.settings.node_of(self.packer));
             if is_packer && !run.settings.queue {
                 let pause = holdups(run, Time(0), self.began).first().map(|it| it.obstacle);
-                let why = because(run, pause, self.shipped);
+                let why = because_clause(run, pause, self.shipped);
                 return Some(format!(
                     "By luck, the call arrives only after Packer 1 has restarted{why}."
                 ));
             }
-            let span = duration(Some(run.span(interval.from, end)).filter(|it| it.0 > 0)?);
+            let span = duration(Some(run.span(interval.start_event, end)).filter(|it| it.0 > 0)?);
             if node == run.settings.node_of(self.packer) && !run.settings.is_on(Line::Rebalance) {
                 return Some(format!(
                     "Nobody replaces {}, so no other packer gets its orders. They wait until it \
@@ -134,7 +138,7 @@ impl Journey {
             }
             Some(format!(
                 "{} {verb} after {span}, and the work goes on.",
-                capitalize(&noun(run, node))
+                capitalize(&noun_for_node(run, node))
             ))
         })
     }
@@ -148,17 +152,18 @@ impl Journey {
             if is_later || matches!(content, Message::Heartbeat | Message::Stored(_)) {
                 return None;
             }
-            let obstacle = hindrance(run, message, self.shipped)?;
+            let obstacle = message_obstacle(run, message, self.shipped)?;
             let fate = match obstacle {
-                Obstacle::Late(..) if message.held.is_some() => "held back".to_string(),
+                Obstacle::Late(..) if message.held_at.is_some() => "held back".to_string(),
                 Obstacle::Late(..) => "delayed".to_string(),
                 Obstacle::Lost(..) => "lost, but a retry gets through".to_string(),
                 Obstacle::Cut(..) => format!("lost, because {}", clause(run, obstacle, until)),
                 _ => return None,
             };
             // After a retry, nobody waits for the original.
-            let retry = message.sent.after(RESEND);
-            let at = run.trace.event_at(run.trace.end_time(message).unwrap_or(retry).min(retry));
+            let retry = message.sent_at.after(RESEND);
+            let at =
+                run.trace.event_at(run.trace.message_end_time(message).unwrap_or(retry).min(retry));
             // The broker keeps a packer's earlier poll, so a repeated one may not be needed.
             if matches!(content, Message::Poll { .. }) && has_open_poll(run, from, message.sent_by)
             {
@@ -166,12 +171,12 @@ impl Journey {
             }
             let blocks = matches!(content, Message::Order(it) if self.waits_behind(run, *it, at));
             // A poll from before the order counts if its retry fetches that order.
-            let refetched = message.sent.after(RESEND).after(DELAY.times(2));
+            let refetched = message.sent_at.after(RESEND).after(DELAY.times(2));
             let is_awaited = matches!(content, Message::Poll { .. })
                 && run.trace.record(self.taken).time == refetched;
             let is_on_way = (blocks || is_awaited || at >= self.began) && message.sent_by < until;
             let sequel = if blocks { " Later orders wait for it." } else { "" };
-            let sender = noun(run, from);
+            let sender = noun_for_node(run, from);
             is_on_way.then(|| {
                 format!("The message “{}” from {sender} is {fate}.{sequel}", message.label)
             })
@@ -209,7 +214,8 @@ impl Journey {
         let mut earlier = run.notes(0).iter().rev().filter(|(at, ..)| *at < self.taken);
         earlier.find_map(|&(at, _, note)| {
             let Note::Rebalanced { packer, cause: Cause::Silent, .. } = note else { return None };
-            let owner = run.before(at, |world| world.broker()?.partitions[partition].owner)?;
+            let owner =
+                run.with_world_before(at, |world| world.broker()?.partitions[partition].owner)?;
             (owner == packer && packer != self.packer).then(|| (packer, timeout(run, packer, at)))
         })
     }
@@ -219,11 +225,11 @@ impl Journey {
 fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
     let node = run.settings.node_of(packer);
     let last = messages(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER)).pop();
-    let mishap = last.and_then(|(message, _)| hindrance(run, message, event));
-    let state = match run.stoppage(node, event) {
+    let mishap = last.and_then(|(message, _)| message_obstacle(run, message, event));
+    let state = match run.crash_or_pause(node, event) {
         Some(Obstacle::Down(_)) => "down",
         Some(_) => "paused",
-        None => return format!("{packer} times out{}", because(run, mishap, event)),
+        None => return format!("{packer} times out{}", because_clause(run, mishap, event)),
     };
     let after = mishap.map(|it| format!(" while {}", clause(run, it, event)));
     format!("{packer} is {state} and times out{}", after.unwrap_or_default())
@@ -232,7 +238,8 @@ fn timeout(run: &Run, packer: PackerId, event: u32) -> String {
 /// Returns a clause about the return of `packer` at `event`, with any cut that has kept it away.
 fn rejoining(run: &Run, packer: PackerId, event: u32) -> String {
     let node = run.settings.node_of(packer);
-    let faults = setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER));
+    let faults =
+        message_obstacles(run, event, &|it, _| (it.name.from, it.name.to) == (node, BROKER));
     let cut = faults.into_iter().rfind(|it| matches!(it, Obstacle::Cut(..)));
     let after = cut.map(|it| format!(", after {}", clause(run, it, event)));
     format!("{packer} rejoins and causes a rebalance{}", after.unwrap_or_default())
@@ -250,7 +257,7 @@ fn idle_packer(run: &Run, order: Order) -> Option<String> {
     let node = run.settings.node_of(PACKER_1);
     let at = shipped(run, order)?;
     let own = messages(run, at, &|it, _| [it.name.from, it.name.to].contains(&node));
-    let why = because(run, own.iter().find_map(|(it, _)| hindrance(run, it, at)), at);
+    let why = because_clause(run, own.iter().find_map(|(it, _)| message_obstacle(run, it, at)), at);
     is_idle.then(|| format!("Packer 1 never gets an order to repeat{why}."))
 }
 
@@ -286,7 +293,9 @@ pub(super) fn why_repeated(run: &Run, order: Order) -> Option<String> {
         (at < from, packer != worker && cause == Cause::Silent, at.abs_diff(from))
     });
     let reason = match nearest {
-        _ if crash(run, worker, from).is_some_and(|it| it.from < to) => format!("{worker} crashes"),
+        _ if crash(run, worker, from).is_some_and(|it| it.start_event < to) => {
+            format!("{worker} crashes")
+        }
         Some((at, packer, Cause::Silent)) => timeout(run, packer, at),
         Some((at, packer, _)) => rejoining(run, packer, at),
         None => return None,

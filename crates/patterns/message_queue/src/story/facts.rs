@@ -6,9 +6,9 @@ use crate::engine::message::{Customer, Message, Order, PackerId};
 use crate::engine::note::{Cause, Note};
 use crate::engine::packer::Job;
 use crate::engine::protocol::Cluster;
-use lesson::run::trace::{Ending, FaultInterval, FaultIntervalKind};
+use lesson::run::trace::{FaultInterval, FaultIntervalKind, MessageOutcome};
 use sim::Status;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 /// The packer that crashes or pauses in every script.
 pub(super) const PACKER_1: PackerId = PackerId(1);
@@ -34,10 +34,12 @@ pub(super) fn appended(run: &Run, order: Order) -> Option<(u32, usize)> {
 }
 
 /// Returns the event at which the shop's last message with `order` is lost, and the reason.
-pub(super) fn lost_call(run: &Run, order: Order) -> Option<(u32, Loss)> {
+pub(super) fn lost_call(run: &Run, order: Order) -> Option<(u32, LossReason)> {
     let mut messages = run.trace.messages.iter().zip(run.end.payloads).rev();
-    messages.find_map(|(message, payload)| match message.ending {
-        Ending::Lost(event, reason) if *payload == Message::Order(order) => Some((event, reason)),
+    messages.find_map(|(message, payload)| match message.outcome {
+        MessageOutcome::Lost(event, reason) if *payload == Message::Order(order) => {
+            Some((event, reason))
+        }
         _ => None,
     })
 }
@@ -59,13 +61,13 @@ pub(super) fn is_down(run: &Run, packer: PackerId, event: u32) -> bool {
 }
 
 pub(super) fn job_before(run: &Run, packer: PackerId, event: u32) -> Option<Job> {
-    run.before(event, |world| world.job(run.settings.node_of(packer)))
+    run.with_world_before(event, |world| world.job(run.settings.node_of(packer)))
 }
 
 /// Returns the first crash of `packer` from event `from` on.
 pub(super) fn crash<'r>(run: &Run<'r>, packer: PackerId, from: u32) -> Option<&'r FaultInterval> {
     let kind = FaultIntervalKind::Down(run.settings.node_of(packer));
-    run.trace.fault_intervals.iter().find(|it| it.kind == kind && it.from >= from)
+    run.trace.fault_intervals.iter().find(|it| it.kind == kind && it.start_event >= from)
 }
 
 /// The rebalance that removes Packer 1 from the group.
@@ -101,8 +103,8 @@ impl Pause {
     pub(crate) fn find(run: &Run) -> Option<Pause> {
         let kind = FaultIntervalKind::Paused(run.settings.node_of(PACKER_1));
         let interval = run.trace.fault_intervals.iter().find(|it| it.kind == kind)?;
-        let from = interval.from;
-        let to = interval.to.filter(|end| !is_down(run, PACKER_1, *end))?;
+        let from = interval.start_event;
+        let to = interval.end_event.filter(|end| !is_down(run, PACKER_1, *end))?;
         let job = job_before(run, PACKER_1, from)?;
         let removal = Removal::find(run).filter(|removal| (from..to).contains(&removal.at));
         run.settings.queue.then_some(Pause { from, to, job, removal })

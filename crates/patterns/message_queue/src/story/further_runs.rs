@@ -105,7 +105,7 @@ fn one_crash(run: &Run, story: &mut Telling, id: &'static str) -> Option<()> {
 
 /// Says what Packer 1's crash does to Ana's order, and returns the event that shows it.
 fn effect_of_crash(run: &Run) -> Option<(u32, String)> {
-    let crashed = crash(run, PACKER_1, 0)?.from;
+    let crashed = crash(run, PACKER_1, 0)?.start_event;
     let stage = job_before(run, PACKER_1, crashed).map(|job| job.stage);
     if stage == Some(Stage::Packing) && lost(run.end).contains(&ANA_1) {
         let text = "To avoid repeats, [[Packer 1]] commits first, but crashes while packing, so \

@@ -9,7 +9,7 @@ use lesson::telling::{Disturbance, Obstacle};
 use sim::fault::MessageFault;
 
 pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<String> {
-    let is_down = |node| run.stoppage(node, event) == Some(Obstacle::Down(node));
+    let is_down = |node| run.crash_or_pause(node, event) == Some(Obstacle::Down(node));
     let is_unheard = |packer| {
         let node = run.settings.node_of(packer);
         run.is_cut_off(node, BROKER, event) && !is_down(node)

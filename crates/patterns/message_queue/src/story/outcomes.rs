@@ -11,11 +11,11 @@ use crate::engine::message::{Customer, Order};
 use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
 use lesson::Shot;
-use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::kit::words::{capitalize, english_list, pluralize};
 use lesson::telling::Outcome;
 use sim::Span;
 
-type Request<'r> = lesson::telling::Order<'r, MessageQueue>;
+type Request<'r> = lesson::telling::PlannedCommand<'r, MessageQueue>;
 
 /// The largest change of a wait that a customer does not notice.
 const TOLERANCE: Span = Span::ms(250);
@@ -46,7 +46,7 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 
 /// Returns the orders that can no longer ship, because no node and no message has them.
 pub(crate) fn lost(shot: &Shot<'_, MessageQueue>) -> Vec<Order> {
-    let flights = shot.flights();
+    let flights = shot.visible_messages();
     let moving = flights.iter().filter(|(flight, _)| flight.is_in_transit());
     let carried: Vec<Order> = moving.filter_map(|(_, sent)| sent.message.order()).collect();
     let is_lost = |order: &Order| !is_kept(shot.world, *order) && !carried.contains(order);
@@ -95,7 +95,7 @@ fn orders(run: &Run, customer: Customer) -> Option<Outcome> {
         }
     };
     let place = whereabouts(run, &waiting).filter(|_| harms.len() == 1);
-    let outcome = Outcome::new(event, format!("{name} {}.", listed(&predicates)))
+    let outcome = Outcome::new(event, format!("{name} {}.", english_list(&predicates)))
         .because(place.map(|it| format!("{cause} {it}")).unwrap_or(cause))
         .row(name, &format!("{name}’s orders"), &capitalize(&cell));
     if !harms.is_empty() {

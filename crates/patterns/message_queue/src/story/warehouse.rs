@@ -4,9 +4,9 @@ use super::Run;
 use super::causes::{outage, packers_obstacle, partitions_obstacle};
 use super::facts::PACKER_1;
 use crate::engine::protocol::{BROKER, Cluster, SHOP};
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::telling::Outcome;
-use pieces::causes::{clause, one_way_barrier};
+use pieces::causes::{clause, one_way_obstacle};
 
 pub(super) fn new_orders(run: &Run) -> Outcome {
     let obstacle = first_obstacle(run);
@@ -18,7 +18,7 @@ pub(super) fn new_orders(run: &Run) -> Outcome {
     Outcome::new(run.trace.last(), format!("From now on, new orders {fate}."))
         .because(format!("{}.", capitalize(&cause)))
         .row("new-orders", "New orders", &capitalize(fate))
-        .failures(failures)
+        .failed_results(failures)
         .lasting()
 }
 
@@ -27,7 +27,7 @@ fn first_obstacle(run: &Run) -> Option<(&'static str, String)> {
         return Some(("cannot be placed", fault));
     }
     let last = run.trace.last();
-    let way_to = |node| Some(clause(run, one_way_barrier(run, SHOP, node, last)?, last));
+    let way_to = |node| Some(clause(run, one_way_obstacle(run, SHOP, node, last)?, last));
     let Some(broker) = run.end.world.broker() else {
         let call = way_to(run.settings.node_of(PACKER_1)).map(|it| ("would not ship", it));
         return call.or(packers_obstacle(run, PACKER_1).map(|it| ("would pile up", it)));
@@ -53,7 +53,7 @@ pub(super) fn packers(run: &Run) -> Outcome {
     let cause = if faults.is_empty() {
         "By the end of the run, every packer is up and reaches the dock.".to_string()
     } else {
-        format!("{}.", capitalize(&listed(&faults)))
+        format!("{}.", capitalize(&english_list(&faults)))
     };
     let text = format!("In the end, {cell} {noun} {verb} in working order.");
     Outcome::new(run.trace.last(), text)

@@ -5,7 +5,7 @@ use super::facts::{Pause, Repeat};
 use crate::MessageQueue;
 use crate::engine::algorithm::Line;
 use crate::engine::message::{Order, PackerId};
-use lesson::telling::{Tell, Telling, labels};
+use lesson::telling::{Tell, Telling, intern_all};
 use sim::sorted::sort_by_key;
 
 pub(super) const COMMIT_FIRST: &str = "With “Commit” set to before work";
@@ -19,7 +19,7 @@ pub(super) fn anas(order: Order) -> &'static str {
 /// Returns the scene's key of `packer`, followed by `others`.
 pub(super) fn focus_on(packer: PackerId, others: &[&str]) -> &'static [&'static str] {
     let key = format!("packer-{}", packer.0);
-    labels([&[key.as_str()], others].concat())
+    intern_all([&[key.as_str()], others].concat())
 }
 
 /// Writes those of `parts` that fit, and sorts them by event. The packers work

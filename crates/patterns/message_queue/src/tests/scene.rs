@@ -37,7 +37,8 @@ fn a_repeat_is_not_blamed_on_a_pause_or_a_crash_that_did_not_cause_it() {
 #[test]
 fn after_a_rebalance_a_record_leaves_its_own_belt() {
     let scene = scene_of("silence");
-    let record = scene.capsules.iter().find(|it| it.content.short == "Ana 1").expect("a record");
+    let record =
+        scene.capsules.iter().find(|it| it.content.short_label == "Ana 1").expect("a record");
     let belt = child(scene.item("broker").expect("a broker"), "partition-0").bounds;
     assert!((belt.y..belt.bottom()).contains(&record.track.at(0.0).y));
     assert!(scene.item("former-1").is_some());

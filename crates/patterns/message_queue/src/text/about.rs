@@ -2,7 +2,7 @@
 //! out, and its sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "message-queue",
@@ -17,8 +17,11 @@ pub(crate) const ABOUT: About = About {
               generation, and ours only for partitions that have moved. Its consumer groups leave \
               dead letters to the application.",
     trade_offs: &[
-        bad(1, "A crash loses work if the offset is committed first, and repeats work otherwise."),
-        good(2, "Partitions let consumers work in parallel, but only one for each partition."),
+        disadvantage(
+            1,
+            "A crash loses work if the offset is committed first, and repeats work otherwise.",
+        ),
+        advantage(2, "Partitions let consumers work in parallel, but only one for each partition."),
     ],
-    sources: &[cited("Apache Kafka", "KafkaConsumer, API documentation", 2015)],
+    sources: &[citation("Apache Kafka", "KafkaConsumer, API documentation", 2015)],
 };

@@ -119,7 +119,7 @@ fn request_at_broker(now: &Now<'_>, broker: &Broker, packer: PackerId, message: 
         _ => "commit",
     };
     let effect = match message {
-        _ if has_notes(now) || now.is_interrupted() => "",
+        _ if has_notes(now) || now.crashed_mid_step() => "",
         Message::Heartbeat if broker.members.contains(&packer) => {
             ", so it keeps that packer in the group"
         }
@@ -133,7 +133,7 @@ fn request_at_broker(now: &Now<'_>, broker: &Broker, packer: PackerId, message: 
 }
 
 fn effect_at_packer(now: &Now<'_>, node: NodeId, message: Message) -> String {
-    let is_ignored = now.step.applied.effects.is_empty() && !now.is_interrupted();
+    let is_ignored = now.step.applied.effects.is_empty() && !now.crashed_mid_step();
     match (message, now.world.job(node)) {
         (Message::Order(_), _) => ", but is busy, so the order waits in its memory".into(),
         _ if is_ignored => {
@@ -172,9 +172,9 @@ fn timer_fires(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
     let has_job = now.world.job(node).is_some();
     let action: &[&str] = match timer {
         Timer::Session(packer) => return silence(now, packer),
-        Timer::Heartbeat if now.is_interrupted() => &[" prepares a heartbeat"],
+        Timer::Heartbeat if now.crashed_mid_step() => &[" prepares a heartbeat"],
         Timer::Heartbeat => &[" sends a heartbeat to the broker, to show that it is alive"],
-        Timer::Resend if now.is_interrupted() => &[" prepares to repeat a request"],
+        Timer::Resend if now.crashed_mid_step() => &[" prepares to repeat a request"],
         Timer::Resend if node == SHOP => &[" still lacks a confirmation", &sending, " again"],
         Timer::Resend if has_job => &[" has had no reply, so it tries again", &sending],
         Timer::Resend => &[" still has no order, so it polls the broker for work again"],

@@ -8,7 +8,7 @@ use crate::engine::note::Note;
 use crate::engine::protocol::Cluster;
 use crate::story::outcomes::lost;
 use lesson::Shot;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 
 /// Maximum number of orders that a sentence names. More are only counted.
 const NAMED_MAX: usize = 3;
@@ -36,7 +36,7 @@ fn tell(orders: &[Order], fate: &str) -> String {
         _ if orders.len() > NAMED_MAX => format!("{} orders are {fate}.", orders.len()),
         _ => {
             let names: Vec<String> = orders.iter().map(Order::to_string).collect();
-            format!("{} orders are {fate}: {}.", orders.len(), listed(&names))
+            format!("{} orders are {fate}: {}.", orders.len(), english_list(&names))
         }
     }
 }

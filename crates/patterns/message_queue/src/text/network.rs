@@ -7,7 +7,7 @@ use lesson::Moment;
 
 /// Returns the caption of a loss or a message fault, unless its message has yet to be sent.
 pub(super) fn caption(now: &Moment<'_, MessageQueue>) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     let from = name(now, envelope.name.from);
     let to = name(now, envelope.name.to);
     let message = match (envelope.message, envelope.message.order()) {

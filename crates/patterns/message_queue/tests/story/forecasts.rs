@@ -10,7 +10,7 @@ fn new_orders(sequel: &Sequel) -> Result<(), String> {
     let trace = sequel.with(&["rush.S.6"], Span(0));
     let added = |fact| count(&trace.records, fact) - count(&sequel.trace.records, fact);
     let [placed, stored, shipped] = ["ordered", "appended", "shipped"].map(added);
-    let is_true = match sequel.row.cell.as_str() {
+    let is_true = match sequel.row.cell_text.as_str() {
         "Would ship" => placed == 6 && shipped >= placed,
         "Would pile up" => shipped < placed,
         "Would partly pile up" => (1..placed).contains(&shipped),

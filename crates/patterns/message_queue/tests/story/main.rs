@@ -168,12 +168,12 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 }
 
 fn count(records: &[Record], fact: &str) -> usize {
-    records.iter().flat_map(|record| &record.notes).filter(|note| note.fact == fact).count()
+    records.iter().flat_map(|record| &record.notes).filter(|note| note.fact_id == fact).count()
 }
 
 fn ships_to_ana(records: &[Record]) -> bool {
     let mut notes = records.iter().flat_map(|record| &record.notes);
-    notes.any(|note| note.fact == "shipped" && note.text.contains("Ana"))
+    notes.any(|note| note.fact_id == "shipped" && note.text.contains("Ana"))
 }
 
 fn partition_of<'t>(trace: &'t Trace, order: &str) -> Option<&'t str> {
@@ -196,15 +196,15 @@ fn story() -> &'static dyn lesson::telling::AnyStory {
 fn results(query: &str) -> Vec<String> {
     let outcomes = story().outcomes(&run(query));
     let requests =
-        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state));
     requests.map(|outcome| outcome.result).collect()
 }
 
 #[test]
 fn the_two_crash_runs_differ_only_in_the_commit() {
     let [.., last, first] = story().chapters()[2].parts else { panic!("two further runs") };
-    let changed = link(last.runs[0].1).with_param("commit", Some("before"));
-    assert!(changed.same_run_in_any_order(&link(first.runs[0].1)));
+    let changed = link(last.run_buttons[0].1).with_param("commit", Some("before"));
+    assert!(changed.same_run_in_any_order(&link(first.run_buttons[0].1)));
 }
 
 #[test]
@@ -224,7 +224,8 @@ fn each_moment_of_the_commit_shows_its_harm_in_a_group_of_any_size() {
 
 #[test]
 fn a_dock_that_remembers_is_offered_only_after_a_second_parcel() {
-    let is_offered = |query| story().tell((2, None), &run(query)).offered.contains(&"idempotent");
+    let is_offered =
+        |query| story().tell((2, None), &run(query)).offered_run_ids.contains(&"idempotent");
     assert!(is_offered(changed!(3, "off=dedup&packers=1", "")));
     assert!(!is_offered(changed!(3, "off=dedup&commit=before", "")));
     assert!(!is_offered(changed!(3, "off=dedup&session=10s", "")));
@@ -254,8 +255,8 @@ fn orders_that_the_shop_never_takes_have_an_outcome() {
 #[test]
 fn a_cut_promises_no_retry_of_a_direct_call() {
     let trace = run(changed!(1, "queue=off", "~200ms.split.D"));
-    let cut = Disturbance::Split(vec![trace.node("D").expect("the dock")]);
-    let text = story().meaning_of(&trace, &cut, trace.last()).expect("a meaning");
+    let cut = Disturbance::Split(vec![trace.node_by_code("D").expect("the dock")]);
+    let text = story().fault_meaning(&trace, &cut, trace.last()).expect("a meaning");
     assert!(text.contains("calls do not cross this cut"), "{text}");
 }
 

@@ -61,7 +61,7 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         let outcomes = lesson.story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
-        assert_eq!(row.cell, *cell, "{query}");
+        assert_eq!(row.cell_text, *cell, "{query}");
         assert!(told.contains(cause), "{query}: {told}");
     }
 }

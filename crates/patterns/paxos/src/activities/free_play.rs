@@ -9,19 +9,19 @@ use crate::engine::proposer::TRIES_MAX;
 use crate::engine::protocol::attempt;
 use crate::text::captions::message_title;
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, EntryId, Journal, Play, ScoreName, Setup, Style, Task,
-    duration,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, EntryId, Journal, Play, ScoreSpec,
+    Setup, Task, duration,
 };
 use lesson::{Arg, Moment, Shot, Tone};
-use pieces::free_play::{Observer, Verdict, Wording, unless_down};
+use pieces::free_play::{FeedWording, Observer, RequestResult, disable_if_down};
 use sim::{Intervention, MessageFault, NodeId, Span, Status, Time, World};
 
 /// Maximum time between Traffic's two proposals for a car.
 const GAP_MAX_MS: u64 = 80;
 
-const FINISHED: ScoreName = ScoreName { id: "finished", label: "Finished cars" };
-const RUINED: ScoreName = ScoreName { id: "ruined", label: "Ruined cars" };
-const BALLOTS: ScoreName = ScoreName { id: "ballots", label: "Ballots" };
+const FINISHED: ScoreSpec = ScoreSpec { id: "finished", label: "Finished cars" };
+const RUINED: ScoreSpec = ScoreSpec { id: "ruined", label: "Ruined cars" };
+const BALLOTS: ScoreSpec = ScoreSpec { id: "ballots", label: "Ballots" };
 
 const ADOPT: Task = Task {
     id: "adopt",
@@ -43,18 +43,18 @@ const RUIN: Task = Task {
 
 const WAITING: &str = "Waiting for a quorum";
 
-const WORDING: Wording<Paxos> = Wording {
+const WORDING: FeedWording<Paxos> = FeedWording {
     crash,
-    recovery,
+    recovery_consequence: recovery,
     message_fault,
-    waiting: |_| WAITING,
-    result,
-    lost: |now, request| {
-        let is_down = now.world.slot(request.at).status == Status::Down;
+    waiting_status: |_| WAITING,
+    request_result: result,
+    loss_reason: |now, request| {
+        let is_down = now.world.slot(request.node).status == Status::Down;
         let choice = || unknown_choice(now, request.number);
         is_down.then(|| format!("The robot crashed before it could paint.{}", choice()))
     },
-    batch: |batch| format!("Of {} proposals, {} went wrong.", batch.count, batch.bad),
+    batch_result: |batch| format!("Of {} proposals, {} went wrong.", batch.count, batch.bad_count),
 };
 
 fn crash(now: &Moment<'_, Paxos>, node: NodeId) -> String {
@@ -80,21 +80,23 @@ fn message_fault(now: &Moment<'_, Paxos>, message: &Message, _: MessageFault) ->
     format!("The message is “{title}”.")
 }
 
-fn result(now: &Moment<'_, Paxos>, note: &Note, wait: Span) -> Verdict {
+fn result(now: &Moment<'_, Paxos>, note: &Note, wait: Span) -> RequestResult {
     let wait = duration(wait);
     let Vote { ballot, color } = match *note {
         Note::Painted(vote) => vote,
         Note::GaveUp(ballot) => {
             let text = format!("The robot gives up after {TRIES_MAX} tries and {wait}.");
-            return Verdict::bad(text + &unknown_choice(now, ballot.car));
+            return RequestResult::bad(text + &unknown_choice(now, ballot.car));
         }
         _ => unreachable!("no other note completes a proposal"),
     };
     if now.world.history().car(ballot.car).is_ruined() {
         let cause = has_overlap(now.protocol).err().unwrap_or("a rule is switched off".into());
-        return Verdict::bad(format!("The robot paints {color}, which ruins the car: {cause}."));
+        return RequestResult::bad(format!(
+            "The robot paints {color}, which ruins the car: {cause}."
+        ));
     }
-    Verdict::good(format!("The robot paints {color} after {wait}."))
+    RequestResult::good(format!("The robot paints {color} after {wait}."))
 }
 
 /// Returns a sentence, with a leading space, if a robot leaves `car` although a color is chosen.
@@ -119,32 +121,32 @@ pub(crate) struct FreePlay {
 
 impl Play<Paxos> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all",
+        opening_query: "skip=all",
         opens_at: Time(0),
         slowdown_tenths: 200,
         greeting: "The first car is waiting for its paint.",
         traffic: Some((20, "A car now arrives every {}, and both robots propose a color.")),
         tasks: &[ADOPT, REJECT, RUIN],
         scores: &[FINISHED, RUINED, BALLOTS],
-        requests: "Wait for each proposal",
+        request_bars_label: "Wait for each proposal",
     };
 
     fn buttons(Paxos(settings): &Paxos, shot: &Shot<'_, Paxos>) -> Vec<Button> {
-        let crash = Button::new("crash", "Crash an acceptor", Style::Crash);
+        let crash = Button::new("crash", "Crash an acceptor", ActionStyle::Crash);
         let crash = match acceptors(settings.n).find(|id| shot.status(*id) != Status::Down) {
-            Some(id) => crash.does(AnyIntervention::crash(id), shot.trace.name(id)),
+            Some(id) => crash.with_action(AnyIntervention::crash(id), shot.trace.name(id)),
             None => crash.unavailable("all are down"),
         };
         vec![propose_button(shot, MIA), propose_button(shot, TOM), next_car_button(shot), crash]
     }
 
-    fn click(_: &Paxos, shot: &Shot<'_, Paxos>, key: &str) -> Option<Click> {
+    fn click_effect(_: &Paxos, shot: &Shot<'_, Paxos>, key: &str) -> Option<ClickEffect> {
         let robot = ROBOTS.into_iter().find(|robot| person(*robot) == key)?;
         let label = format!("Propose {} as {key}", favorite(robot));
-        Some(Click::Intervention(label, propose_button(shot, robot).action?))
+        Some(ClickEffect::Intervention(label, propose_button(shot, robot).action?))
     }
 
-    fn title(_: &Paxos, _: &World<Paxos>, action: &Intervention<Paxos>) -> Option<String> {
+    fn feed_title(_: &Paxos, _: &World<Paxos>, action: &Intervention<Paxos>) -> Option<String> {
         let Intervention::Command(robot, command) = action else { return None };
         Some(format!("asked {}'s robot to {command}", person(*robot)))
     }
@@ -164,15 +166,15 @@ impl Play<Paxos> for FreePlay {
     fn observe(&mut self, now: &Moment<'_, Paxos>, journal: &mut Journal) {
         self.observer.observe(now, journal, &WORDING);
         if let Some((delay, proposal)) = self.rival.take() {
-            journal.follow_up(delay, proposal);
+            journal.schedule_follow_up(delay, proposal);
         }
         for (node, note) in now.notes() {
             self.observe_note(now.world, node, *note, journal);
         }
         let tally = &now.world.history().tally.0;
-        journal.count(FINISHED, tally.finished_cars.into(), Tone::Good);
-        journal.count(RUINED, tally.ruined_cars.into(), Tone::Bad);
-        journal.count(BALLOTS, tally.ballots.into(), Tone::Plain);
+        journal.set_count(FINISHED, tally.finished_cars.into(), Tone::Good);
+        journal.set_count(RUINED, tally.ruined_cars.into(), Tone::Bad);
+        journal.set_count(BALLOTS, tally.ballots.into(), Tone::Plain);
     }
 }
 
@@ -186,25 +188,30 @@ impl FreePlay {
     ) {
         let is_own = |car| self.own_car == Some(car);
         match note {
-            Note::Proposes(request, _) if journal.action().is_some() => {
+            Note::Proposes(request, _) if journal.current_action_entry().is_some() => {
                 self.own_car = Some(request.number);
-                self.entries[at.index()] = journal.action().map(|entry| (request.number, entry));
+                self.entries[at.index()] =
+                    journal.current_action_entry().map(|entry| (request.number, entry));
             }
-            Note::Busy | Note::AlreadyPainted => journal.tell(journal.action(), &note.to_string()),
+            Note::Busy | Note::AlreadyPainted => {
+                journal.add_sentence(journal.current_action_entry(), &note.to_string())
+            }
             Note::Adopted(ballot, report) if is_own(ballot.car) => {
-                journal.task(ADOPT, at == TOM && report.color == Paint::Gold);
+                journal.complete_task_if(ADOPT, at == TOM && report.color == Paint::Gold);
                 if let Some((_, entry)) = self.entries[at.index()].take_if(|it| it.0 == ballot.car)
                 {
-                    journal.tell(
+                    journal.add_sentence(
                         entry,
                         &format!("A promise reports {report}, so the robot adopts it."),
                     );
-                    journal.pend(entry, WAITING);
+                    journal.set_pending(entry, WAITING);
                 }
             }
-            Note::Rejected(request, _) => journal.task(REJECT, is_own(request.ballot().car)),
+            Note::Rejected(request, _) => {
+                journal.complete_task_if(REJECT, is_own(request.ballot().car))
+            }
             Note::Painted(Vote { ballot, .. }) if is_own(ballot.car) => {
-                journal.task(RUIN, world.history().car(ballot.car).is_ruined());
+                journal.complete_task_if(RUIN, world.history().car(ballot.car).is_ruined());
             }
             _ => {}
         }
@@ -213,7 +220,7 @@ impl FreePlay {
 
 fn propose_button(shot: &Shot<'_, Paxos>, robot: NodeId) -> Button {
     let id = if robot == MIA { "mia" } else { "tom" };
-    let button = Button::new(id, format!("{} proposes", person(robot)), Style::Request);
+    let button = Button::new(id, format!("{} proposes", person(robot)), ActionStyle::Request);
     let car = shot.world.history().current_car();
     if shot.world.history().car(car).halves[robot.index()].is_some() {
         return button.unavailable(format!("has painted car {car}"));
@@ -221,15 +228,16 @@ fn propose_button(shot: &Shot<'_, Paxos>, robot: NodeId) -> Button {
     if attempt(shot.world, robot, car).is_some() {
         return button.unavailable(format!("is busy with car {car}"));
     }
-    let button = button.does(order(robot, car), format!("{} for car {car}", favorite(robot)));
-    unless_down(button, shot.status(robot), shot.trace.name(robot))
+    let button =
+        button.with_action(order(robot, car), format!("{} for car {car}", favorite(robot)));
+    disable_if_down(button, shot.status(robot), shot.trace.name(robot))
 }
 
 fn next_car_button(shot: &Shot<'_, Paxos>) -> Button {
-    let button = Button::new("next", "Next car", Style::Request);
+    let button = Button::new("next", "Next car", ActionStyle::Request);
     let Some(car) = next_car(shot.world) else { return button.unavailable("no car is left") };
-    let button = button.does(order(MIA, car), format!("Mia starts car {car}"));
-    unless_down(button, shot.status(MIA), shot.trace.name(MIA))
+    let button = button.with_action(order(MIA, car), format!("Mia starts car {car}"));
+    disable_if_down(button, shot.status(MIA), shot.trace.name(MIA))
 }
 
 fn next_car(world: &World<Paxos>) -> Option<Car> {

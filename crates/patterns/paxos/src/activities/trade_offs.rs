@@ -11,7 +11,7 @@ use lesson::kit::trade_offs::{
     Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, TradeOffs, Unit,
 };
 use lesson::{Values, pluralize};
-use pieces::trade_offs::{Scenario, at_last};
+use pieces::trade_offs::{Scenario, outcome_at_last_note};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
@@ -59,7 +59,7 @@ fn least_overlap(settings: &Settings) -> String {
 
 /// Returns a run whose scenes stop when the last robot paints.
 fn scenario(title: &str, query: &str) -> Scenario<Paxos> {
-    Scenario::new(title, query).told_by(|run| at_last::<Paxos>(run, "painted"))
+    Scenario::new(title, query).with_outcome_fn(|run| outcome_at_last_note::<Paxos>(run, "painted"))
 }
 
 fn duel() -> Scenario<Paxos> {
@@ -75,15 +75,15 @@ fn lost_try(values: &Values) -> Scenario<Paxos> {
 fn agreement(change: &Change<'_>) -> Effect {
     let title = "Mia paints gold. Then Tom reaches as few of her acceptors as possible.";
     Effect::new(AGREEMENT, title, "", Figure::broken(AGREEMENT), tell_agreement)
-        .per_side(sides(change).each_ref().map(least_overlap))
+        .queries_per_side(sides(change).each_ref().map(least_overlap))
         .better("Tom can no longer get purple chosen after gold, so the car **keeps one color**.")
         .worse("Tom can get purple chosen after gold, so the car **can get two colors**.")
-        .answering(&["mia-asks", "tom-starts", "late-accept"])
+        .spoiling_parts(&["mia-asks", "tom-starts", "late-accept"])
 }
 
 fn tell_agreement(run: &Played<'_>) -> Outcome {
     let event = run.last("painted").unwrap_or(run.end());
-    match run.broken(AGREEMENT) {
+    match run.violation_event(AGREEMENT) {
         Some(_) => Outcome::new(event, "two colors", "Tom paints purple, so the car is ruined."),
         None => Outcome::new(event, "one color", "Tom hears of gold, and paints that too."),
     }
@@ -93,7 +93,7 @@ fn tell_agreement(run: &Played<'_>) -> Outcome {
 fn progress(title: &str, query: &str) -> Effect {
     Effect::new(PROGRESS, title, query, Figure::broken(PROGRESS), |run| {
         let painted = run.last("painted").unwrap_or(run.end());
-        match run.broken(PROGRESS) {
+        match run.violation_event(PROGRESS) {
             Some(event) => {
                 Outcome::new(event, "gives up", "No try gets a quorum, so Mia gives up.")
             }
@@ -107,7 +107,7 @@ fn n(change: &Change<'_>) -> Effects {
     let count = spare_before.max(spare_now);
     let crashes = if count == 1 { "1 crash".to_string() } else { format!("{count} crashes") };
     let outage = progress(&format!("Mia proposes after up to {crashes}."), "")
-        .per_side(sides(change).map(|it| with_crashes(count.min(it.n), "0")))
+        .queries_per_side(sides(change).map(|it| with_crashes(count.min(it.n), "0")))
         .better(format!("A robot **still paints** after {crashes} among the acceptors."))
         .worse(format!("A robot **cannot paint** after {crashes} among the acceptors."));
     let tell = |run: &Played<'_>| {
@@ -184,7 +184,7 @@ fn backoff(change: &Change<'_>) -> Effects {
     Effects::of([
         (duel().metric("ballots"))
             .either("In a test run, two competing robots start **{now}**, not {before}.")
-            .answering(&["between-phases"]),
+            .spoiling_parts(&["between-phases"]),
         (lost_try(change.now).metric("painted_ms"))
             .either("If her first messages are lost, Mia paints at **{now}**, not {before}."),
     ])
@@ -217,7 +217,8 @@ fn survived(
     query: &dyn Fn(u16) -> String,
 ) -> Column {
     let figure = Figure::facts(fact, Unit::Number).more_is_better();
-    Column::new(fact, label, "", 1, figure).passes((1..=n).map(query).collect(), |it| it > 0.0)
+    Column::new(fact, label, "", 1, figure)
+        .leading_passes((1..=n).map(query).collect(), |it| it > 0.0)
 }
 
 fn quorum_columns(values: &Values) -> Vec<Column> {
@@ -229,12 +230,12 @@ fn quorum_columns(values: &Values) -> Vec<Column> {
     if !settings.is_paxos() {
         return vec![ruined_column(&settings), phase_2];
     }
-    vec![ruined_column(&settings), phase_1.along("q1"), phase_2.along("q2")]
+    vec![ruined_column(&settings), phase_1.sole_setting("q1"), phase_2.sole_setting("q2")]
 }
 
 fn quorum_picture(values: &Values) -> Picture {
     let assumes = "the worst case, in which Tom reaches as few of Mia's acceptors as possible.";
-    let picture = Picture::new(quorum_columns, assumes).values("1 2 3 4 5");
+    let picture = Picture::new(quorum_columns, assumes).setting_values("1 2 3 4 5");
     if !Settings::set(values).is_paxos() {
         return picture;
     }

@@ -6,7 +6,7 @@ use crate::engine::ballot::{Paint, for_car};
 use crate::engine::cast::person;
 use crate::engine::proposer::TRIES_MAX;
 use crate::settings::Variant;
-use lesson::kit::guarantees::{Finding, guarantee, require};
+use lesson::kit::guarantees::{GuaranteeResult, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::World;
@@ -23,7 +23,7 @@ pub(crate) const GUARANTEES: Guarantees<Paxos> = guarantees![
          knows that. Each car is judged by itself.",
     )
     .reported("two colors were chosen or painted", "no car has had two colors")
-    .checked(|id| guarantee(id, Always, check_agreement).of_history().given(has_overlap)),
+    .checked(|id| guarantee(id, Always, check_agreement).of_history().promised_if(has_overlap)),
     Guarantee::new(
         VALIDITY,
         "Only a proposed color is chosen",
@@ -38,10 +38,10 @@ pub(crate) const GUARANTEES: Guarantees<Paxos> = guarantees![
          stands for a run that might never end.",
     )
     .reported("a robot gave up", "no robot has given up")
-    .checked(|id| guarantee(id, Always, check_progress).of_history().given(never)),
+    .checked(|id| guarantee(id, Always, check_progress).of_history().promised_if(never)),
 ];
 
-pub(crate) fn has_overlap(Paxos(settings): &Paxos) -> Finding {
+pub(crate) fn has_overlap(Paxos(settings): &Paxos) -> GuaranteeResult {
     match settings.protocol {
         Variant::Paxos => {
             require(settings.quorums_overlap(), "with Q1 + Q2 ≤ N, two quorums can miss each other")
@@ -53,11 +53,11 @@ pub(crate) fn has_overlap(Paxos(settings): &Paxos) -> Finding {
     }
 }
 
-fn never(_: &Paxos) -> Finding {
+fn never(_: &Paxos) -> GuaranteeResult {
     Err("faults or unlucky timing can keep a robot from hearing a quorum".into())
 }
 
-fn check_agreement(Paxos(settings): &Paxos, world: &World<Paxos>) -> Finding {
+fn check_agreement(Paxos(settings): &Paxos, world: &World<Paxos>) -> GuaranteeResult {
     let number = world.history().changed_car;
     let car = world.history().car(number);
     let fate = |color| {
@@ -70,14 +70,14 @@ fn check_agreement(Paxos(settings): &Paxos, world: &World<Paxos>) -> Finding {
     Err(format!("gold is {gold}{}, but purple is {purple} as well", for_car(number)))
 }
 
-fn check_validity(Paxos(settings): &Paxos, world: &World<Paxos>) -> Finding {
+fn check_validity(Paxos(settings): &Paxos, world: &World<Paxos>) -> GuaranteeResult {
     let car = world.history().car(world.history().changed_car);
     let is_valid =
         |color| car.proposed.contains(&color) || car.choice(color, settings.q2).is_none();
     require(Paint::ALL.into_iter().all(is_valid), "no robot was asked for the chosen color")
 }
 
-fn check_progress(_: &Paxos, world: &World<Paxos>) -> Finding {
+fn check_progress(_: &Paxos, world: &World<Paxos>) -> GuaranteeResult {
     let Some(robot) = world.history().gave_up else { return Ok(()) };
     Err(format!("{}'s robot gave up after {TRIES_MAX} tries", person(robot)))
 }

@@ -4,7 +4,7 @@
 use crate::engine::ballot::{Car, FIRST_CAR, Paint, Vote};
 use crate::engine::message::Note;
 use lesson::kit::history::DisplayOnly;
-use sim::fault::Disturbance;
+use sim::fault::AppliedMessageFault;
 use sim::{MessageFault, MessageName, NodeId, Renaming, SortedMap, SortedSet, Time};
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -77,7 +77,7 @@ pub struct History {
     pub(crate) gave_up: Option<NodeId>,
     pub(crate) tally: DisplayOnly<Tally>,
     /// The message faults whose messages may still be in flight.
-    message_faults: DisplayOnly<Vec<Disturbance>>,
+    message_faults: DisplayOnly<Vec<AppliedMessageFault>>,
 }
 
 impl History {
@@ -125,8 +125,8 @@ impl History {
         self.tally.0.last_painted = Some(now);
     }
 
-    pub(crate) fn record_message_fault(&mut self, now: Time, disturbance: &Disturbance) {
-        self.message_faults.0.retain(|earlier| earlier.due >= Some(now));
+    pub(crate) fn record_message_fault(&mut self, now: Time, disturbance: &AppliedMessageFault) {
+        self.message_faults.0.retain(|earlier| earlier.arrives_at >= Some(now));
         self.message_faults.0.push(*disturbance);
     }
 
@@ -137,7 +137,7 @@ impl History {
 
     pub(crate) fn rename(&mut self, names: &Renaming) {
         for car in self.cars.values_mut() {
-            car.votes.values_mut().for_each(|voters| names.set(voters));
+            car.votes.values_mut().for_each(|voters| names.rename_set(voters));
         }
     }
 }

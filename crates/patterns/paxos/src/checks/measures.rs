@@ -5,17 +5,17 @@ use crate::engine::ballot::Paint;
 use crate::engine::message::Message;
 use crate::settings::Settings;
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::Time;
 
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("ballots", Count("ballot", "ballots"), "the robots started {}"),
-    quantity("gold_halves", Count("half", "halves"), "the robots painted {} gold")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("ballots", Count("ballot", "ballots"), "the robots started {}"),
+    metric_statement("gold_halves", Count("half", "halves"), "the robots painted {} gold")
         .if_zero("no robot has painted gold"),
-    quantity("purple_halves", Count("half", "halves"), "the robots painted {} purple")
+    metric_statement("purple_halves", Count("half", "halves"), "the robots painted {} purple")
         .if_zero("no robot has painted purple"),
-    quantity("painted_ms", Millis, "a robot last painted at {}")
+    metric_statement("painted_ms", Millis, "a robot last painted at {}")
         .if_unmeasured("no robot has painted"),
 ];
 

@@ -2,20 +2,20 @@
 //! each retry wait for a timer. The limit on timers then bounds the number of ballots.
 
 use super::guarantees::AGREEMENT;
-use lesson::kit::tables::{CRASH, Commands, breaks, holds};
+use lesson::kit::tables::{Commands, ONE_CRASH, expect_holds, expect_violation};
 use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
 pub(crate) const PROPOSALS: Commands = &["propose.M.gold", "propose.T.purple"];
 pub(crate) const SECOND_THOUGHTS: Commands = &["propose.M.gold", "propose.M.purple"];
 
-const CALM: Bounds = Bounds::CALM;
+const CALM: Bounds = Bounds::NO_FAULTS_OR_TIMERS;
 const ONE_TIMER: Bounds = Bounds { timers: Timers::AtMost(1), ..CALM };
 
 /// Only A has accepted gold, and Tom asks for purple because B and C have reported no color.
 /// Mia's retry can then hear both colors, which is too deep for a search from the start.
 const TWO_COLORS: Bounds = Bounds {
-    opening: &[
+    opening_moves: &[
         "command.M",
         "deliver.M-A.Prepare",
         "deliver.M-B.Prepare",
@@ -43,19 +43,27 @@ pub(crate) const BOTH_REPORTED: Check =
 pub(crate) const CHECKS: ModelChecks = model_checks![
     ("no-overlap", unsafe_in("Quorums that do not overlap", "backoff=on&q1=1", CALM, 10)),
     ("majorities", safe_in("Majorities choose one color", "backoff=on", CALM, 65_743)),
-    ("flexible", safe_in("Q1 = 3 and Q2 = 1, with a crash", "backoff=on&q1=3&q2=1", CRASH, 27_467)),
+    (
+        "flexible",
+        safe_in("Q1 = 3 and Q2 = 1, with a crash", "backoff=on&q1=3&q2=1", ONE_CRASH, 27_467)
+    ),
     ("retry", safe_in("Two acceptors, with a retry", "backoff=on&n=2&q2=1", ONE_TIMER, 4_943)),
     ("adopt", unsafe_in("Broken rule: no color is adopted", "backoff=on&off=adopt", CALM, 14)),
     (
         "save-promise",
-        unsafe_in("Broken rule: a promise is forgotten", "backoff=on&off=save-promise", CRASH, 16),
+        unsafe_in(
+            "Broken rule: a promise is forgotten",
+            "backoff=on&off=save-promise",
+            ONE_CRASH,
+            16
+        ),
     ),
     ("highest", BOTH_REPORTED),
 ];
 
 /// Declares that both proposals keep agreement, in this many states.
 const fn safe_in(title: &'static str, params: &'static str, bounds: Bounds, states: u32) -> Check {
-    holds(title, params, PROPOSALS, bounds, AGREEMENT, states)
+    expect_holds(title, params, PROPOSALS, bounds, AGREEMENT, states)
 }
 
 /// Declares that both proposals can break agreement, in this many moves and no fewer.
@@ -65,5 +73,5 @@ const fn unsafe_in(
     bounds: Bounds,
     moves: usize,
 ) -> Check {
-    breaks(title, params, PROPOSALS, bounds, AGREEMENT, moves)
+    expect_violation(title, params, PROPOSALS, bounds, AGREEMENT, moves)
 }

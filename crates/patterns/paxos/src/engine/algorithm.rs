@@ -4,7 +4,7 @@
 use crate::checks::guarantees::AGREEMENT;
 use crate::checks::model_checks::{PROPOSALS, SECOND_THOUGHTS};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{CRASH, TWICE, shortest};
+use lesson::kit::tables::{ONE_CRASH, ONE_DUPLICATE, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 
@@ -62,7 +62,13 @@ pub(crate) use sharing_b;
 /// if the search for its shortest run is too large for a browser.
 pub(crate) static RULES: [Rule; 10] = [
     Rule {
-        check: shortest("backoff=on&off=adopt", PROPOSALS, Bounds::CALM, AGREEMENT, 14),
+        check: shortest_violation(
+            "backoff=on&off=adopt",
+            PROPOSALS,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            AGREEMENT,
+            14,
+        ),
         ..rule(
             "adopt",
             AGREEMENT,
@@ -83,7 +89,13 @@ pub(crate) static RULES: [Rule; 10] = [
         sharing_b!("~0.delay.B-M.1.310ms~0.drop.T-A.2"),
     ),
     Rule {
-        check: shortest("backoff=on&off=count-once", PROPOSALS, TWICE, AGREEMENT, 14),
+        check: shortest_violation(
+            "backoff=on&off=count-once",
+            PROPOSALS,
+            ONE_DUPLICATE,
+            AGREEMENT,
+            14,
+        ),
         ..rule(
             "count-once",
             AGREEMENT,
@@ -92,7 +104,13 @@ pub(crate) static RULES: [Rule; 10] = [
         )
     },
     Rule {
-        check: shortest("backoff=on&off=check-prepare", PROPOSALS, Bounds::CALM, AGREEMENT, 14),
+        check: shortest_violation(
+            "backoff=on&off=check-prepare",
+            PROPOSALS,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            AGREEMENT,
+            14,
+        ),
         ..rule(
             "check-prepare",
             AGREEMENT,
@@ -101,7 +119,13 @@ pub(crate) static RULES: [Rule; 10] = [
         )
     },
     Rule {
-        check: shortest("backoff=on&off=check-accept", PROPOSALS, Bounds::CALM, AGREEMENT, 14),
+        check: shortest_violation(
+            "backoff=on&off=check-accept",
+            PROPOSALS,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            AGREEMENT,
+            14,
+        ),
         ..rule(
             "check-accept",
             AGREEMENT,
@@ -117,7 +141,13 @@ pub(crate) static RULES: [Rule; 10] = [
         sharing_b!("~0.drop.T-B.2~0.drop.M-B.2~0.delay.M-A.2.220ms"),
     ),
     Rule {
-        check: shortest("backoff=on&off=save-promise", PROPOSALS, CRASH, AGREEMENT, 16),
+        check: shortest_violation(
+            "backoff=on&off=save-promise",
+            PROPOSALS,
+            ONE_CRASH,
+            AGREEMENT,
+            16,
+        ),
         ..rule(
             "save-promise",
             AGREEMENT,
@@ -126,7 +156,13 @@ pub(crate) static RULES: [Rule; 10] = [
         )
     },
     Rule {
-        check: shortest("backoff=on&off=save-accepted", PROPOSALS, CRASH, AGREEMENT, 16),
+        check: shortest_violation(
+            "backoff=on&off=save-accepted",
+            PROPOSALS,
+            ONE_CRASH,
+            AGREEMENT,
+            16,
+        ),
         ..rule(
             "save-accepted",
             AGREEMENT,
@@ -135,7 +171,13 @@ pub(crate) static RULES: [Rule; 10] = [
         )
     },
     Rule {
-        check: shortest("backoff=on&off=save-ballot", SECOND_THOUGHTS, CRASH, AGREEMENT, 16),
+        check: shortest_violation(
+            "backoff=on&off=save-ballot",
+            SECOND_THOUGHTS,
+            ONE_CRASH,
+            AGREEMENT,
+            16,
+        ),
         ..rule(
             "save-ballot",
             AGREEMENT,

@@ -60,7 +60,7 @@ impl Ballot {
 
     /// Returns the request that it serves. A robot has at most one open request for a car.
     pub(crate) fn request(self) -> OpId {
-        OpId { at: self.owner(), number: self.car }
+        OpId { node: self.owner(), number: self.car }
     }
 }
 

@@ -1,7 +1,7 @@
 //! The nodes and their names. The robots come first, so that no id depends on N.
 
 use lesson::kit::names::letter;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::{NodeId, Role, SortedSet};
 
 pub(crate) const MIA: NodeId = NodeId(0);
@@ -49,5 +49,5 @@ pub(crate) fn code(acceptor: NodeId) -> char {
 
 /// Lists acceptors, as in "A and B".
 pub(crate) fn codes(acceptors: &SortedSet<NodeId>) -> String {
-    listed(&acceptors.iter().map(|id| code(*id).to_string()).collect::<Vec<_>>())
+    english_list(&acceptors.iter().map(|id| code(*id).to_string()).collect::<Vec<_>>())
 }

@@ -77,7 +77,7 @@ impl Proposer {
         if self.attempts.contains_key(&car) {
             return io.note(Note::Busy);
         }
-        io.note(Note::Proposes(OpId { at: io.me(), number: car }, color));
+        io.note(Note::Proposes(OpId { node: io.me(), number: car }, color));
         let latest = self.ballots.get(&car).copied().unwrap_or(0);
         self.start(settings, Attempt::new(Ballot::above(latest, car, io.me()), color, 1), io);
     }

@@ -9,7 +9,7 @@ use super::{cast, symmetry};
 use crate::Paxos;
 use crate::checks::guarantees::GUARANTEES;
 use crate::checks::history::History;
-use sim::fault::Disturbance;
+use sim::fault::AppliedMessageFault;
 use sim::fingerprint::fingerprint;
 use sim::{
     Context, Delay, Input, Lines, Network, NodeId, Protocol, Role, Span, Status, Symmetry, Time,
@@ -31,7 +31,7 @@ pub enum Node {
 }
 
 pub(crate) fn network() -> Network {
-    Network { legs: vec![LATENCY, LATENCY_WITH_WRITE], ..Network::calm(LATENCY) }
+    Network { delays_by_class: vec![LATENCY, LATENCY_WITH_WRITE], ..Network::calm(LATENCY) }
 }
 
 /// Returns the attempt of `robot` for `car`, unless it is idle or a crash has erased its memory.
@@ -74,7 +74,7 @@ impl Protocol for Paxos {
         }
     }
 
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Promise(..) | Message::Accepted(_)))
     }
 
@@ -82,7 +82,7 @@ impl Protocol for Paxos {
         history.record(now, who, *note);
     }
 
-    fn on_message_fault(history: &mut History, now: Time, disturbance: &Disturbance) {
+    fn on_message_fault(history: &mut History, now: Time, disturbance: &AppliedMessageFault) {
         history.record_message_fault(now, disturbance);
     }
 

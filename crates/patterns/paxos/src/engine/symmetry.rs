@@ -21,7 +21,7 @@ fn rename_node(node: &mut Node, names: &Renaming) {
     let Node::Proposer(proposer) = node else { return };
     for attempt in proposer.attempts.values_mut() {
         for reply in std::mem::take(&mut attempt.replies) {
-            if let Some(from) = names.member(reply.from) {
+            if let Some(from) = names.renamed_member(reply.from) {
                 attempt.insert(Reply { from, ..reply });
             }
         }

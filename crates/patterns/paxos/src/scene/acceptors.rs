@@ -84,7 +84,7 @@ impl Row<'_> {
         let letter = code(self.id).to_string();
         let has_promise_line = self.slot.promised > 0 && self.frame.height >= TALL;
         let middle = self.frame.height / 2.0 - if has_promise_line { 9.0 } else { 0.0 };
-        let outage = things::outage(self.view.shot.status(self.id));
+        let outage = things::outage_label(self.view.shot.status(self.id));
         let name = match (self.hidden_vote(), outage) {
             (Some(_), _) => letter,
             (None, Some((word, ..))) => format!("{letter} {word}"),
@@ -95,7 +95,7 @@ impl Row<'_> {
         let mut items = vec![Item::of_text("name", name.fill(color))];
         let width = self.view.layout.label_width;
         if let Some(Vote { ballot, color }) = self.hidden_vote() {
-            let frame = self.frame.part(20.0, middle - 9.5, width - 27.0, 19.0);
+            let frame = self.frame.sub_rect(20.0, middle - 9.5, width - 27.0, 19.0);
             let numbered = format!("{color} #{}", ballot.number);
             items.push(paint::swatch("earlier", frame, color, &[&numbered, color.name()]));
         }
@@ -124,7 +124,7 @@ impl Row<'_> {
             Some(vote) => paint::swatch("name", frame, vote.color, &[&letter]),
             None => Item::of_text("name", paint::label(frame, &[&letter])),
         }];
-        if let Some((word, color, sign)) = things::outage(self.view.shot.status(self.id)) {
+        if let Some((word, color, sign)) = things::outage_label(self.view.shot.status(self.id)) {
             let corner = self.frame.at(self.frame.width - 7.0, 7.0);
             let shapes = [Shape::circle(corner, 8.0).tinted(color), sign.shape(corner, color, 0.6)];
             items.push(Item::new(word, Rect::around(corner, 16.0, 16.0)).shapes(shapes).backdrop());
@@ -155,7 +155,7 @@ impl Row<'_> {
     fn closed_area(&self) -> Option<Rect> {
         let open = self.slot.promised.checked_sub(self.columns[0].ballot.number)?;
         let first = self.view.layout.cell(self.frame, 0);
-        Some(first.part(0.0, 1.0, first.width * f64::from(open), first.height - 2.0))
+        Some(first.sub_rect(0.0, 1.0, first.width * f64::from(open), first.height - 2.0))
     }
 
     fn shutter(&self) -> Option<Item> {
@@ -164,7 +164,7 @@ impl Row<'_> {
         // The spare slats wait under the bar, so that they unfold when the shutter moves.
         let slats = (0..SLATS_PER_CELL * (self.view.layout.columns - 1).max(2)).map(|index| {
             let x = (pitch * f64::from(index)).min(area.width);
-            Shape::rect(area.part(x, 0.0, 0.8, area.height), 0.0).solid(Color::Edge)
+            Shape::rect(area.sub_rect(x, 0.0, 0.8, area.height), 0.0).solid(Color::Edge)
         });
         let sheet = Shape::rect(area, 0.0).solid(Color::METAL);
         Some(Item::new("shutter", area).shape(sheet).shapes(slats).backdrop())
@@ -173,7 +173,7 @@ impl Row<'_> {
     /// Returns the bar at the edge of the shutter, with a padlock if the row has room for one.
     fn lock(&self) -> Option<Item> {
         let area = self.closed_area()?;
-        let bar = area.part(area.width - 1.5, 0.0, 3.0, area.height);
+        let bar = area.sub_rect(area.width - 1.5, 0.0, 3.0, area.height);
         let top = bar.at(1.5, 1.0);
         let padlock = [
             Shape::path(top, "M-3-2v-2a3 3 0 0 1 6 0v2").stroke(Color::Ink, 1.8),

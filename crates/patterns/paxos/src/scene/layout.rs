@@ -120,7 +120,7 @@ impl Layout {
     /// Returns the part of `row` that belongs to the column with this index.
     pub(crate) fn cell(&self, row: Rect, column: usize) -> Rect {
         let width = (row.width - self.label_width - 2.0) / f64::from(self.columns);
-        row.part(self.label_width + width * column as f64, 0.0, width, row.height)
+        row.sub_rect(self.label_width + width * column as f64, 0.0, width, row.height)
     }
 
     /// Returns the line above the tracks of `robot`, which has the count of its replies.

@@ -16,7 +16,8 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
     }
     let robot = view.layout.robot(MIA);
     let frame = |side, row: f64| {
-        let left = robot.part(robot.width + 12.0, row * ENTRY_HEIGHT, ENTRY_WIDTH, ENTRY_HEIGHT);
+        let left =
+            robot.sub_rect(robot.width + 12.0, row * ENTRY_HEIGHT, ENTRY_WIDTH, ENTRY_HEIGHT);
         view.layout.frame_on_side_of(side, left)
     };
     let entries = [
@@ -34,7 +35,7 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
 fn entry(frame: Rect, word: &str, icon: fn(Rect) -> Vec<Shape>) -> Item {
     let label = Shape::text(frame.at(29.0, 15.0), word, MIN_SIZE).fill(Color::Soft);
     Item::new(format!("legend-{word}"), frame)
-        .shapes(icon(frame.part(1.0, 4.0, 22.0, 13.0)))
+        .shapes(icon(frame.sub_rect(1.0, 4.0, 22.0, 13.0)))
         .shape(label)
 }
 

@@ -8,9 +8,10 @@ use crate::engine::message::{Message, Note};
 use crate::engine::protocol::attempt;
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{
-    Capsule, CapsuleContent, Color, Form, Item, Progress, Scene, Shape, Sign, Track,
+    Capsule, CapsuleContent, CapsuleDetail, Color, DeliveryProgress, Item, Scene, Shape, Sign,
+    Track,
 };
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use pieces::scene::Connection;
 use sim::MessageName;
 
@@ -31,16 +32,16 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
         if view.layout.is_narrow() {
             capsule.fraction = NARROW_POSITION;
         }
-        if capsule.flight.progress == Progress::Arrived && is_ignored {
+        if capsule.message.progress == DeliveryProgress::Arrived && is_ignored {
             capsule.content = CapsuleContent::new("not counted", "extra").colored(Color::Soft);
         }
-        if capsule.flight.progress == Progress::Lost {
+        if capsule.message.progress == DeliveryProgress::Lost {
             mark_as_lost(view, capsule);
         }
-        if !matches!(capsule.flight.progress, Progress::Moving(_)) {
+        if !matches!(capsule.message.progress, DeliveryProgress::Moving(_)) {
             continue;
         }
-        let index = capsule.flight.id as usize;
+        let index = capsule.message.id as usize;
         let message = view.shot.payloads[index];
         let name = view.shot.trace.messages[index].name;
         if view.shot.world.history().is_delayed(name) {
@@ -49,7 +50,7 @@ pub(super) fn draw(view: &View<'_>, scene: &mut Scene) {
             let receiver = view.shot.trace.name(name.to);
             scene.summary += &format!(" The {} to {receiver} is delayed.", message.describe().name);
         } else if is_surplus(view, message) {
-            capsule.form = Form::Dot;
+            capsule.detail = CapsuleDetail::Dot;
         }
     }
 }
@@ -94,17 +95,17 @@ fn numbered(view: &View<'_>, name: &str, message: Message) -> String {
 
 /// Replaces the capsule's cross by a word, because a cross means "rejected" in this scene.
 fn mark_as_lost(view: &View<'_>, capsule: &mut Capsule) {
-    if capsule.form == Form::Dot {
+    if capsule.detail == CapsuleDetail::Dot {
         return;
     }
-    let message = view.shot.payloads[capsule.flight.id as usize];
+    let message = view.shot.payloads[capsule.message.id as usize];
     let label = format!("{} lost", capsule.content.label);
     let short = if !view.layout.is_narrow() {
         label.clone()
     } else if view.settings.is_paxos() {
         format!("#{} lost", message.ballot().number)
     } else {
-        format!("{} lost", capsule.content.short)
+        format!("{} lost", capsule.content.short_label)
     };
     capsule.content = CapsuleContent::new(label, short);
 }
@@ -113,7 +114,7 @@ fn mark_as_delayed(view: &View<'_>, capsule: &mut Capsule) {
     capsule.content.color = Some(Color::Soft);
     if !view.layout.is_narrow() {
         capsule.content.sign = Some(Sign::Wait);
-        capsule.content.short = capsule.content.label.clone();
+        capsule.content.short_label = capsule.content.label.clone();
     }
 }
 
@@ -130,10 +131,10 @@ fn add_delay_label(view: &View<'_>, track: &Track, message: MessageName, items: 
 
 /// Whether `capsule` was lost before this event, and its robot has since started another ballot.
 fn is_old_loss(view: &View<'_>, capsule: &Capsule) -> bool {
-    let index = capsule.flight.id as usize;
+    let index = capsule.message.id as usize;
     let ballot = view.shot.payloads[index].ballot();
-    let ending = view.shot.trace.messages[index].ending;
-    matches!(ending, Ending::Lost(event, _) if event < view.shot.event)
+    let ending = view.shot.trace.messages[index].outcome;
+    matches!(ending, MessageOutcome::Lost(event, _) if event < view.shot.event)
         && view.round(ballot.owner()).is_some_and(|round| round.ballot != ballot)
 }
 

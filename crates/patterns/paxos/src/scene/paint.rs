@@ -38,7 +38,7 @@ pub(crate) fn label(frame: Rect, wordings: &[&str]) -> Shape {
 
 /// Returns a painted box with the first of `wordings` that fits.
 pub(crate) fn swatch(key: &str, frame: Rect, color: Paint, wordings: &[&str]) -> Item {
-    let text = if color == Paint::Gold { DARK } else { Color::On };
+    let text = if color == Paint::Gold { DARK } else { Color::TextOnFill };
     Item::new(format!("{key}-{color}"), frame)
         .shape(Shape::rect(frame, 6.0).fill(coat(color)))
         .shape(label(frame, wordings).fill(text))

@@ -34,13 +34,13 @@ fn machine(view: &View<'_>, robot: NodeId) -> Item {
         let marks = view.acceptors().filter_map(|id| Some(reply_mark(view, round?, id)));
         return Item::new(key, frame).shape(strip).children(marks);
     }
-    let line = frame.part(7.0, 39.0, frame.width - 14.0, 24.0);
+    let line = frame.sub_rect(7.0, 39.0, frame.width - 14.0, 24.0);
     let divider = Shape::line(&[frame.at(1.0, 70.0), frame.at(frame.width - 1.0, 70.0)]);
     let machine =
         things::server(&key, frame, view.shot.trace.name(robot), crew_color(robot), status)
             .shape(divider.stroke(Color::Edge, 0.8));
     let Some(round) = round else {
-        let word = things::outage(status).map_or("idle", |(word, ..)| word);
+        let word = things::outage_label(status).map_or("idle", |(word, ..)| word);
         return machine.child(Item::of_text("state", caption(line, word, Color::Soft)));
     };
     let replies = view.acceptors().map(|id| reply_row(view, round, id));
@@ -61,7 +61,7 @@ fn caption(line: Rect, words: &str, color: Color) -> Shape {
 
 /// Returns the ballot and its color. Right after an adoption, the robot's own is struck out.
 fn plan(view: &View<'_>, round: &Round, line: Rect) -> Vec<Item> {
-    let right = line.part(line.width - SWATCH_WIDTH, 0.0, SWATCH_WIDTH, line.height);
+    let right = line.sub_rect(line.width - SWATCH_WIDTH, 0.0, SWATCH_WIDTH, line.height);
     let color = paint::swatch("plan", right, round.color(), &[round.color().name()]);
     if round.adopted.is_some() && view.shows_promises(round) {
         let left = Rect { x: line.x, ..right };
@@ -96,7 +96,7 @@ fn reply_frame(view: &View<'_>, round: &Round, acceptor: NodeId) -> Rect {
 
 fn reply_row(view: &View<'_>, round: &Round, acceptor: NodeId) -> Item {
     let line = reply_frame(view, round, acceptor);
-    let frame = line.part(18.0, 0.0, line.width - 18.0, line.height);
+    let frame = line.sub_rect(18.0, 0.0, line.width - 18.0, line.height);
     let outline = Shape::rect(frame, 6.0);
     let content = match reply(view, round, acceptor) {
         None if round.painted.is_some() => {
@@ -160,7 +160,7 @@ fn tally(view: &View<'_>, round: &Round) -> Item {
     };
     let long = format!("heard {heard}, needs {symbol} = {needed}");
     let short = format!("heard {heard}, needs {needed}");
-    let outage = things::outage(view.shot.status(robot)).map(|(word, ..)| word);
+    let outage = things::outage_label(view.shot.status(robot)).map(|(word, ..)| word);
     let wordings: &[&str] = if outage.is_some() {
         outage.as_slice()
     } else if round.was_last_try {

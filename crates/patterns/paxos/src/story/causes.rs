@@ -9,21 +9,25 @@ use crate::engine::algorithm::Line;
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, codes, person};
 use crate::engine::message::Note;
-use lesson::telling::Order;
+use lesson::telling::PlannedCommand;
 use pieces::causes::{clause, outage};
 use sim::OpId;
 
 const DUEL: &str = "The robots duel: each new Prepare closes the other's ballot.";
 
 /// Returns the latest command for `request` that is due by `event`.
-pub(super) fn order_of<'r>(run: &Run<'r>, request: OpId, event: u32) -> Option<Order<'r, Paxos>> {
-    let mut due = run.orders().into_iter().filter(|it| it.due < event);
-    due.rfind(|it| it.node == request.at && it.command.car == request.number)
+pub(super) fn order_of<'r>(
+    run: &Run<'r>,
+    request: OpId,
+    event: u32,
+) -> Option<PlannedCommand<'r, Paxos>> {
+    let mut due = run.orders().into_iter().filter(|it| it.due_event < event);
+    due.rfind(|it| it.node == request.node && it.command.car == request.number)
 }
 
 /// Returns a clause about the crash or the pause that has stopped the robot of `request`.
 fn stoppage(run: &Run, request: OpId, event: u32) -> Option<String> {
-    let stop = outage(run.trace, request.at, order_of(run, request, event)?.due, event)?;
+    let stop = outage(run.trace, request.node, order_of(run, request, event)?.due_event, event)?;
     Some(clause(run, stop, event))
 }
 
@@ -77,13 +81,14 @@ pub(super) fn stall(run: &Run) -> Option<(u32, String)> {
     let settings = &run.settings.0;
     let needed = if mia.first_phase_end() < his { settings.q2 } else { settings.q1 };
     let faults = Obstacles::of_phase(run, &mia, his);
-    let is_stalled = is_open && faults.spared(run) < needed && run.stoppage(MIA, his).is_none();
+    let is_stalled =
+        is_open && faults.spared(run) < needed && run.crash_or_pause(MIA, his).is_none();
     Some((his, faults.clause(run, his).filter(|_| is_stalled)?))
 }
 
 fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
     let settings = &run.settings.0;
-    let name = person(request.id.at);
+    let name = person(request.id.node);
     let heard = codes(&round.heard());
     let voters = round.accepts.iter().filter(|it| it.vote.is_some_and(|it| it.color == color));
     let voters = codes(&voters.map(|reply| reply.from).collect());
@@ -109,7 +114,7 @@ fn origin(run: &Run, request: &Request, round: &Round, color: Paint) -> String {
 }
 
 fn rival_of(request: &Request) -> OpId {
-    OpId { at: if request.id.at == MIA { TOM } else { MIA }, ..request.id }
+    OpId { node: if request.id.node == MIA { TOM } else { MIA }, ..request.id }
 }
 
 /// Returns the other robot's fate, if that is decided before `request` ends.
@@ -119,11 +124,11 @@ fn rivals_fate(run: &Run, request: &Request) -> Option<Fate> {
 }
 
 fn rejection(run: &Run, request: &Request) -> String {
-    let name = person(rival_of(request).at);
+    let name = person(rival_of(request).node);
     if rivals_fate(run, request) == Some(Fate::GaveUp) && request.tries > 2 {
         return format!("The robots duel until {name} gives up.");
     }
-    format!("{} loses a try to {name}'s higher ballot.", person(request.id.at))
+    format!("{} loses a try to {name}'s higher ballot.", person(request.id.node))
 }
 
 /// Says what keeps the other robot from painting before `request` does.
@@ -138,7 +143,7 @@ fn rivals_trouble(run: &Run, request: &Request) -> Option<String> {
     let faults = Obstacles::of_request(run, rival, request.ended);
     let is_short = faults.spared(run) < run.settings.0.largest_quorum();
     let why = faults.clause(run, request.ended).filter(|_| is_short)?;
-    Some(format!("{}'s ballot lacks a quorum, because {why}.", person(rival.at)))
+    Some(format!("{}'s ballot lacks a quorum, because {why}.", person(rival.node)))
 }
 
 /// Explains the end of `round`, unless that is a Reject.

@@ -85,7 +85,7 @@ fn tom_asks(settings: &Settings, story: &mut Telling, tom: &Request) -> Option<(
     };
     let part = story.part("tom-asks", tom.ended, "Tom asks next").focus(&["car"]).say(text);
     if settings.protocol == Variant::Latest {
-        part.answers(TOMS_HALF, "Purple", "No rule protects gold.");
+        part.answer_question(TOMS_HALF, "Purple", "No rule protects gold.");
         story.offer(KEEP_FIRST);
     }
     Some(())

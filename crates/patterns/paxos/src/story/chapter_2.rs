@@ -9,7 +9,7 @@ use crate::engine::ballot::FIRST_CAR;
 use crate::engine::cast::{TOM, acceptors, codes};
 use crate::scene::OVERLAP_CUE;
 use crate::settings::Settings;
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::telling::{Plot, Question, Telling, intern_label};
 use sim::{NodeId, SortedSet};
 
 pub(super) const STAKES: &str =
@@ -196,9 +196,9 @@ fn tom_adopts(settings: &Settings, story: &mut Telling, tom: &Round, asked: u32)
         } else {
             format!(", and {} nothing", codes(&empty))
         };
-        let text = label(format!("{reports} gold{others}. What does Tom propose?"));
+        let text = intern_label(format!("{reports} gold{others}. What does Tom propose?"));
         let question = Question { text, options: &["Purple", "Nothing yet", "Gold"] };
-        part.answers(question, "Gold", "Mia may have painted already.");
+        part.answer_question(question, "Gold", "Mia may have painted already.");
     }
 }
 

@@ -79,7 +79,7 @@ fn next_ballots(run: &Run, story: &mut Telling) -> Option<()> {
              is a livelock."
         ))
         .detail("No quorum size ends this duel, because each Prepare goes to every acceptor.")
-        .answers(TOMS_ACCEPT, "It is rejected too", "Mia's next Prepare arrives first.");
+        .answer_question(TOMS_ACCEPT, "It is rejected too", "Mia's next Prepare arrives first.");
     Some(())
 }
 

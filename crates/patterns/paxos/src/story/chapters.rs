@@ -13,7 +13,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::scene::paint::{crew_color, ink};
 use crate::text::rules_off::RULES_OFF;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Paxos> =
@@ -36,14 +36,14 @@ pub(crate) static STORY: Story<Paxos> =
             ("protocol=latest", "latest color wins"),
             ("protocol=first", "first color wins"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .key_moments(KEY_MOMENTS)
-        .suggested(&["no-overlap", "proposer-crashes", "majority-holds"]);
+        .suggested_experiments(&["no-overlap", "proposer-crashes", "majority-holds"]);
 
-const WORDS: &[Word] = &[
-    Word::node("Mia", crew_color(MIA), "M"),
-    Word::node("Tom", crew_color(TOM), "T"),
-    Word::new("gold", ink(Paint::Gold)),
-    Word::new("purple", ink(Paint::Purple)),
-    Word::new("Purple", ink(Paint::Purple)),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Mia", crew_color(MIA), "M"),
+    ColoredWord::node("Tom", crew_color(TOM), "T"),
+    ColoredWord::new("gold", ink(Paint::Gold)),
+    ColoredWord::new("purple", ink(Paint::Purple)),
+    ColoredWord::new("Purple", ink(Paint::Purple)),
 ];

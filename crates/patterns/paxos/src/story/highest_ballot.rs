@@ -7,7 +7,7 @@ use crate::Paxos;
 use crate::engine::algorithm::{Line, both};
 use crate::engine::ballot::Paint;
 use crate::engine::cast::{MIA, TOM, acceptors, code, codes};
-use lesson::telling::{Further, Question, Telling, label, labels};
+use lesson::telling::{Further, Question, Telling, intern_all, intern_label};
 use sim::{NodeId, SortedSet};
 
 pub(super) const MIA_PAINTS: &str = "mia-paints";
@@ -109,11 +109,12 @@ fn compare_reports(run: &Run, story: &mut Telling, retry: &Round) -> Option<Pain
     );
     let unheard = acceptors(settings.n).find(|id| !retry.heard().contains(id)).map(code);
     if let Some(other) = unheard.filter(|_| settings.q1 == 2) {
-        let text = label(format!("{gold} reports gold, and {purple} purple. How does Mia decide?"));
+        let text =
+            intern_label(format!("{gold} reports gold, and {purple} purple. How does Mia decide?"));
         let tie = format!("She lets {other} break the tie");
-        let options = labels(["She keeps her own color", &tie, COMPARES]);
+        let options = intern_all(["She keeps her own color", &tie, COMPARES]);
         let reason = format!("{other} might be down, so 2 promises must suffice.");
-        part.answers(Question { text, options }, COMPARES, reason);
+        part.answer_question(Question { text, options }, COMPARES, reason);
     }
     Some(Paint::Purple)
 }

@@ -5,7 +5,7 @@ use super::facts::round::Round;
 use crate::Paxos;
 use crate::settings::Settings;
 use lesson::pluralize;
-use lesson::telling::{Question, Telling, labels};
+use lesson::telling::{Question, Telling, intern_all};
 
 /// Tells Mia's first ballot, as far as it gets before an acceptor hears from Tom.
 pub(super) fn tell(run: &Run, story: &mut Telling, mia: &Round) -> Option<()> {
@@ -75,9 +75,9 @@ fn accepts_arrive(settings: &Settings, story: &mut Telling, mia: &Round) -> Opti
         } else {
             "When Tom agrees"
         };
-        let options = labels([right.as_str(), "When Mia hears back", last]);
+        let options = intern_all([right.as_str(), "When Mia hears back", last]);
         let question = Question { text: "When is gold final?", options };
-        part.answers(question, &right, "From then on, every later quorum finds it.");
+        part.answer_question(question, &right, "From then on, every later quorum finds it.");
     }
     Some(())
 }

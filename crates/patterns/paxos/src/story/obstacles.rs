@@ -4,10 +4,10 @@ use super::Run;
 use super::facts::round::Round;
 use crate::engine::cast::{acceptors, codes, is_robot};
 use crate::engine::message::Message;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::trace;
 use lesson::telling::Obstacle;
-use pieces::causes::{barrier, hindrance, is_one_way, messages};
+use pieces::causes::{connection_obstacle, is_cut_one_way, message_obstacle, messages};
 use sim::{NodeId, OpId, SortedSet};
 
 /// Acceptors, each with its latest obstacle.
@@ -28,7 +28,7 @@ impl Obstacles {
     }
 
     pub(crate) fn at_end(run: &Run, robot: NodeId) -> Obstacles {
-        let obstacle = |id| Some((id, barrier(run, id, robot, run.trace.last())?));
+        let obstacle = |id| Some((id, connection_obstacle(run, id, robot, run.trace.last())?));
         Obstacles(acceptors(run.settings.0.n).filter_map(obstacle).collect())
     }
 
@@ -36,7 +36,7 @@ impl Obstacles {
         let all = messages(run, event, wanted);
         let latest = |id: NodeId| {
             let own = all.iter().filter(|(it, _)| it.name.from == id || it.name.to == id);
-            let mut hits = own.filter_map(|(it, _)| match hindrance(run, it, event)? {
+            let mut hits = own.filter_map(|(it, _)| match message_obstacle(run, it, event)? {
                 Obstacle::Down(node) | Obstacle::Paused(node) if node != id => None,
                 // The loss makes no difference if the message could not have crossed anyway.
                 Obstacle::Lost(from, to) if run.is_cut_off(from, to, it.sent_by) => {
@@ -71,7 +71,7 @@ impl Obstacles {
             let subject = noun.unwrap_or_default() + &codes(&group);
             clauses.push(format!("{subject} {} {state}", verbs[number]));
         }
-        (!clauses.is_empty()).then(|| listed(&clauses))
+        (!clauses.is_empty()).then(|| english_list(&clauses))
     }
 }
 
@@ -81,10 +81,10 @@ type Wording = (Option<&'static str>, [&'static str; 2], &'static str);
 fn wording(run: &Run, obstacle: Obstacle, event: u32) -> Wording {
     let way = |to| Some(if is_robot(to) { "from" } else { "to" });
     let (way, lasts, state) = match obstacle {
-        Obstacle::Down(id) => (None, run.stoppage(id, event) == Some(obstacle), "down"),
-        Obstacle::Paused(id) => (None, run.stoppage(id, event) == Some(obstacle), "paused"),
+        Obstacle::Down(id) => (None, run.crash_or_pause(id, event) == Some(obstacle), "down"),
+        Obstacle::Paused(id) => (None, run.crash_or_pause(id, event) == Some(obstacle), "paused"),
         Obstacle::SlowDisk(_) => (None, true, "slow"),
-        Obstacle::Cut(from, to) if is_one_way(run.trace, from, to, event) => {
+        Obstacle::Cut(from, to) if is_cut_one_way(run.trace, from, to, event) => {
             (way(to), true, "stopped by the cut")
         }
         Obstacle::Cut(from, to) => (None, run.is_cut_off(from, to, event), "across the cut"),

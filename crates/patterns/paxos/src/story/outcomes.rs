@@ -10,11 +10,11 @@ use crate::engine::ballot::{Car, FIRST_CAR, for_car};
 use crate::engine::cast::{ROBOTS, person};
 use crate::engine::message::Note;
 use crate::text::rules_off::RULES_OFF;
-use lesson::algorithm::Named;
-use lesson::kit::words::{capitalize, listed};
+use lesson::algorithm::LineEnum;
+use lesson::kit::words::{capitalize, english_list};
 use lesson::telling::{Obstacle, Outcome};
 use lesson::{Choice, pluralize};
-use pieces::causes::{clauses, timed};
+use pieces::causes::{clauses, with_wait_and_holdups};
 use sim::{NodeId, Span};
 
 /// The change in a wait that Mia or Tom notices.
@@ -24,10 +24,10 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let requests = requests(run.end);
     let mut all = Vec::new();
     for robot in ROBOTS {
-        if requests.iter().all(|request| request.id.at != robot) {
+        if requests.iter().all(|request| request.id.node != robot) {
             all.extend(missed_command(run, robot));
         }
-        for (index, request) in requests.iter().enumerate().filter(|(_, it)| it.id.at == robot) {
+        for (index, request) in requests.iter().enumerate().filter(|(_, it)| it.id.node == robot) {
             if requests[index + 1..].iter().all(|later| later.id != request.id) {
                 all.extend(half(run, request));
             }
@@ -44,7 +44,7 @@ fn with_row(outcome: Outcome, robot: NodeId, car: Car, cell: &str) -> Outcome {
 }
 
 fn half(run: &Run, request: &Request) -> Option<Outcome> {
-    let name = person(request.id.at);
+    let name = person(request.id.node);
     let car = for_car(request.id.number);
     let tries = request.tries;
     let round = Round::of(run.end, request.ballot?)?;
@@ -67,22 +67,23 @@ fn half(run: &Run, request: &Request) -> Option<Outcome> {
             ("Bare, interrupted".into(), unpainted, cause)
         }
         Fate::Open => {
-            let cause = lasting_pause(run, request.id.at).unwrap_or_default();
+            let cause = lasting_pause(run, request.id.node).unwrap_or_default();
             ("Bare, interrupted".into(), unpainted, cause)
         }
     };
     let outcome = Outcome::new(request.ended, result).because(cause);
-    let outcome = with_row(outcome, request.id.at, request.id.number, &cell);
+    let outcome = with_row(outcome, request.id.node, request.id.number, &cell);
     if request.painted().is_none() {
         return Some(outcome.failed());
     }
     let due = order_of(run, request.id, request.ended)?.time?;
-    let mut outcome = timed(run, outcome.costing(u64::from(tries - 1)), due, NOTICED);
+    let mut outcome =
+        with_wait_and_holdups(run, outcome.costing(u64::from(tries - 1)), due, NOTICED);
     // A robot waits for a slow acceptor only because the others are hindered too.
     let faults = Obstacles::of_request(run, request.id, request.ended).clause(run, request.ended);
-    for holdup in &mut outcome.holdups {
+    for holdup in &mut outcome.fault_delays {
         if let Some(faults) = &faults
-            && holdup.obstacle != Obstacle::Paused(request.id.at)
+            && holdup.obstacle != Obstacle::Paused(request.id.node)
         {
             holdup.sentence = format!("{name} waits longer for a quorum, because {faults}.");
         }
@@ -101,7 +102,7 @@ fn missed_command(run: &Run, robot: NodeId) -> Option<Outcome> {
 }
 
 fn lasting_pause(run: &Run, robot: NodeId) -> Option<String> {
-    let is_paused = run.stoppage(robot, run.trace.last()) == Some(Obstacle::Paused(robot));
+    let is_paused = run.crash_or_pause(robot, run.trace.last()) == Some(Obstacle::Paused(robot));
     is_paused.then(|| format!("{}'s robot stays paused, so it takes no step.", person(robot)))
 }
 
@@ -124,7 +125,7 @@ fn car(run: &Run) -> Outcome {
     let outcome = Outcome::new(event, format!("The car ends up {state}.")).because(cause);
     // An unfinished car can still be painted, but a ruined one cannot.
     let failures = if car.is_ruined() { 2 } else { usize::from(car.halves.contains(&None)) };
-    outcome.failures(failures).row("car", "The car", &capitalize(&state)).lasting()
+    outcome.failed_results(failures).row("car", "The car", &capitalize(&state)).lasting()
 }
 
 fn why_ruined(run: &Run) -> String {
@@ -148,7 +149,8 @@ fn why_ruined(run: &Run) -> String {
 fn next_car(run: &Run) -> Outcome {
     let last = run.trace.last();
     let needed = run.settings.0.largest_quorum();
-    let stops = Vec::from_iter(ROBOTS.into_iter().filter_map(|robot| run.stoppage(robot, last)));
+    let stops =
+        Vec::from_iter(ROBOTS.into_iter().filter_map(|robot| run.crash_or_pause(robot, last)));
     let stops = clauses(run, &stops, last);
     let [hers, his] = ROBOTS.map(|robot| Obstacles::at_end(run, robot));
     let (who, worst) = if hers.clause(run, last) == his.clause(run, last) {
@@ -163,7 +165,7 @@ fn next_car(run: &Run) -> Outcome {
     let cause = match worst.clause(run, last) {
         _ if !stops.is_empty() => {
             let other = short_of_acceptors(run).unwrap_or_default();
-            format!("{}, and each robot paints only its own half.{other}", listed(&stops))
+            format!("{}, and each robot paints only its own half.{other}", english_list(&stops))
         }
         Some(faults) => capitalize(&format!("{faults}, so {who} has {usable} and needs {needed}.")),
         None => "Both robots reach every acceptor.".to_string(),
@@ -179,7 +181,7 @@ fn next_car(run: &Run) -> Outcome {
     Outcome::new(last, result)
         .because(cause)
         .row("next-car", "The next car", cell)
-        .failures(usize::from(count < needed))
+        .failed_results(usize::from(count < needed))
         .costing(u64::from(is_tight))
         .lasting()
 }
@@ -187,7 +189,7 @@ fn next_car(run: &Run) -> Outcome {
 /// Returns a sentence about a running robot that lacks a quorum in the end, after a space.
 fn short_of_acceptors(run: &Run) -> Option<String> {
     let last = run.trace.last();
-    let robot = ROBOTS.into_iter().find(|robot| run.stoppage(*robot, last).is_none())?;
+    let robot = ROBOTS.into_iter().find(|robot| run.crash_or_pause(*robot, last).is_none())?;
     let obstacles = Obstacles::at_end(run, robot);
     let faults = obstacles.clause(run, last)?;
     (obstacles.spared(run) < run.settings.0.largest_quorum())

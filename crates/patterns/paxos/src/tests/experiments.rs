@@ -12,7 +12,9 @@ fn experiment(id: &str) -> Claim {
 /// Returns the vote on the card of the acceptor with this code, at the end of this millisecond.
 fn vote(claim: &Claim, code: &str, ms: u64) -> String {
     let trace = claim.trace();
-    let card = trace.stage().card(trace.event_at(Time(ms * 1_000)), trace.node(code).unwrap());
+    let card = trace
+        .state_queries()
+        .card(trace.event_at(Time(ms * 1_000)), trace.node_by_code(code).unwrap());
     card.rows.into_iter().find(|row| row.name == "accepted").unwrap().value
 }
 

@@ -51,7 +51,7 @@ fn without_any_one_rule_the_car_gets_two_colors() {
 fn every_model_check_ends_within_the_limit_of_a_browser() {
     let of_rules = RULES.iter().filter_map(|rule| rule.check);
     for check in effort::thin(2, CHECKS.iter().copied().chain(of_rules)) {
-        let checked = lesson().check(&check).go(u32::MAX);
+        let checked = lesson().check(&check).advance(u32::MAX);
         let result = match checked.found {
             Some(CheckResult::Holds) => Expected::Holds(checked.states),
             Some(CheckResult::Broken(path)) => Expected::Breaks(path.moves.len()),
@@ -64,11 +64,11 @@ fn every_model_check_ends_within_the_limit_of_a_browser() {
 
 #[test]
 fn the_proof_with_both_colors_reported_needs_the_highest_report() {
-    let proof = lesson().check(&BOTH_REPORTED).go(u32::MAX);
+    let proof = lesson().check(&BOTH_REPORTED).advance(u32::MAX);
     assert!(matches!(proof.found, Some(CheckResult::Holds)));
     assert_eq!(Expected::Holds(proof.states), BOTH_REPORTED.expected);
     let check = Check { params: "backoff=on&off=highest", ..BOTH_REPORTED };
-    assert!(matches!(lesson().check(&check).go(u32::MAX).found, Some(CheckResult::Broken(_))));
+    assert!(matches!(lesson().check(&check).advance(u32::MAX).found, Some(CheckResult::Broken(_))));
 }
 
 #[test]

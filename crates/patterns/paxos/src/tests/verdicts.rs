@@ -7,7 +7,7 @@ use crate::engine::ballot::{Ballot, FIRST_CAR, Paint, Vote};
 use crate::engine::cast::{MIA, acceptors};
 use crate::engine::message::Message;
 use lesson::Lesson;
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::{Event, Protocol, Random, Time, World};
 
 #[test]
@@ -16,7 +16,7 @@ fn a_chosen_color_without_a_proposal_is_rejected() {
     let validity = paxos.guarantee_checks().into_iter().find(|it| it.name == VALIDITY).unwrap();
     let forged = Vote { ballot: Ballot { car: FIRST_CAR, number: 1 }, color: Paint::Gold };
     let mut world = World::new(&paxos);
-    let mut random = Random::Seeded(Random::stream(1, Tag::Node, [0; 3]));
+    let mut random = Random::Seeded(Random::stream(1, StreamPurpose::Node, [0; 3]));
     for to in acceptors(paxos.0.q2) {
         assert_eq!((validity.holds)(&paxos, &world), Ok(()));
         let accept = Event::Deliver { from: MIA, to, message: Message::Accept(forged) };

@@ -2,7 +2,7 @@
 //! out, and its sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "paxos",
@@ -15,13 +15,16 @@ pub(crate) const ABOUT: About = About {
               saved at once, and slower replies stand in for the disk write. The replicated \
               coordinator of two-phase commit shows Paxos with a transaction log.",
     trade_offs: &[
-        good(2, "If a proposer crashes, any other can finish its work."),
-        good(4, "One quorum may be small if the other is large."),
-        bad(1, "Quorums must overlap, so both sides of a network split may have to wait."),
-        bad(3, "Only a quorum within one ballot counts, so a majority's color can still lose."),
+        advantage(2, "If a proposer crashes, any other can finish its work."),
+        advantage(4, "One quorum may be small if the other is large."),
+        disadvantage(1, "Quorums must overlap, so both sides of a network split may have to wait."),
+        disadvantage(
+            3,
+            "Only a quorum within one ballot counts, so a majority's color can still lose.",
+        ),
     ],
     sources: &[
-        cited("Lamport", "Paxos Made Simple", 2001),
-        cited("Howard and others", "Flexible Paxos", 2016),
+        citation("Lamport", "Paxos Made Simple", 2001),
+        citation("Howard and others", "Flexible Paxos", 2016),
     ],
 };

@@ -20,7 +20,7 @@ const UNPAINTED: [(Fate, &str, &str); 3] = [
 pub(crate) fn sentences(settings: &Settings, end: &Shot<'_, Paxos>) -> Vec<(u32, String)> {
     let requests = requests(end);
     let of_robot = |robot| {
-        let own: Vec<&Request> = requests.iter().filter(|it| it.id.at == robot).collect();
+        let own: Vec<&Request> = requests.iter().filter(|it| it.id.node == robot).collect();
         sentences_about(person(robot), &own, settings, end)
     };
     ROBOTS.into_iter().flat_map(of_robot).collect()

@@ -34,7 +34,7 @@ fn overtakes_accept(shot: &Shot<'_, Paxos>) -> bool {
     let Some(Message::Prepare(ballot)) = record.message.map(|id| shot.payloads[id as usize]) else {
         return false;
     };
-    shot.flights().iter().any(|(flight, sent)| {
+    shot.visible_messages().iter().any(|(flight, sent)| {
         let Message::Accept(vote) = sent.message else { return false };
         let is_lower = vote.ballot.car == ballot.car && vote.ballot.number < ballot.number;
         is_lower && flight.is_in_transit() && Some(sent.to) == record.node

@@ -19,5 +19,5 @@ fn check(sequel: &Sequel) -> Result<(), String> {
     } else {
         "No acceptor to spare"
     };
-    if cell == sequel.row.cell { Ok(()) } else { Err(cell.to_string()) }
+    if cell == sequel.row.cell_text { Ok(()) } else { Err(cell.to_string()) }
 }

@@ -107,7 +107,7 @@ fn is_true(asked: &Asked, option: &str) -> bool {
         }
         "two-colors" => {
             let notes = &trace.record(asked.decided).notes;
-            notes.iter().any(|note| note.fact == "compared") == option.contains("compares")
+            notes.iter().any(|note| note.fact_id == "compared") == option.contains("compares")
         }
         part => panic!("no oracle for the question of {part}"),
     }
@@ -128,7 +128,8 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
 /// Returns the sentence of Tom's first note with this fact.
 fn toms_first<'t>(trace: &'t Trace, fact: &str) -> &'t str {
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-    let note = notes.find(|note| note.fact == fact && Some(note.node) == trace.node("T"));
+    let note =
+        notes.find(|note| note.fact_id == fact && Some(note.node) == trace.node_by_code("T"));
     note.map_or("nothing yet", |note| &note.text)
 }
 
@@ -138,7 +139,7 @@ fn holders_when_chosen(trace: &Trace) -> usize {
         trace.record(*event).notes.iter().any(|note| note.text.contains("gold is chosen"))
     };
     let event = (0..=trace.last()).find(is_chosen).expect("a chosen color");
-    trace.stage().cards(event).iter().filter(|card| card.badge == "gold").count()
+    trace.state_queries().cards(event).iter().filter(|card| card.badge == "gold").count()
 }
 
 fn run(query: &str) -> Trace {
@@ -148,7 +149,7 @@ fn run(query: &str) -> Trace {
 fn results(query: &str) -> Vec<String> {
     let outcomes = paxos::guide::lesson().story().expect("a story").outcomes(&run(query));
     let requests =
-        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting));
+        outcomes.into_iter().filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state));
     requests.map(|outcome| outcome.result).collect()
 }
 

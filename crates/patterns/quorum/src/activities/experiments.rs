@@ -2,7 +2,7 @@
 //! one behavior. A sweep varies one setting, and plots the results over many seeds. The defaults
 //! for **Compare settings** and **Many runs** are here too.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Most demonstrate a claim, which is a numbered statement about the pattern, and
@@ -249,12 +249,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         name: "latency",
         title: "What a larger write quorum costs",
         watch: "A write waits for the W fastest of five clinics, so it gets slower with every one.",
-        claim: 7,
-        base: "workload=probe&n=5&r=1",
+        claim_number: 7,
+        base_query: "workload=probe&n=5&r=1",
         over: "w",
         values: SIZES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "exponential", link: "latency=exponential" },
             Setting { name: "uniform", link: "latency=uniform" },
             Setting { name: "LinkedIn, solid state", link: "latency=linkedin-ssd" },
@@ -267,12 +267,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How often a read is up to date",
         watch: "Only R or W clinics of five are asked, chosen at random, so a read may miss all \
                 that have the write. From R + W > 5 on it cannot.",
-        claim: 4,
-        base: "workload=probe&n=5&contact=quorum&read_repair=off&latency=exponential",
+        claim_number: 4,
+        base_query: "workload=probe&n=5&contact=quorum&read_repair=off&latency=exponential",
         over: "r",
         values: SIZES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "W = 1", link: "w=1" },
             Setting { name: "W = 2", link: "w=2" },
             Setting { name: "W = 3", link: "w=3" },
@@ -283,4 +283,5 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 ];
 
 /// The defaults for **Compare settings** and **Many runs**.
-pub(crate) const STUDY: Study = Study { compare: Some("w"), measure: "workload=probe" };
+pub(crate) const STUDY: StudyDefaults =
+    StudyDefaults { compared_setting: Some("w"), many_runs_query: "workload=probe" };

@@ -10,7 +10,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::chart::is_add;
 use crate::engine::record::Version;
 use crate::{Conflict, Handoff, Quorum};
-use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::{NodeId, Status, Time, World};
@@ -44,7 +44,7 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
          read inside an add is judged like any other.",
     )
     .reported("a doctor saw an outdated chart", "no doctor has seen an outdated chart")
-    .checked(|id| guarantee(id, Always, fresh).of_history().given(has_overlapping_quorums))
+    .checked(|id| guarantee(id, Always, fresh).of_history().promised_if(has_overlapping_quorums))
     .excused(excuse_clock_skew)
     .exported_as("A read sees the last confirmed write")
     .ranked(1),
@@ -67,7 +67,7 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
         "a confirmed write was on too few disks",
         "no confirmed write has been on too few disks"
     )
-    .checked(|id| guarantee(id, Always, durable).given(no_hints_counted))
+    .checked(|id| guarantee(id, Always, durable).promised_if(no_hints_counted))
     .exported_as("A confirmed write is on at least W clinics")
     .ranked(3),
     Guarantee::new(
@@ -84,8 +84,8 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
     .checked(|id| {
         guarantee(id, Always, linearizable)
             .of_history()
-            .given(has_write_back)
-            .within(|_, world| world.history().within_limits())
+            .promised_if(has_write_back)
+            .with_limit_check(|_, world| world.history().within_limits())
     })
     .exported_as("The store behaves like one copy (linearizable)")
     .ranked(5),
@@ -99,7 +99,7 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
         "the clinics ended up with different charts",
         "connected clinics ended up with the same chart"
     )
-    .checked(|id| final_guarantee!(id, converged).given(has_anti_entropy))
+    .checked(|id| final_guarantee!(id, converged).promised_if(has_anti_entropy))
     .exported_as("In the end all live copies are equal")
     .ranked(7),
     Guarantee::new(
@@ -130,7 +130,7 @@ pub(crate) const GUARANTEES: Guarantees<Quorum> = guarantees![
          Siblings keep both charts.",
     )
     .reported("a confirmed entry was missing from the chart", "no read has lacked an added entry")
-    .checked(|id| guarantee(id, Always, complete).of_history().given(has_siblings))
+    .checked(|id| guarantee(id, Always, complete).of_history().promised_if(has_siblings))
     .exported_as("Whatever was added and confirmed is in every later read")
     .ranked(2),
 ];
@@ -224,7 +224,7 @@ fn newest(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     let history = world.history();
     let Some(read) = history.read_to_judge() else { return Ok(()) };
     // Only the coordinator knows the replies to an add.
-    let of_add = || world.node(read.op.at).ops.get(&read.op.number)?.newest.as_ref();
+    let of_add = || world.node(read.op.node).ops.get(&read.op.number)?.newest.as_ref();
     let of_read = history.last_read().map(|(.., newest)| newest);
     let Some(newest) = of_read.or_else(of_add) else { return Ok(()) };
     if newest.items().iter().all(|item| read.copy.covers(item.version, quorum.conflict)) {
@@ -248,14 +248,17 @@ fn durable(quorum: &Quorum, world: &World<Quorum>) -> Result<(), String> {
     Ok(())
 }
 
-fn converged(quorum: &Quorum, world: &World<Quorum>) -> FinalFinding {
+fn converged(quorum: &Quorum, world: &World<Quorum>) -> FinalGuaranteeResult {
     let copy = |id: NodeId| &world.node(id).copy;
     let live: Vec<NodeId> =
         quorum.replicas().filter(|id| world.slot(*id).status != Status::Down).collect();
     let pairs = || live.iter().flat_map(|a| live.iter().map(|b| (*a, *b)));
     let differing = || pairs().filter(|(a, b)| copy(*a) != copy(*b));
     let is_connected = |(a, b): &(NodeId, NodeId)| {
-        world.is_up(*a) && world.is_up(*b) && world.reaches(*a, *b) && world.reaches(*b, *a)
+        world.is_up(*a)
+            && world.is_up(*b)
+            && world.is_link_intact(*a, *b)
+            && world.is_link_intact(*b, *a)
     };
     if let Some((a, b)) = differing().find(is_connected) {
         return Err(Unmet::Broken(broken::converged(a, copy(a), b, copy(b))));
@@ -274,9 +277,9 @@ fn converged(quorum: &Quorum, world: &World<Quorum>) -> FinalFinding {
 fn open_requests(world: &World<Quorum>) -> impl Iterator<Item = ((NodeId, Time), Status)> {
     let open = world.history().entries().filter(|(_, entry)| entry.ended.is_none());
     open.map(|(op, entry)| {
-        let slot = world.slot(op.at);
+        let slot = world.slot(op.node);
         let remembers = slot.node.ops.contains_key(&op.number);
-        ((op.at, entry.began_at), if remembers { slot.status } else { Status::Down })
+        ((op.node, entry.began_at), if remembers { slot.status } else { Status::Down })
     })
 }
 
@@ -284,7 +287,7 @@ fn open_request(world: &World<Quorum>, coordinator: Status) -> Option<(NodeId, T
     open_requests(world).find(|(_, status)| *status == coordinator).map(|(request, _)| request)
 }
 
-fn answered(_: &Quorum, world: &World<Quorum>) -> FinalFinding {
+fn answered(_: &Quorum, world: &World<Quorum>) -> FinalGuaranteeResult {
     let waiting = open_request(world, Status::Up).or_else(|| open_request(world, Status::Paused));
     if let Some(request) = waiting {
         return Err(Unmet::Broken(broken::answered(request)));

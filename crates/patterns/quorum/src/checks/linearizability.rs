@@ -10,8 +10,10 @@ use super::history::{Entry, History, Outcome};
 use super::violations::broken;
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, INITIAL_VALUE, INITIAL_VERSION, Version};
-use lesson::kit::history::{MAX_CHECKED_OPS, SHORT, judged, non_linearizable_ops};
-use lesson::text::{not_linearizable, too_long};
+use lesson::kit::history::{
+    ALWAYS_CHECKABLE_OPS, MAX_CHECKED_OPS, check_step_limit, non_linearizable_ops,
+};
+use lesson::text::{history_too_long_reason, not_linearizable_reason};
 use sim::Time;
 use sim::linearizable::{Model, Operation, Register, RegisterCall};
 use sim::sorted::{SortedSet, sort_by_key};
@@ -20,7 +22,7 @@ use sim::sorted::{SortedSet, sort_by_key};
 /// integers.
 type RegisterOp = Operation<Call, Option<u32>>;
 /// The register, whose initial record has the integer 0.
-const REGISTER: Register<u32> = Register { start: 0 };
+const REGISTER: Register<u32> = Register { initial_value: 0 };
 
 #[derive(Clone)]
 struct Call {
@@ -38,24 +40,24 @@ impl Model for SingleCopy {
     type Call = Call;
     type Answer = Option<u32>;
 
-    fn start(&self) -> Self::State {
-        (REGISTER.start, SortedSet::new())
+    fn initial_state(&self) -> Self::State {
+        (REGISTER.initial_value, SortedSet::new())
     }
 
     fn step(&self, (value, written): &Self::State, call: &Call) -> (Self::State, Option<u32>) {
         let (value, answer) = REGISTER.step(value, &call.access);
         let is_too_late = call.add.is_some_and(|add| written.contains(&add));
         let mut written = written.clone();
-        written.extend(call.add.filter(|_| !self.only_looks(call)));
+        written.extend(call.add.filter(|_| !self.is_read_only(call)));
         ((value, written), answer.filter(|_| !is_too_late))
     }
 
-    fn explains(&self, call: &Call, answer: &Option<u32>) -> bool {
-        REGISTER.explains(&call.access, answer)
+    fn could_cause(&self, call: &Call, answer: &Option<u32>) -> bool {
+        REGISTER.could_cause(&call.access, answer)
     }
 
-    fn only_looks(&self, call: &Call) -> bool {
-        REGISTER.only_looks(&call.access)
+    fn is_read_only(&self, call: &Call) -> bool {
+        REGISTER.is_read_only(&call.access)
     }
 }
 
@@ -83,15 +85,15 @@ impl History {
         let accesses = self.accesses();
         let set = non_linearizable_ops(&SingleCopy, &operations(&accesses));
         let descriptions: Vec<String> = set.iter().map(|at| accesses[*at].describe()).collect();
-        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
+        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable_reason(&descriptions)) }
     }
 
     /// Whether the whole history could be checked. The error names the limit that was reached.
     pub(crate) fn within_limits(&self) -> Result<(), String> {
         match self.entries.len() {
-            count if count + self.read_by_adds.len() <= SHORT => Ok(()),
-            count if count > MAX_CHECKED_OPS => Err(too_long(MAX_CHECKED_OPS)),
-            _ => judged(&SingleCopy, &operations(&self.accesses())),
+            count if count + self.read_by_adds.len() <= ALWAYS_CHECKABLE_OPS => Ok(()),
+            count if count > MAX_CHECKED_OPS => Err(history_too_long_reason(MAX_CHECKED_OPS)),
+            _ => check_step_limit(&SingleCopy, &operations(&self.accesses())),
         }
     }
 
@@ -166,10 +168,10 @@ impl<'h> Access<'h> {
                 (RegisterCall::Write(value), end.map(|position| (position, None)))
             }
         };
-        let invoked = self.request.began;
+        let invocation_index = self.request.began;
         Operation {
-            call: Call { access, add: self.is_in_add.then_some(invoked) },
-            invoked,
+            call: Call { access, add: self.is_in_add.then_some(invocation_index) },
+            invocation_index,
             returned,
         }
     }

@@ -5,19 +5,19 @@ use super::history::{Outcome, Read};
 use crate::engine::message::OpKind;
 use crate::{Quorum, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::sorted::sort_by_key;
 
 /// The sentences with which exercises report a metric.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("writes", Count("write", "writes"), "the clinics confirmed {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("writes", Count("write", "writes"), "the clinics confirmed {}")
         .if_zero("no write has been confirmed yet"),
-    quantity("reads", Count("read", "reads"), "the clinics answered {}")
+    metric_statement("reads", Count("read", "reads"), "the clinics answered {}")
         .if_zero("no read has been answered yet"),
-    quantity("stale_reads", Count("read", "reads"), "{} returned an outdated chart")
+    metric_statement("stale_reads", Count("read", "reads"), "{} returned an outdated chart")
         .if_zero("no doctor has seen an outdated chart yet"),
-    quantity("refused", Count("request", "requests"), "{} failed")
+    metric_statement("refused", Count("request", "requests"), "{} failed")
         .if_zero("no request has failed yet"),
 ];
 

@@ -3,7 +3,9 @@
 
 use super::guarantees::{DURABLE, FRESH, LINEARIZABLE};
 use lesson::Bounds;
-use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
+use lesson::kit::tables::{
+    ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
+};
 use pieces::{ModelChecks, model_checks};
 
 /// The model checks. Each either shows that a guarantee holds in every order of events within its
@@ -11,99 +13,99 @@ use pieces::{ModelChecks, model_checks};
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "fresh-in-every-order",
-        holds(
+        expect_holds(
             "R + W > N: no read is out of date, whatever the order",
             "n=3&r=2&w=2&read_repair=off",
             &["write.A.penicillin", "read.B"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             FRESH,
             3538,
         ),
     ),
     (
         "fresh-despite-loss",
-        holds(
+        expect_holds(
             "R + W > N: no read is out of date when a message is lost",
             "n=2&r=1&w=2",
             &["write.A.penicillin", "read.B"],
-            LOSS,
+            ONE_LOST_MESSAGE,
             FRESH,
             570,
         ),
     ),
     (
         "fresh-twice",
-        holds(
+        expect_holds(
             "R + W > N: no read is out of date when a message comes twice",
             "n=2&r=2&w=1",
             &["write.A.penicillin", "read.B"],
-            TWICE,
+            ONE_DUPLICATE,
             FRESH,
             2684,
         ),
     ),
     (
         "durable-crash",
-        holds(
+        expect_holds(
             "A crash and a restart lose no confirmed write",
             "n=3&r=2&w=2&read_repair=off",
             &["write.A.penicillin"],
-            CRASH,
+            ONE_CRASH,
             DURABLE,
             164,
         ),
     ),
     (
         "write-back",
-        holds(
+        expect_holds(
             "With write-back, two clinics behave like a single copy",
             "n=2&r=1&w=2&write_back=on",
             &["write.A.penicillin", "read.B"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             LINEARIZABLE,
             23370,
         ),
     ),
     (
         "stale",
-        breaks(
+        expect_violation(
             "R + W ≤ N: a read misses the confirmed write",
             "n=3&r=1&w=1",
             &["write.A.penicillin", "read.B"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             FRESH,
             6,
         ),
     ),
     (
         "new-then-old",
-        breaks(
+        expect_violation(
             "Without write-back, one read sees what the next one misses",
             "n=3&r=2&w=2&read_repair=off",
             &["write.A.penicillin", "read.B", "read.C"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             LINEARIZABLE,
             12,
         ),
     ),
     (
         "save-first",
-        breaks(
+        expect_violation(
             "Broken rule: acknowledged before it is on disk",
             "n=2&r=1&w=2&mistake=forgetful",
             &["write.A.penicillin"],
-            CRASH,
+            ONE_CRASH,
             DURABLE,
             5,
         ),
     ),
     (
         "count-once",
-        breaks(
+        expect_violation(
             "Broken rule: a second acknowledgement counts again",
             "n=3&r=2&w=2&mistake=count-duplicates",
             &["write.A.penicillin"],
-            TWICE,
+            ONE_DUPLICATE,
             DURABLE,
             5,
         ),

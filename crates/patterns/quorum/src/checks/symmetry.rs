@@ -27,17 +27,17 @@ pub(crate) fn of(quorum: &Quorum) -> Option<Symmetry<Quorum>> {
 }
 
 fn rename_clinic(clinic: &mut Clinic, names: &Renaming) {
-    names.keys(&mut clinic.hints);
+    names.rename_keys(&mut clinic.hints);
     for Op { asked, heard, acks, first, near, .. } in clinic.ops.values_mut() {
-        names.set(asked);
-        names.keys(heard);
-        names.set(acks);
-        first.iter_mut().chain(near).for_each(|id| names.node(id));
+        names.rename_set(asked);
+        names.rename_keys(heard);
+        names.rename_set(acks);
+        first.iter_mut().chain(near).for_each(|id| names.rename_id(id));
     }
 }
 
 fn rename_message(message: &mut Message, names: &Renaming) {
     if let Message::Hint { owner, .. } | Message::Ack { owner, .. } = message {
-        names.node(owner);
+        names.rename_id(owner);
     }
 }

@@ -19,9 +19,9 @@
 //! replica i is fresh if w_t + t + R_i ≥ W_i.
 
 use crate::{Contact, Handoff, Latency, Mistake, Quorum, Workload, text};
-use lesson::{Lesson, Theory};
+use lesson::{Lesson, TheoreticalMean};
 use sim::Span;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 
 /// Returns the probability that a random set of R clinics and a random set of W clinics, both out
 /// of N, have no clinic in common. It is C(N−W, R) / C(N, R), where C is the binomial coefficient.
@@ -81,19 +81,19 @@ pub fn wars_means(quorum: &Quorum, after: Span, runs: u32) -> Means {
 /// sample, in microseconds.
 fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u64, u64)) -> f64 {
     let (network, has_near) = (quorum.network(), quorum.latency == Latency::Wan);
-    let mut rng = Random::stream(0, Tag::Test, [0; 3]);
+    let mut rng = Random::stream(0, StreamPurpose::Test, [0; 3]);
     let mut spans = vec![[Span(0); 2]; quorum.n.into()];
     // Draws a round trip to each clinic. `first` is the index of the request's delay distribution
     // in `network.legs`: 0 for a write, 2 for a read. The reply uses the next index. For the one
     // nearby clinic of `latency=wan`, both indexes are 4 higher.
     let mut sample_trips = |first: usize, trips: &mut [RoundTrip]| {
-        let near_index = below(&mut rng, quorum.n.into()) as usize;
-        if let [every] = &*network.legs {
+        let near_index = uniform_below(&mut rng, quorum.n.into()) as usize;
+        if let [every] = &*network.delays_by_class {
             every.fill(spans.as_flattened_mut(), &mut rng);
         } else {
             for (at, spans) in spans.iter_mut().enumerate() {
                 let leg = if has_near && at == near_index { first + 4 } else { first };
-                *spans = [leg, leg + 1].map(|leg| network.leg(leg).draw(&mut rng));
+                *spans = [leg, leg + 1].map(|leg| network.delay_for_class(leg).draw(&mut rng));
             }
         }
         for (trip, [arrival, reply]) in trips.iter_mut().zip(&spans) {
@@ -121,7 +121,7 @@ fn simulate_wars(quorum: &Quorum, after: Span, runs: u32, mut each: impl FnMut(u
 const WARS_SAMPLES: u32 = 5_000;
 
 /// Returns the predicted metrics, or none if neither model applies.
-pub(crate) fn expected(quorum: &Quorum) -> Vec<Theory> {
+pub(crate) fn expected(quorum: &Quorum) -> Vec<TheoreticalMean> {
     let (Workload::Probe, 1, after) = (quorum.workload, quorum.writes, quorum.after) else {
         return Vec::new();
     };
@@ -133,7 +133,7 @@ pub(crate) fn expected(quorum: &Quorum) -> Vec<Theory> {
     if !plain {
         return Vec::new();
     }
-    let theory = |metric, mean, source| Theory { metric, mean, source };
+    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
     match quorum.contact {
         Contact::Quorum => {
             let fresh = 1.0 - miss_probability(quorum.n, quorum.r, quorum.w);

@@ -56,7 +56,7 @@ pub(crate) mod broken {
 
     fn read(read: &Read<'_>) -> String {
         let noun = if read.is_in_add() { "read inside the add" } else { "read" };
-        format!("the {noun} that began at {} at {}", read.request.began_at, clinic(read.op.at))
+        format!("the {noun} that began at {} at {}", read.request.began_at, clinic(read.op.node))
     }
 
     /// Describes a stale read, which did not return the confirmed write `missed`. `by_clocks` means

@@ -5,7 +5,7 @@
 use crate::checks::guarantees::{ANSWERED, CONVERGED, DURABLE, FRESH, LINEARIZABLE};
 use crate::{Handoff, Mistake, Quorum};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{CRASH, shortest};
+use lesson::kit::tables::{ONE_CRASH, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -42,7 +42,7 @@ lines! {
 impl Quorum {
     /// Whether this line of the algorithm is enabled.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Whether every rule that the R + W > N guarantee relies on is enabled. If one is off, a read
@@ -111,7 +111,13 @@ pub(crate) static RULES: [Rule; 14] = [
         "n=2&latency=constant&skip=all&do=0.delay.A-B.1.20ms~5ms.write.A.latex~5ms.write.A.iodine",
     ),
     Rule {
-        check: shortest("n=3&off=wait-for-w", WRITE, Bounds::CALM, DURABLE, 1),
+        check: shortest_violation(
+            "n=3&off=wait-for-w",
+            WRITE,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            DURABLE,
+            1,
+        ),
         ..rule(
             "wait-for-w",
             DURABLE,
@@ -132,7 +138,13 @@ pub(crate) static RULES: [Rule; 14] = [
         )
     },
     Rule {
-        check: shortest("n=2&w=1&r=2&off=wait-for-r", WRITE_READ, Bounds::CALM, FRESH, 6),
+        check: shortest_violation(
+            "n=2&w=1&r=2&off=wait-for-r",
+            WRITE_READ,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            FRESH,
+            6,
+        ),
         ..rule(
             "wait-for-r",
             FRESH,
@@ -143,7 +155,13 @@ pub(crate) static RULES: [Rule; 14] = [
     },
     Rule {
         off: Some(("mistake", "first-reply")),
-        check: shortest("n=2&w=1&r=2&off=newest-copy", WRITE_READ, Bounds::CALM, FRESH, 8),
+        check: shortest_violation(
+            "n=2&w=1&r=2&off=newest-copy",
+            WRITE_READ,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            FRESH,
+            8,
+        ),
         ..rule(
             "newest-copy",
             FRESH,
@@ -176,10 +194,10 @@ pub(crate) static RULES: [Rule; 14] = [
     },
     Rule {
         off: Some(("mistake", "count-duplicates")),
-        check: shortest(
+        check: shortest_violation(
             "n=3&off=count-once",
             WRITE,
-            Bounds { duplicates: 1, ..Bounds::CALM },
+            Bounds { duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             DURABLE,
             5,
         ),
@@ -192,7 +210,7 @@ pub(crate) static RULES: [Rule; 14] = [
         )
     },
     Rule {
-        check: shortest("n=2&off=give-up", WRITE, CRASH, ANSWERED, 6),
+        check: shortest_violation("n=2&off=give-up", WRITE, ONE_CRASH, ANSWERED, 6),
         ..rule(
             "give-up",
             ANSWERED,
@@ -203,7 +221,13 @@ pub(crate) static RULES: [Rule; 14] = [
     },
     Rule {
         off: Some(("mistake", "arrival-order")),
-        check: shortest("n=1&off=keep-newest", TWO_WRITES, Bounds::CALM, DURABLE, 5),
+        check: shortest_violation(
+            "n=1&off=keep-newest",
+            TWO_WRITES,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            DURABLE,
+            5,
+        ),
         ..rule(
             "keep-newest",
             DURABLE,
@@ -222,7 +246,7 @@ pub(crate) static RULES: [Rule; 14] = [
     ),
     Rule {
         off: Some(("mistake", "forgetful")),
-        check: shortest("n=2&r=1&w=2&off=save-first", WRITE, CRASH, DURABLE, 5),
+        check: shortest_violation("n=2&r=1&w=2&off=save-first", WRITE, ONE_CRASH, DURABLE, 5),
         ..rule(
             "save-first",
             DURABLE,

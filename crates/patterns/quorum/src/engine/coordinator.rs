@@ -88,7 +88,7 @@ impl Quorum {
         for number in oldest.filter(|number| Some(**number) != needed) {
             clinic.ops.remove(number);
         }
-        OpId { at: me, number: clinic.numbered }
+        OpId { node: me, number: clinic.numbered }
     }
 
     /// Creates a version of the record that holds `value` and supersedes `base`.
@@ -429,7 +429,7 @@ impl Quorum {
 
     pub(crate) fn give_up(&self, clinic: &mut Clinic, number: u32, io: &mut Context<'_, Self>) {
         let Some(op) = clinic.ops.get_mut(&number) else { return };
-        let id = OpId { at: io.me(), number };
+        let id = OpId { node: io.me(), number };
         io.line(Line::GiveUp);
         let needs = if op.phase == Phase::Query { self.replies_needed() } else { self.w };
         let (ask, had, sent) = (op.ask, op.counted, op.phase == Phase::Update);

@@ -25,7 +25,7 @@ impl Quorum {
     pub(crate) fn hand_off(&self, clinic: &mut Clinic, number: u32, io: &mut Context<'_, Self>) {
         let Some(op) = clinic.ops.get(&number) else { return };
         let Some(copy) = op.copy.clone() else { return };
-        let id = OpId { at: io.me(), number };
+        let id = OpId { node: io.me(), number };
         let missing: Vec<NodeId> = op.asked.difference(&op.acks).copied().collect();
         if !missing.is_empty() && !io.line(Line::KeepHint) {
             return;

@@ -49,7 +49,7 @@ pub(crate) fn leg_delays(latency: Latency, delay: Span) -> Vec<Delay> {
         }
         Latency::Wan => {
             let near = four(&disk(), &ssd());
-            let far = near.iter().map(|leg| Delay::Plus(Span::ms(75), Box::new(leg.clone())));
+            let far = near.iter().map(|leg| Delay::Shifted(Span::ms(75), Box::new(leg.clone())));
             return [far.collect(), near].concat();
         }
     };

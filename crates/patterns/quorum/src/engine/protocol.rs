@@ -71,7 +71,7 @@ impl Protocol for Quorum {
     /// are kept as siblings, versions are ordered by causal history. If write-back is on, a writer
     /// first learns every confirmed version from a read quorum, so counters are enough and clock
     /// skew has no effect.
-    fn goes_by_clocks(&self) -> bool {
+    fn timestamps_commands(&self) -> bool {
         self.uses_timestamps()
     }
 
@@ -84,7 +84,7 @@ impl Protocol for Quorum {
     /// Returns the index of the message's delay distribution: 0 for writes and other transfers of a
     /// copy, 1 for acknowledgments, 2 for reads and 3 for read replies. Indexes 4 to 7 are the same
     /// four for the one nearby replica under `latency=wan`.
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         let (leg, near) = match message {
             Message::Write { near, .. } => (0, *near),
             Message::Hint { .. } | Message::Repair { .. } | Message::Replay { .. } => (0, false),
@@ -97,7 +97,7 @@ impl Protocol for Quorum {
         leg + if near { 4 } else { 0 }
     }
 
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => matches!(timer, Timer::AntiEntropy | Timer::Replay),
             PendingActivity::Message(message) => {

@@ -22,16 +22,17 @@ const SIDE_COLORS: [Color; 3] = [Color::Bad, Color::Request, Color::Warn];
 
 pub(super) fn clinic(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.clinic(id), ctx.shot.status(id));
-    let outage = things::outage(status);
+    let outage = things::outage_label(status);
     let paint = |shape: Shape, fill: Color| match outage {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
         None => shape.fill(fill),
     };
-    let (ink, sign) = outage.map_or((Color::Ink, Sign::Plus), |(_, color, sign)| (color, sign));
+    let (ink, sign) =
+        outage.map_or((Color::Ink, Sign::MedicalCross), |(_, color, sign)| (color, sign));
     let emblem = |at| sign.shape(at, if outage.is_some() { ink } else { Color::Bad }, 0.8);
     let (roof, eave) = if ctx.layout.room == Room::Wide { (46.0, 5.0) } else { (25.0, 1.0) };
     let (middle, width) = (frame.width / 2.0, frame.width);
-    let walls = frame.part(eave, roof, width - 2.0 * eave, frame.height - roof);
+    let walls = frame.sub_rect(eave, roof, width - 2.0 * eave, frame.height - roof);
     let (outline, heading) = if ctx.layout.room == Room::Wide {
         let gable = (middle - 12.0).min(24.0);
         let half = [(0.0, roof), (11.0, 22.0), (middle - gable, 22.0), (middle, 0.0)];
@@ -85,16 +86,16 @@ fn side_title(id: NodeId, side: u16, walls: Rect) -> Shape {
 fn interior(ctx: &SceneContext<'_>, id: NodeId, walls: Rect) -> Vec<Item> {
     if ctx.layout.clinic(id).width < FULL_WIDTH {
         let margin = if walls.width > 80.0 { 5.0 } else { 1.0 };
-        let board = walls.part(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
+        let board = walls.sub_rect(margin, 8.0, walls.width - 2.0 * margin, walls.height - 13.0);
         return vec![clipboard(ctx, id, board)];
     }
-    let entrance = walls.part(walls.width - 26.0, 10.0, 20.0, walls.height - 10.0);
+    let entrance = walls.sub_rect(walls.width - 26.0, 10.0, 20.0, walls.height - 10.0);
     let entrance = Item::new("entrance", entrance).shapes([
-        Shape::rect(entrance.part(0.0, 0.0, 20.0, 16.0), 2.0).fill(Color::Request.tint()),
-        Shape::rect(entrance.part(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
+        Shape::rect(entrance.sub_rect(0.0, 0.0, 20.0, 16.0), 2.0).fill(Color::Request.tint()),
+        Shape::rect(entrance.sub_rect(0.0, 24.0, 20.0, 36.0), 0.0).fill(Color::WOOD),
         Shape::circle(entrance.at(5.0, 43.0), 1.3).solid(Color::Ink),
     ]);
-    vec![clipboard(ctx, id, walls.part(5.0, 11.0, 100.0, 52.0)), entrance]
+    vec![clipboard(ctx, id, walls.sub_rect(5.0, 11.0, 100.0, 52.0)), entrance]
 }
 
 /// Returns whether `copy` holds or supersedes the latest write. If there is no write with a version
@@ -106,7 +107,8 @@ pub(super) fn is_current(ctx: &SceneContext<'_>, copy: &Copy) -> bool {
 
 /// Whether the story asks to show restarts, and clinic `id` has been down.
 pub(super) fn has_restarted(ctx: &SceneContext<'_>, id: NodeId) -> bool {
-    let mut outages = ctx.shot.trace.fault_intervals.iter().filter(|it| it.from <= ctx.shot.event);
+    let mut outages =
+        ctx.shot.trace.fault_intervals.iter().filter(|it| it.start_event <= ctx.shot.event);
     ctx.shot.has_cue(RESTARTS) && outages.any(|it| it.kind == FaultIntervalKind::Down(id))
 }
 
@@ -193,12 +195,13 @@ fn clipboard(ctx: &SceneContext<'_>, id: NodeId, frame: Rect) -> Item {
     let alert = frame.at(middle - text::width(&value, MIN_SIZE) / 2.0 - 1.0, center - pitch);
     let ink = if color == Color::Soft { Color::Ink } else { color };
     let clip = (frame.width * 0.3).min(26.0);
-    let sibling = Shape::rect(frame.part(3.0, 3.0, frame.width, frame.height), 5.0);
+    let sibling = Shape::rect(frame.sub_rect(3.0, 3.0, frame.width, frame.height), 5.0);
     Item::new("chart", frame)
         .shapes((copy.items().len() > 1).then(|| sibling.tinted(READ).stroke(READ, 1.4)))
         .shapes([
             Shape::rect(frame, 5.0).tinted(color).stroke(color, 1.4),
-            Shape::rect(frame.part(middle - clip / 2.0, -4.0, clip, 8.0), 3.0).fill(Color::METAL),
+            Shape::rect(frame.sub_rect(middle - clip / 2.0, -4.0, clip, 8.0), 3.0)
+                .fill(Color::METAL),
             Shape::label(frame.at(middle + shift, center - pitch), value, MIN_SIZE).fill(ink),
             Shape::label(frame.at(middle, center + pitch), version, MIN_SIZE).fill(color),
         ])

@@ -30,7 +30,7 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
             things::server(key, frame, name, color(side), status)
         }
         Room::Narrow => {
-            let outage = things::outage(status);
+            let outage = things::outage_label(status);
             let panel = Shape::rect(frame, 10.0);
             let panel =
                 outage.map_or(panel.clone(), |(_, it, _)| panel.tinted(it).dash(Dash::Dashed));
@@ -68,7 +68,7 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>, side: OpKind, key: &str) -> It
 /// Returns the part of the coordinator's box below its name.
 fn body(ctx: &SceneContext<'_>, side: OpKind) -> Rect {
     let frame = ctx.layout.coordinator(side);
-    if ctx.layout.is_wide() { frame.part(0.0, 34.0, frame.width, 56.0) } else { frame }
+    if ctx.layout.is_wide() { frame.sub_rect(0.0, 34.0, frame.width, 56.0) } else { frame }
 }
 
 /// Returns the center of the circle with this index, among `needs` of them.
@@ -136,7 +136,7 @@ fn reply_counter(ctx: &SceneContext<'_>, side: OpKind, body: Rect) -> Vec<Item> 
         let (key, shapes) = match counted.get(usize::from(index)) {
             Some((from, _)) => {
                 let name = letter(from.0).to_string();
-                let label = Shape::label(center, &name, MIN_SIZE).fill(Color::On);
+                let label = Shape::label(center, &name, MIN_SIZE).fill(Color::TextOnFill);
                 (format!("{several}-{index}-{name}"), vec![ring.solid(color(side)), label])
             }
             None => {

@@ -55,7 +55,7 @@ impl<'s> Listing<'s> {
         let rest = (total > listed).then(|| (format!("{} more", total - listed), Color::Soft));
         let lines = if is_row { 1 } else { count };
         let color = if self.missing.is_empty() { Color::Answer } else { Color::Bad };
-        let slot = slot.part(0.0, 0.0, slot.width, slot.height.max(14.0 + LINE * lines as f64));
+        let slot = slot.sub_rect(0.0, 0.0, slot.width, slot.height.max(14.0 + LINE * lines as f64));
         let mut bubble = things::bubble(key, slot, &"\n".repeat(lines - 1), color, Tail::Right);
         bubble.shapes.retain(|shape| shape.as_text().is_none());
         for (index, (label, ink)) in labeled.chain(rest).enumerate() {

@@ -67,7 +67,7 @@ pub(super) fn is_member(ctx: &SceneContext<'_>, row: &Row<'_>, id: NodeId) -> bo
 
 /// Whether the reply of the clinic `id` to `request` has arrived or is on its way.
 fn has_replied(ctx: &SceneContext<'_>, request: &Request, id: NodeId) -> bool {
-    let flights = ctx.shot.flights();
+    let flights = ctx.shot.visible_messages();
     let mut replies = flights.iter().filter(|(it, sent)| it.is_in_transit() && sent.from == id);
     request.has_reply_from(id)
         || replies.any(|(_, sent)| match sent.message {
@@ -157,13 +157,13 @@ fn row(ctx: &SceneContext<'_>, index: usize, row: &Row<'_>) -> Item {
             _ if is_write_back(ctx, row) && is_member(ctx, row, id) => {
                 let version = labels::short_version(ctx.copy(id));
                 let wordings = vec![format!("stored {version}"), version];
-                ("written", outline.solid(row.color), wordings, Color::On)
+                ("written", outline.solid(row.color), wordings, Color::TextOnFill)
             }
             Some((_, copy)) if !is_write_back(ctx, row) => {
                 let owners = row.request.into_iter().flat_map(|it| it.replaced_by(id)).collect();
                 let mut wordings = read_labels(ctx, row, id, copy.as_ref());
                 wordings.extend(reply_labels(copy.as_ref(), &owners));
-                ("counted", outline.solid(row.color), wordings, Color::On)
+                ("counted", outline.solid(row.color), wordings, Color::TextOnFill)
             }
             _ if is_write_back(ctx, row)
                 && row.request.is_some_and(|it| it.written_back.contains(&id)) =>
@@ -288,7 +288,7 @@ fn separate_quorums(ctx: &SceneContext<'_>, rows: &[Row<'_>]) -> Vec<Item> {
 /// after the write has been confirmed or has failed.
 fn write_status(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     ctx.requests.write.as_ref().filter(|write| !write.is_open())?;
-    let is_on_its_way = ctx.shot.flights().iter().any(|(delivery, sent)| {
+    let is_on_its_way = ctx.shot.visible_messages().iter().any(|(delivery, sent)| {
         delivery.is_in_transit() && sent.to == id && matches!(sent.message, Message::Write { .. })
     });
     let (long, short, color, sign) = if is_current(ctx, &ctx.shot.world.node(id).copy) {

@@ -4,7 +4,7 @@ use crate::engine::chart;
 use crate::engine::record::{Copy, INITIAL_VERSION, letter};
 use crate::text::names::entry_count;
 use lesson::draw::text::{self, MIN_SIZE};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 
 pub(super) fn is_blank(copy: &Copy) -> bool {
@@ -29,7 +29,7 @@ pub(super) fn allergies(copy: &Copy) -> String {
         [first, second] => return format!("{}, {}", first.text, second.text),
         ref all => return entry_count(all.len()),
     }
-    listed(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>())
+    english_list(&copy.items().iter().map(|item| item.value.as_str()).collect::<Vec<_>>())
 }
 
 /// Returns the version number, or the number of versions if there are siblings.

@@ -86,7 +86,7 @@ impl Layout {
         };
         let inset = if clinic.width > 100.0 { 5.0 } else { 0.0 };
         let top = clinic.height + margin + pitch * row as f64;
-        clinic.part(inset, top, clinic.width - 2.0 * inset, height)
+        clinic.sub_rect(inset, top, clinic.width - 2.0 * inset, height)
     }
 
     /// Returns the path from a coordinator to a clinic. It ends in a vertical line, so that
@@ -109,7 +109,7 @@ impl Layout {
         let bend = (knee.y - start.y) * (0.85 - (end.x - start.x).abs() / 1_400.0);
         let curve =
             Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
-        curve.line_to(end).resting_before_end(self.resting_distance())
+        curve.line_to(end).pin_messages_before_end(self.resting_distance())
     }
 
     /// Returns `track` with its messages one place further from the clinic, because a slow write
@@ -117,8 +117,8 @@ impl Layout {
     pub(super) fn behind_slow_write(&self, track: Track, toward: Toward) -> Track {
         let distance = self.resting_distance() + SLOW_WRITE_ROOM;
         match toward {
-            Toward::Clinic => track.resting_before_end(distance),
-            Toward::Coordinator => track.reversed().resting_before_end(distance).reversed(),
+            Toward::Clinic => track.pin_messages_before_end(distance),
+            Toward::Coordinator => track.reversed().pin_messages_before_end(distance).reversed(),
         }
     }
 

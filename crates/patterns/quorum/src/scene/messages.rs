@@ -13,7 +13,7 @@ use crate::engine::chart::is_chart;
 use crate::engine::message::{Message, OpKind};
 use crate::engine::record::{Copy, letter};
 use lesson::SentMessage;
-use lesson::draw::{CapsuleContent, Color, Flight, Point, Progress, Scene, Track};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Point, Scene, SceneMessage, Track};
 use sim::{NodeId, OpId};
 
 pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
@@ -21,18 +21,18 @@ pub(super) fn add_tracks(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let Some(request) = ctx.requests.latest(side) else { return };
     for id in ctx.nodes() {
         let (key, track) = (format!("track-{side:?}-{}", id.0), ctx.layout.to_clinic(side, id));
-        if ctx.shot.is_cut(request.op.at, id) {
+        if ctx.shot.is_cut(request.op.node, id) {
             scene.add_cut(&key, &track);
         } else if request.has_reply_from(id) {
-            scene.add(track.used(key, color(side)));
+            scene.add(track.solid_item(key, color(side)));
         } else if ctx.lesson.is_replica(id) {
-            scene.add(track.idle(key));
+            scene.add(track.dotted_item(key));
         }
     }
 }
 
 pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let flights = ctx.shot.flights();
+    let flights = ctx.shot.visible_messages();
     let mut slow_to = Vec::new();
     for (delivery, sent) in &flights {
         if matches!(sent.message, Message::Write { .. })
@@ -56,12 +56,12 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
         }
         if ctx.layout.clinic(NodeId(0)).width < 100.0 || ctx.layout.has_two_lanes {
             // A full label would cover the neighboring tracks.
-            content.label.clone_from(&content.short);
+            content.label.clone_from(&content.short_label);
         }
         if ctx.layout.has_two_lanes {
             content = lane_content(ctx, sent.message, content);
         }
-        if delivery.progress == Progress::Arrived && content.color == Some(Color::Bad) {
+        if delivery.progress == DeliveryProgress::Arrived && content.color == Some(Color::Bad) {
             scene.send(delivery, track, content);
             continue;
         }
@@ -76,7 +76,7 @@ pub(super) fn add_messages(ctx: &SceneContext<'_>, scene: &mut Scene) {
                 CapsuleContent { color: content.color, ..CapsuleContent::default() }
             };
         }
-        scene.deliver(delivery, track, content);
+        scene.add_absorbed_message(delivery, track, content);
     }
 }
 
@@ -90,12 +90,12 @@ fn passed_clinic(sent: &SentMessage<'_, Quorum>) -> Option<(NodeId, Toward)> {
 }
 
 /// Returns the coordinator's slot that `message` fills, if it is a reply that has just counted.
-fn slot_of(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> Option<Point> {
+fn slot_of(ctx: &SceneContext<'_>, delivery: SceneMessage, message: &Message) -> Option<Point> {
     let (Message::Ack { op, .. } | Message::Has { op, .. }) = message else { return None };
     let open = ctx.shot.before.history().entries.get(op).filter(|entry| entry.ended.is_none())?;
     let side = side_of(ctx, *op, open.ask);
     let is_drawn = ctx.layout.is_wide() || side == ctx.requests.active();
-    let has_arrived = delivery.progress == Progress::Arrived;
+    let has_arrived = delivery.progress == DeliveryProgress::Arrived;
     let request = ctx.requests.latest(side).filter(|it| it.op == *op && is_drawn && has_arrived)?;
     latest_slot(ctx, side, request, ctx.shot.trace.messages[delivery.id as usize].name.from)
 }
@@ -132,7 +132,7 @@ fn lane_content(
 /// Returns whether a message in flight no longer matters to its request. A reply is obsolete once
 /// its request has finished. A `Write` or `Read` is obsolete only if a newer request has begun as
 /// well.
-fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> bool {
+fn is_obsolete(ctx: &SceneContext<'_>, delivery: SceneMessage, message: &Message) -> bool {
     let active = ctx.requests.latest(ctx.requests.active());
     let is_open = |op: &OpId| {
         ctx.shot.world.history().entries.get(op).is_some_and(|entry| entry.ended.is_none())
@@ -149,7 +149,7 @@ fn is_obsolete(ctx: &SceneContext<'_>, delivery: Flight, message: &Message) -> b
         }
         _ => false,
     };
-    is_irrelevant && matches!(delivery.progress, Progress::Moving(_))
+    is_irrelevant && matches!(delivery.progress, DeliveryProgress::Moving(_))
 }
 
 /// Returns the side on which the request `op` of this `kind` is drawn.
@@ -164,11 +164,11 @@ fn track(ctx: &SceneContext<'_>, sent: &SentMessage<'_, Quorum>) -> Track {
     let shows_both = ctx.layout.is_wide() || ctx.layout.has_two_lanes;
     let is_shown = |side: OpKind| shows_both || side == ctx.requests.active();
     let is_coordinated_by = |side: OpKind, node: NodeId| {
-        is_shown(side) && ctx.requests.latest(side).is_some_and(|request| request.op.at == node)
+        is_shown(side) && ctx.requests.latest(side).is_some_and(|request| request.op.node == node)
     };
     let shown_kind = |op: &OpId| {
         let entry = ctx.shot.world.history().entries.get(op);
-        entry.map(|entry| side_of(ctx, *op, entry.ask)).filter(|it| is_coordinated_by(*it, op.at))
+        entry.map(|entry| side_of(ctx, *op, entry.ask)).filter(|it| is_coordinated_by(*it, op.node))
     };
     let is_latest_write = |op: &OpId| ctx.requests.write.as_ref().is_some_and(|it| it.op == *op);
     let track = match sent.message {

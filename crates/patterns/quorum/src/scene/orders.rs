@@ -8,7 +8,7 @@ use lesson::{Shot, live};
 use pieces::causes::outage;
 use sim::NodeId;
 
-type Order<'t> = lesson::telling::Order<'t, Quorum>;
+type Order<'t> = lesson::telling::PlannedCommand<'t, Quorum>;
 
 /// A request that has found its clinic down or paused.
 #[derive(Copy, Clone)]
@@ -22,7 +22,7 @@ fn orders<'s>(shot: &Shot<'s, Quorum>, side: OpKind) -> Vec<Order<'s>> {
     if shot.has_cue(live::CUE) || shot.trace.fault_intervals.is_empty() {
         return Vec::new();
     }
-    let mut all = Order::all(shot.trace);
+    let mut all = Order::all_by_time(shot.trace);
     all.retain(|order| matches!(order.command, Command::Read) == (side == OpKind::Read));
     all
 }
@@ -39,14 +39,14 @@ pub(super) fn untaken(
     side: OpKind,
     latest: Option<&Request>,
 ) -> Option<Untaken> {
-    let is_due = |order: &Order| order.time.is_some() && order.due <= shot.event;
+    let is_due = |order: &Order| order.time.is_some() && order.due_event <= shot.event;
     let order = orders(shot, side).into_iter().rfind(is_due)?;
-    outage(shot.trace, order.node, order.due, order.due)?;
+    outage(shot.trace, order.node, order.due_event, order.due_event)?;
     // A clinic that has just resumed is about to take the request.
     let is_taken = order.event.is_some_and(|event| {
         let is_running = |at| outage(shot.trace, order.node, at, at).is_none();
         is_running(event) && (event <= shot.event || is_running(shot.event))
     });
-    let is_latest = latest.is_none_or(|request| request.began < order.due);
-    (is_latest && !is_taken).then_some(Untaken { clinic: order.node, event: order.due })
+    let is_latest = latest.is_none_or(|request| request.began < order.due_event);
+    (is_latest && !is_taken).then_some(Untaken { clinic: order.node, event: order.due_event })
 }

@@ -138,7 +138,7 @@ impl Requests {
 
     /// Returns the clinic of a doctor's latest request, whether or not it was taken.
     pub(super) fn clinic(&self, kind: OpKind) -> Option<NodeId> {
-        let taken = self.latest(kind).map(|request| request.op.at);
+        let taken = self.latest(kind).map(|request| request.op.node);
         self.untaken(kind).map(|order| order.clinic).or(taken)
     }
 
@@ -165,7 +165,7 @@ fn overlap(shot: &Shot<'_, Quorum>, ops: [OpId; 2]) -> bool {
     let [first, second] = ops.map(|op| &shot.world.history().entries[&op]);
     let is_running = match first.ended {
         Some((position, ..)) => second.began < position,
-        None => shot.world.node(ops[0].at).ops.contains_key(&ops[0].number),
+        None => shot.world.node(ops[0].node).ops.contains_key(&ops[0].number),
     };
     is_chart(&first.value) && is_chart(&second.value) && is_running
 }
@@ -195,8 +195,9 @@ impl Request {
             .trace
             .fault_intervals
             .iter()
-            .filter(|it| it.kind == FaultIntervalKind::Down(op.at));
-        let crash = crashes.map(|it| it.from).find(|at| (request.began..=shot.event).contains(at));
+            .filter(|it| it.kind == FaultIntervalKind::Down(op.node));
+        let crash =
+            crashes.map(|it| it.start_event).find(|at| (request.began..=shot.event).contains(at));
         if let Some(crash) = crash.filter(|_| request.is_open()) {
             (request.state, request.closed_at) = (State::Lost, request.closed_at.min(crash));
         }

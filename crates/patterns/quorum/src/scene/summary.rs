@@ -6,7 +6,7 @@ use super::inset::{self, Row};
 use super::{SceneContext, doctor, labels};
 use crate::engine::message::OpKind;
 use crate::engine::record::clinic;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 
 impl SceneContext<'_> {
@@ -45,7 +45,7 @@ impl SceneContext<'_> {
         };
         let so_far = if request.is_open() && count < needs.into() { " so far" } else { "" };
         let members = clinics(&members);
-        let asker = clinic(request.op.at);
+        let asker = clinic(request.op.node);
         let title =
             if row.title == inset::READS_FIRST { "Read before the write" } else { row.title };
         Some(format!("{title}{so_far}: {members}, {count} of {needs} replies to {asker}."))
@@ -54,5 +54,5 @@ impl SceneContext<'_> {
 
 fn clinics(ids: &[NodeId]) -> String {
     let names: Vec<String> = ids.iter().copied().map(clinic).collect();
-    if names.is_empty() { "no clinic".to_string() } else { listed(&names) }
+    if names.is_empty() { "no clinic".to_string() } else { english_list(&names) }
 }

@@ -3,8 +3,8 @@
 
 use crate::Quorum;
 use crate::story::chapters::STORY;
-use lesson::Direction;
-use lesson::draw::{Color, Form, Item, Room, Scene};
+use lesson::SceneOptions;
+use lesson::draw::{CapsuleDetail, Color, Item, Room, Scene};
 use sim::Time;
 use testing::{metric, run, scenes};
 use view::stage;
@@ -17,7 +17,8 @@ fn part(id: &str, room: Room) -> Scene {
         .iter()
         .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    let direction =
+        SceneOptions { cues: [chapter.cues, part.cues].concat(), ..SceneOptions::default() };
     let (query, event) = scenes::moment(chapter, part);
     stage::scene(&run::<Quorum>(query), event, room, &direction).expect("a scene")
 }
@@ -56,7 +57,7 @@ fn a_clinic_that_crashes_after_its_reply_is_not_marked_as_unable_to_answer() {
          &do=1ms.crash.C~2ms.crash.D~3ms.crash.E~6ms.write.A.penicillin~12ms.crash.B",
     );
     let marked = |event| {
-        let scene = stage::scene(&trace, event, Room::Wide, &Direction::default()).unwrap();
+        let scene = stage::scene(&trace, event, Room::Wide, &SceneOptions::default()).unwrap();
         texts(&scene, "write-row").iter().filter(|text| **text == "cannot answer").count()
     };
     // The write finds Clinics C, D and E down. Clinic B sends its ACK at 11 ms.
@@ -69,10 +70,13 @@ fn the_slow_write_has_a_label_in_every_room() {
         for room in Room::ALL {
             let scene = part(id, room);
             let mut all = scene.visible_capsules();
-            let slow = all.find(|it| !it.flight.is_reply && it.content.color == Some(Color::Soft));
+            let slow = all.find(|it| !it.message.is_reply && it.content.color == Some(Color::Soft));
             // On a phone, the stale reply takes the only place for a label on that track.
             let may_be_dot = room == Room::Narrow && id == "dangerous-answer";
-            assert!(slow.is_some_and(|it| may_be_dot || it.form != Form::Dot), "{id} in {room:?}");
+            assert!(
+                slow.is_some_and(|it| may_be_dot || it.detail != CapsuleDetail::Dot),
+                "{id} in {room:?}"
+            );
         }
     }
 }
@@ -81,16 +85,16 @@ fn the_slow_write_has_a_label_in_every_room() {
 fn the_run_offered_with_the_inequality_has_a_stale_read() {
     let part =
         STORY.storyboard().chapters[1].parts.iter().find(|part| part.id == "quorums-overlap");
-    let trace = run::<Quorum>(part.expect("a part").runs[0].1);
+    let trace = run::<Quorum>(part.expect("a part").run_buttons[0].1);
     assert_eq!(metric(&trace, "stale_reads"), Some(1.0));
 }
 
 #[test]
 fn the_runs_offered_with_two_writers_lose_one_write_or_keep_both() {
     let part = STORY.storyboard().chapters[2].parts.iter().find(|part| part.id == "two-writers");
-    let allergies = part.expect("a part").runs.iter().map(|(_, query)| {
+    let allergies = part.expect("a part").run_buttons.iter().map(|(_, query)| {
         let trace = run::<Quorum>(query);
-        let rows = trace.stage().card(trace.last(), sim::NodeId(0)).rows;
+        let rows = trace.state_queries().card(trace.last(), sim::NodeId(0)).rows;
         ["penicillin", "latex"].map(|it| rows.iter().any(|row| row.value.contains(it)))
     });
     assert_eq!(allergies.collect::<Vec<_>>(), [[false, true], [true, true]]);
@@ -103,7 +107,7 @@ const ADDS: &str = "5ms.add.A.allergy.penicillin~40ms.add.C.allergy.latex";
 fn scene_at(query: &str, ms: u64, room: Room) -> Scene {
     let trace = run::<Quorum>(query);
     let event = trace.event_at(Time(ms * 1_000));
-    stage::scene(&trace, event, room, &Direction::default()).expect("a scene")
+    stage::scene(&trace, event, room, &SceneOptions::default()).expect("a scene")
 }
 
 #[test]
@@ -177,7 +181,7 @@ fn a_later_write_does_not_change_what_a_reader_says() {
 #[test]
 fn the_sum_promises_no_overlap_beside_a_stale_read() {
     let trace = run::<Quorum>("handoff=sloppy&do=4ms.split.A,F,G.B,C,D,E");
-    let scene = stage::scene(&trace, 29, Room::Narrow, &Direction::default()).expect("a scene");
+    let scene = stage::scene(&trace, 29, Room::Narrow, &SceneOptions::default()).expect("a scene");
     let all: Vec<_> = scene.items.iter().flat_map(Item::texts).map(|it| &it.content).collect();
     assert!(all.iter().any(|text| text.contains("yet stale")), "{all:?}");
 }

@@ -10,7 +10,7 @@ use crate::engine::message::OpKind;
 use crate::scene::cue::NO_QUORUMS;
 use crate::{Handoff, Quorum};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Plot, Question, Telling, ToldPart, label};
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_label};
 
 /// The most clinics between which the labels of [`NO_QUORUMS`] fit.
 const LABELED_MAX: u16 = 5;
@@ -50,7 +50,7 @@ fn problem(run: &Run, story: &mut Telling) -> Option<()> {
 fn five_charts(run: &Run, story: &mut Telling) {
     let Quorum { n, r, w, .. } = *run.settings;
     let gain = if r.max(w) < n { ", so one outage need not stop treatment" } else { "" };
-    let title = label(format!("One patient, {}", counted(n, "chart")));
+    let title = intern_label(format!("One patient, {}", counted(n, "chart")));
     story
         .part("five-charts", 0, title)
         .focus(focus_on(&[], "clinic", Clinics::all(run)))
@@ -88,7 +88,7 @@ fn records_allergy(run: &Run, story: &mut Telling, write: &Request) -> Option<()
 }
 
 fn another_clinic(run: &Run, story: &mut Telling, read: &Request, cluster: &Cluster) {
-    let is_elsewhere = read.op.at.0 != 0;
+    let is_elsewhere = read.op.node.0 != 0;
     let title =
         if is_elsewhere { "The patient visits another clinic" } else { "The patient comes back" };
     let part = story.part("another-clinic", read.begin, title).focus(&["reader"]);
@@ -98,7 +98,7 @@ fn another_clinic(run: &Run, story: &mut Telling, read: &Request, cluster: &Clus
     part.say(format!(
         "At {}, [[Doctor 2]] wants to prescribe penicillin and opens the chart. Her coordinator \
          asks {} and will trust {}.",
-        named(Clinics::only(read.op.at)),
+        named(Clinics::only(read.op.node)),
         all_clinics(run),
         first_replies(run)
     ));
@@ -165,7 +165,7 @@ fn answer(
             spelled(quorum.n),
             form(old, "has", "have")
         );
-        part.answers(SURE_TO_SEE, "No", reason);
+        part.answer_question(SURE_TO_SEE, "No", reason);
     }
     Some(())
 }

@@ -4,7 +4,7 @@
 use super::facts::is_original;
 use crate::Quorum;
 use crate::engine::record::letter;
-use lesson::telling::label;
+use lesson::telling::intern_label;
 
 const WRITE: &str = "6ms.write.A.penicillin";
 
@@ -32,7 +32,7 @@ pub(super) fn stale_read(quorum: &Quorum) -> Option<String> {
 /// Returns the link of chapter 2 in which the read misses the write, if the quorums allow that.
 pub(super) fn stale_read_query(quorum: &Quorum) -> Option<&'static str> {
     let Quorum { n, r, w, .. } = quorum;
-    Some(label(format!("n={n}&r={r}&w={w}&{}&note=chapter.2", stale_read(quorum)?)))
+    Some(intern_label(format!("n={n}&r={r}&w={w}&{}&note=chapter.2", stale_read(quorum)?)))
 }
 
 /// The further run of chapter 2: a read, and then a write while the last clinic is down.
@@ -73,7 +73,10 @@ pub(super) fn write_back(quorum: &Quorum) -> Option<String> {
 /// Returns the link of the first further run of chapter 3 for other quorums than its own.
 pub(super) fn write_back_query(n: u16, r: u16, w: u16) -> &'static str {
     const SETTINGS: &str = "read_repair=off&write_back=on&latency=constant";
-    label(format!("{SETTINGS}&n={n}&r={r}&w={w}&{}&note=chapter.3.6", least_write_back(n, w)))
+    intern_label(format!(
+        "{SETTINGS}&n={n}&r={r}&w={w}&{}&note=chapter.3.6",
+        least_write_back(n, w)
+    ))
 }
 
 /// Returns the worst case for write-back. The write reaches a minority, the first read's write-back

@@ -13,7 +13,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Quorum> =
@@ -35,20 +35,20 @@ pub(crate) static STORY: Story<Quorum> =
             ("workload=busy", "nonstop"),
             ("workload=empty", "none"),
         ])
-        .words(&[
-            Word::new("Doctor 1", Color::Id(0)),
-            Word::new("Doctor 2", Color::Id(1)),
-            Word::new("write coordinator", Color::Id(0)),
-            Word::new("read coordinator", Color::Id(1)),
-            Word::new("write quorum", Color::Id(0)),
-            Word::new("read quorum", Color::Id(1)),
-            Word::new("both", Color::Answer),
-            Word::new("crashed", Color::Bad),
-            Word::new("“No allergies”", Color::Bad),
-            Word::node("Clinic A", Color::Ink, "A"),
-            Word::node("Clinic B", Color::Ink, "B"),
-            Word::node("Clinic D", Color::Ink, "D"),
-            Word::node("Clinic E", Color::Ink, "E"),
+        .colored_words(&[
+            ColoredWord::new("Doctor 1", Color::Id(0)),
+            ColoredWord::new("Doctor 2", Color::Id(1)),
+            ColoredWord::new("write coordinator", Color::Id(0)),
+            ColoredWord::new("read coordinator", Color::Id(1)),
+            ColoredWord::new("write quorum", Color::Id(0)),
+            ColoredWord::new("read quorum", Color::Id(1)),
+            ColoredWord::new("both", Color::Answer),
+            ColoredWord::new("crashed", Color::Bad),
+            ColoredWord::new("“No allergies”", Color::Bad),
+            ColoredWord::node("Clinic A", Color::Ink, "A"),
+            ColoredWord::node("Clinic B", Color::Ink, "B"),
+            ColoredWord::node("Clinic D", Color::Ink, "D"),
+            ColoredWord::node("Clinic E", Color::Ink, "E"),
         ])
         .fast_forwarding(&[
             ("choose-quorums", 0..11, "a read needs only one reply"),
@@ -56,5 +56,5 @@ pub(crate) static STORY: Story<Quorum> =
             ("write-back-first", 43..65, "the second read writes back too"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["add-at-once", "three-down", "new-then-old"])
+        .suggested_experiments(&["add-at-once", "three-down", "new-then-old"])
         .layout_cues(&[NO_OVERLAP, NO_REPAIR, TWO_WRITERS]);

@@ -28,7 +28,7 @@ pub(super) fn majority(quorum: &Quorum) -> u16 {
 
 /// Compares majorities with R = 1 and W = N, for three or more clinics.
 pub(super) fn compare_with_fast_reads(part: &mut ToldPart, quorum: &Quorum) {
-    part.cues(&[NO_OVERLAP, TRADE_OFF]).lasting().say(usual_choice(quorum)).say(format!(
+    part.cues(&[NO_OVERLAP, TRADE_OFF]).keep_cues().say(usual_choice(quorum)).say(format!(
         "Reading one clinic (R\u{a0}=\u{a0}1) is faster, but safe only with {}. Then one \
          [[crashed]] clinic stops all writes.",
         setting('W', quorum.n)

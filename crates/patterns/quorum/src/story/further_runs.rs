@@ -32,7 +32,7 @@ pub(super) fn choose_quorums(run: &Run, story: &mut Telling) -> Option<()> {
     let down = write.at_end(run).down.without(write.quorum());
     (!down.is_empty()).then_some(())?;
     let part = story.part(CHOOSE_QUORUMS, write.end, CHOOSING);
-    part.focus(focus_on(&["writer"], "clinic", down)).cues(&[NO_OVERLAP]).lasting();
+    part.focus(focus_on(&["writer"], "clinic", down)).cues(&[NO_OVERLAP]).keep_cues();
     if !is_confirmed && r == 1 && w == n && n > 2 {
         compare_with_fast_reads(part, quorum);
     } else if !is_confirmed {
@@ -82,7 +82,7 @@ pub(super) fn write_back(run: &Run, story: &mut Telling) -> Option<()> {
     let still_sees = second.sees_allergy(run)?;
     (still_sees || !quorum.quorums_overlap()).then_some(())?;
     let part = story.part(WRITE_BACK_FIRST, second.end, WRITE_BACK_TITLE);
-    part.focus(&["reader"]).cues(&[WRITE_BACK]).lasting();
+    part.focus(&["reader"]).cues(&[WRITE_BACK]).keep_cues();
     let stores = format!(
         "With write-back, a read stores what it found at {} before it answers.",
         counted(quorum.w, "clinic")
@@ -137,7 +137,7 @@ pub(super) fn two_writes(run: &Run, story: &mut Telling) -> Option<()> {
     let keeps_both = !keep_earlier.among(keep_later).is_empty();
     (keeps_both || (keep_earlier.is_empty() && !keep_later.is_empty())).then_some(())?;
     let part = story.part(TWO_WRITES, event, "Two writes at almost the same time");
-    part.focus(&["writer", "write-row"]).cues(&[TWO_WRITERS]).lasting();
+    part.focus(&["writer", "write-row"]).cues(&[TWO_WRITERS]).keep_cues();
     part.say("Suppose both doctors write at almost the same time.");
     let clinics_keep = form(quorum.n, "the clinic keeps", "clinics keep");
     if keeps_both {

@@ -7,7 +7,7 @@ use crate::engine::message::OpKind;
 use crate::engine::record::letter;
 use crate::{Handoff, Quorum, Workload};
 use lesson::kit::words;
-use lesson::telling::labels;
+use lesson::telling::intern_all;
 
 pub(super) const OVERLAP: &str = "R\u{a0}+\u{a0}W\u{a0}>\u{a0}N";
 
@@ -16,7 +16,7 @@ pub(super) const SLOPPY_CAVEAT: &str = "In a sloppy quorum, stand-ins can replac
     R\u{a0}+\u{a0}W\u{a0}>\u{a0}N does not guarantee an overlap.";
 
 pub(super) fn spelled(count: u16) -> String {
-    words::spelled(count.into())
+    words::number_in_words(count.into())
 }
 
 /// Returns the form of a word for `count` things.
@@ -26,7 +26,7 @@ pub(super) fn form(count: u16, one: &'static str, several: &'static str) -> &'st
 
 /// Returns "one clinic" or "two clinics".
 pub(super) fn counted(count: u16, noun: &str) -> String {
-    words::counted(count.into(), noun)
+    words::count_in_words(count.into(), noun)
 }
 
 pub(super) fn replies(count: u16) -> String {
@@ -106,7 +106,7 @@ pub(super) fn clauses(all: &[(Clinics, String)]) -> String {
 pub(super) fn why_silent(run: &Run, request: &Request, clinics: Clinics, event: u32) -> String {
     let Obstacles { down, paused, cut, lost, held, delayed, late, senders, .. } =
         request.obstacles(run, clinics, event);
-    let running = Clinics::matching(run, &|id| run.stoppage(id, event).is_none());
+    let running = Clinics::matching(run, &|id| run.crash_or_pause(id, event).is_none());
     let [back, resumed] = [down, paused].map(|stopped| stopped.among(running));
     let [down, paused] = [down, paused].map(|stopped| stopped.without(running));
     let way = |group: Clinics| match group.among(senders) {
@@ -171,7 +171,7 @@ pub(super) fn no_quorum(run: &Run, group: u16) -> Option<String> {
 /// Returns the one clinic, other than that of `read`, which has restarted with the old chart.
 pub(super) fn back_again(run: &Run, read: &Request, cluster: &Cluster) -> Option<String> {
     let back = crashed_before(run, read.begin).among(cluster.old).without(cluster.down);
-    let back = back.without(Clinics::only(read.op.at));
+    let back = back.without(Clinics::only(read.op.node));
     (back.len() == 1).then(|| named(back))
 }
 
@@ -191,5 +191,5 @@ pub(super) fn moved_reader(run: &Run) -> Option<String> {
 pub(super) fn focus_on(keys: &[&str], prefix: &str, clinics: Clinics) -> &'static [&'static str] {
     let mut all: Vec<String> = keys.iter().map(ToString::to_string).collect();
     all.extend(clinics.iter().map(|id| format!("{prefix}-{}", letter(id.0))));
-    labels(all)
+    intern_all(all)
 }

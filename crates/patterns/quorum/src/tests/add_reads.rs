@@ -9,12 +9,12 @@ use crate::checks::guarantees::{COMPLETE, FRESH, LINEARIZABLE, NEWEST};
 use crate::engine::chart;
 use crate::engine::message::Note;
 use crate::engine::record::{INITIAL_VALUE, Version};
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Room};
 use lesson::run::trace::VerdictStatus;
 use lesson::run::{Trace, watch};
 use sim::OpId;
-use sim::random::below;
+use sim::random::uniform_below;
 use std::collections::BTreeMap;
 use testing::free_play::Game;
 use testing::support::{link, pick, seeded_rng, violated_guarantee};
@@ -49,7 +49,7 @@ fn an_add_that_reads_an_outdated_chart_breaks_the_guarantees_and_the_loss_is_tol
         }
         assert!(ending(&trace).contains("is lost"));
         assert!(trace.parts.iter().all(|part| !part.text.contains("is up to date")));
-        let scene = view::stage::scene(&trace, trace.last(), Room::Wide, &Direction::default());
+        let scene = view::stage::scene(&trace, trace.last(), Room::Wide, &SceneOptions::default());
         let scene = scene.expect("a scene");
         let shapes = &scene.item("reader-speech").expect("a bubble").shapes;
         assert!(shapes.iter().any(|it| it.as_text().is_some() && it.fill == Some(Color::Bad)));
@@ -185,12 +185,12 @@ fn has_lost_entry(query: &str, requests: &[Request]) -> bool {
 /// Returns a run of six requests with distinct values, a split and a crash.
 fn random_query(number: u64) -> String {
     let mut rng = seeded_rng(0xadd1, number);
-    let [r, w] = [(); 2].map(|()| 1 + below(&mut rng, 2));
+    let [r, w] = [(); 2].map(|()| 1 + uniform_below(&mut rng, 2));
     let more = pick(&mut rng, &["", "&write_back=on", "&handoff=sloppy", "&loss=20%"]);
     let mut interventions = Vec::new();
     for (at, verb) in ["split", "heal", "crash", "", "", "", "", "", ""].into_iter().enumerate() {
-        let (time, node) = (below(&mut rng, 150), pick(&mut rng, &["A", "B", "C"]));
-        interventions.push(match (verb, below(&mut rng, 5)) {
+        let (time, node) = (uniform_below(&mut rng, 150), pick(&mut rng, &["A", "B", "C"]));
+        interventions.push(match (verb, uniform_below(&mut rng, 5)) {
             ("split", _) => format!("{}ms.split.{node}", time / 4),
             ("heal", _) => format!("{time}ms.heal"),
             ("crash", _) => format!("{time}ms.crash.{node}~{}ms.restart.{node}", time + 20),

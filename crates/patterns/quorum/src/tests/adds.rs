@@ -9,7 +9,7 @@ use crate::engine::message::Note;
 use lesson::draw::{Color, Room};
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
-use lesson::{Arg, Direction, Lesson};
+use lesson::{Arg, Lesson, SceneOptions};
 use testing::free_play::Game;
 use testing::support::nemesis::with_faults;
 use testing::support::{Rules, random_link, seeded_rng, violated_guarantee};
@@ -119,7 +119,7 @@ fn no_text_can_forge_an_entry() {
         assert!(command("add", &words).is_err(), "{words:?}");
     }
     let trace = run(&format!("{CALM}&do=5ms.add.A.Lab.1.5, allergy:none"));
-    let rows = trace.stage().card(trace.last(), sim::NodeId(0)).rows;
+    let rows = trace.state_queries().card(trace.last(), sim::NodeId(0)).rows;
     assert!(rows.iter().any(|it| it.name == "lab results" && it.value == "1.5, allergy:none"));
     assert!(rows.iter().all(|row| row.name != "allergies"));
 }
@@ -208,7 +208,7 @@ fn a_write_is_not_called_blocked_while_it_can_still_succeed() {
     let blocked = |interventions: &str| {
         let trace = run(&format!("w=5&{CALM}&do=0.write.A.latex~{interventions}"));
         let event = trace.interventions.iter().filter_map(|it| it.event).max().expect("a fault");
-        let scene = view::stage::scene(&trace, event, Room::Wide, &Direction::default());
+        let scene = view::stage::scene(&trace, event, Room::Wide, &SceneOptions::default());
         scene?.item("result-0").map(|it| it.texts()[0].content.clone())
     };
     assert_eq!(blocked("1ms.crash.E").as_deref(), Some("4 up, needs 5"));

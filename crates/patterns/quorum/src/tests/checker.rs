@@ -6,7 +6,7 @@ use crate::engine::message::Command;
 use crate::{Mistake, Quorum};
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::{Checker, Explored, NodeId};
+use sim::{Checker, NodeId, SearchOutcome};
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
@@ -25,11 +25,11 @@ fn checker(query: &str, commands: Vec<(NodeId, Command)>) -> Checker<Quorum> {
     let (values, complaints) = Quorum::params().resolve(&link.params);
     assert_eq!(complaints, []);
     let checker = Checker::new(Quorum::new(&values), commands);
-    Checker { timers: false, ..checker }
+    Checker { timers_enabled: false, ..checker }
 }
 
 /// Returns the moves of the shortest counterexample.
-fn shortest(explored: &Explored<Quorum>, quorum: &Quorum) -> Vec<String> {
+fn shortest(explored: &SearchOutcome<Quorum>, quorum: &Quorum) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.code(quorum)).collect()
 }
@@ -57,14 +57,14 @@ fn the_read_inside_an_add_is_checked_in_every_order() {
 
 #[test]
 fn no_fault_of_an_opening_counts_against_the_bounds() {
-    for opening in [
+    for opening_moves in [
         &["command.A", "dup.A-B.WRITE"][..],
         &["command.A", "drop.A-B.WRITE"],
         &["command.A", "crash.B", "restart.B"],
     ] {
         let calm = checker("n=3&r=2&w=2", vec![write(A, "penicillin"), read(B)]);
-        let checker = Checker { opening, crashes_each: 0, ..calm };
-        assert!(proves(&checker, guarantees::FRESH) > 1, "{opening:?}");
+        let checker = Checker { opening_moves, max_crashes_per_node: 0, ..calm };
+        assert!(proves(&checker, guarantees::FRESH) > 1, "{opening_moves:?}");
     }
 }
 

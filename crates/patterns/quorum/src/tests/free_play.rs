@@ -72,7 +72,7 @@ fn a_stand_in_that_counts_twice_is_explained() {
 
 /// Returns the outdated reads and all reads on the scoreboard after `event`.
 fn outdated_rate(game: &Game, event: u32) -> (usize, usize) {
-    match game.live().scores_at(event).find(|(name, _)| name.id == "outdated").map(|it| it.1.figure)
+    match game.live().scores_at(event).find(|(name, _)| name.id == "outdated").map(|it| it.1.value)
     {
         Some(Figure::Rate(outdated, reads)) => (outdated, reads),
         other => panic!("{other:?}"),
@@ -130,7 +130,7 @@ fn sampled_reads(settings: &str, runs: u32) -> [(f64, f64); 2] {
         let (outdated, reads) = outdated_rate(&game, game.event());
         shown = (shown.0 + outdated as f64, shown.1 + reads as f64);
     }
-    let link = Game::open(lesson(), settings).act("traffic.on").link.experiment();
+    let link = Game::open(lesson(), settings).act("traffic.on").link.run_inputs();
     lesson().measure_each(&link, (1, runs), &mut |_, run| {
         let value = |name: &str| {
             run.metrics.iter().find(|it| it.name == name).and_then(|it| it.value).expect(name)
@@ -174,8 +174,8 @@ fn recording_an_allergy_needs_only_w_clinics_and_keeps_the_chart() {
         game.press("crash").press("write").wait(11.0);
     }
     assert_eq!([game.score("failed"), game.score("lost")], ["0", "0"], "{:#?}", game.feed());
-    let reads_first = |game: &Game| game.buttons()[0].detail.contains("reads first");
-    assert!(!reads_first(&game) && game.buttons()[1].detail.contains("reads first"));
+    let reads_first = |game: &Game| game.buttons()[0].subtext.contains("reads first");
+    assert!(!reads_first(&game) && game.buttons()[1].subtext.contains("reads first"));
     assert!(reads_first(game.set("write_back", "on")) && game.score("failed") == "4");
 }
 

@@ -14,7 +14,7 @@ fn a_write_is_handed_off_however_many_reads_follow_it() {
     ));
     assert_holds(&trace, CONVERGED);
     let released = "f70-RNriOmEInyJBlVMhctNWDndBfdc9h5sQi2JO_gmXPwcHTfmjXfIoVmKf5TcXDm6LhxMr";
-    assert_eq!(compare(released, &trace), DigestMatch::Earlier(70));
+    assert_eq!(compare(released, &trace), DigestMatch::FromEarlierRelease(70));
 }
 
 fn two_siblings_for_one_clinic(faults: &str) -> Trace {
@@ -28,12 +28,15 @@ fn two_siblings_for_one_clinic(faults: &str) -> Trace {
 fn a_hint_is_kept_if_it_gains_an_older_sibling_during_its_delivery() {
     let trace = two_siblings_for_one_clinic("~0.delay.A-D.1.33ms");
     assert_holds(&trace, CONVERGED);
-    assert_eq!(compare("f25-GGgWobyLQGDHz-QiX7K-Ek-FwlXhF", &trace), DigestMatch::Earlier(25));
+    assert_eq!(
+        compare("f25-GGgWobyLQGDHz-QiX7K-Ek-FwlXhF", &trace),
+        DigestMatch::FromEarlierRelease(25)
+    );
 }
 
 #[test]
 fn siblings_that_are_delivered_together_need_one_acknowledgment() {
     let trace = two_siblings_for_one_clinic("");
     assert_holds(&trace, CONVERGED);
-    assert_eq!(compare("f24-RrZGobQSlcfVmlG7VFYb1iVofot4", &trace), DigestMatch::Yes);
+    assert_eq!(compare("f24-RrZGobQSlcfVmlG7VFYb1iVofot4", &trace), DigestMatch::Same);
 }

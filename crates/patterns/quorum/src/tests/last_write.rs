@@ -10,7 +10,7 @@ use lesson::link::Link;
 use lesson::run::watch;
 use lesson::{AnyLesson, Moment};
 use sim::OpId;
-use sim::random::below;
+use sim::random::uniform_below;
 use std::collections::BTreeMap;
 use testing::support::{link, pick, seeded_rng, with_random_interventions};
 
@@ -21,22 +21,22 @@ type Writes = BTreeMap<String, (u32, Option<u32>)>;
 /// reads and writes. Every write has a distinct value.
 fn random_link(quorum: &dyn AnyLesson, number: u64) -> Link {
     let mut rng = seeded_rng(0x1a57, number);
-    let n = 1 + below(&mut rng, 6);
-    let w = 1 + below(&mut rng, n);
-    let r = n - w + 1 + below(&mut rng, w);
+    let n = 1 + uniform_below(&mut rng, 6);
+    let w = 1 + uniform_below(&mut rng, n);
+    let r = n - w + 1 + uniform_below(&mut rng, w);
     let latency = pick(&mut rng, &["constant", "uniform", "exponential", "linkedin-disk"]);
     let extra_params =
         pick(&mut rng, &["", "&loss=10%", "&dup=20%", "&read_repair=off", "&handoff=hints"]);
-    let seed = below(&mut rng, 1 << 40);
+    let seed = uniform_below(&mut rng, 1 << 40);
     let query = format!("n={n}&r={r}&w={w}&latency={latency}{extra_params}&seed={seed}&skip=all");
     let base = link(quorum, &query);
     let busy = quorum.run(&link(quorum, &format!("n={n}&workload=busy")));
     let mut all = with_random_interventions(quorum, &base, &busy, 12, &mut rng);
     all.interventions.retain(|it| !it.contains(".clock.") && !it.contains(".write."));
     let code = |at: u64| char::from(b'A' + at as u8);
-    for at in 0..4 + below(&mut rng, 20) {
-        let (time, clinic) = (below(&mut rng, 120_000), code(below(&mut rng, n)));
-        all.interventions.push(match below(&mut rng, 2) {
+    for at in 0..4 + uniform_below(&mut rng, 20) {
+        let (time, clinic) = (uniform_below(&mut rng, 120_000), code(uniform_below(&mut rng, n)));
+        all.interventions.push(match uniform_below(&mut rng, 2) {
             0 => format!("{time}us.write.{clinic}.w{at}"),
             _ => format!("{time}us.read.{clinic}"),
         });

@@ -189,7 +189,7 @@ fn claim_6_all_copies_converge() {
     let trace = run_experiment("split");
     assert_holds(&trace, CONVERGED);
     assert_eq!(badges(&trace), ["v2"; 5]);
-    let before = trace.stage().cards(trace.event_at(Time(90_000)) - 1);
+    let before = trace.state_queries().cards(trace.event_at(Time(90_000)) - 1);
     assert_eq!(before[3].badge, "v1", "they did differ");
 }
 
@@ -340,7 +340,7 @@ fn the_default_story_is_the_scenario() {
 #[test]
 fn a_run_ends_with_anti_entropy_in_flight() {
     let trace = run("anti_entropy=5ms&n=9&delay=100ms");
-    assert_eq!(trace.end, sim::End::Settled);
+    assert_eq!(trace.end_reason, sim::RunEndReason::Settled);
     assert!(trace.in_flight(trace.last()).count() > 0, "some are still on their way");
 }
 

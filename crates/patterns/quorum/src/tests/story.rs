@@ -16,7 +16,7 @@ use crate::story::adaptive::wording::{self, CrashLoss, MissReason, Unconfirmed};
 use crate::text;
 use crate::{Handoff, Line, Quorum};
 use lesson::kit::faults::{crashed, restarted};
-use lesson::narration::ENDING;
+use lesson::narration::ENDING_PART_ID;
 use lesson::run::watch;
 use lesson::{Lesson, Moment};
 use sim::simulation::DeliveryStatus;
@@ -107,7 +107,7 @@ impl Oracle {
             Some(Event::Start) => self.allow("record", wording::record(quorum)),
             Some(Event::Command { node, command }) => self.command(now, *node, command),
             Some(Event::Timer { node, timer: Timer::Deadline(number) }) => {
-                let op = OpId { at: *node, number: *number };
+                let op = OpId { node: *node, number: *number };
                 let sent = self.writes.contains_key(&op);
                 let (received, needs) = if sent {
                     (count(quorum, self.acks.get(&op)), quorum.w)
@@ -128,7 +128,7 @@ impl Oracle {
         self.arrived(now);
         self.sent(now);
         if let Some(clinic_id) = crashed(now) {
-            self.abandoned.extend(self.invoked_at.keys().filter(|op| op.at == clinic_id));
+            self.abandoned.extend(self.invoked_at.keys().filter(|op| op.node == clinic_id));
             let after = quorum.boot(clinic_id, Some(now.world.node(clinic_id))).copy;
             let loses =
                 match (quorum.is_replica(clinic_id), after == now.world.node(clinic_id).copy) {
@@ -161,7 +161,7 @@ impl Oracle {
 
     fn command(&mut self, now: &Moment<'_, Quorum>, node: NodeId, command: &Command) {
         let clinic = now.world.node(node);
-        let op = OpId { at: node, number: clinic.numbered };
+        let op = OpId { node, number: clinic.numbered };
         self.invoked_at.entry(op).or_insert(now.step.time);
         self.invoked_step.entry(op).or_insert(now.step.index);
         if *command == Command::Read && now.step.applied.outcome == Outcome::Done {
@@ -191,7 +191,7 @@ impl Oracle {
     /// Processes the messages sent in this step. The first `Write` message of an operation marks a
     /// new write.
     fn sent(&mut self, now: &Moment<'_, Quorum>) {
-        let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+        let sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
         let sent: Vec<_> = sent.filter(|it| it.copy_of.is_none()).collect();
         let to = sent.iter().filter(|it| matches!(it.message, Message::Write { .. })).count();
         for it in sent {
@@ -209,7 +209,7 @@ impl Oracle {
                     self.sent_chart(now.protocol, *op, &write);
                     self.writes.insert(*op, write.clone());
                     let acks = now.protocol.acks_needed();
-                    let text = wording::write(op.at, &write.value, version, to as u16, acks);
+                    let text = wording::write(op.node, &write.value, version, to as u16, acks);
                     self.allow("write", text);
                     if acks == 0 {
                         self.confirm(now, *op);
@@ -254,7 +254,7 @@ impl Oracle {
     fn sent_chart(&mut self, quorum: &Quorum, op: OpId, write: &Write) {
         let value = &write.copy.items()[0].value;
         if !self.adds.contains_key(&op) {
-            return self.allow("replaces", adds::replaces(op.at, value));
+            return self.allow("replaces", adds::replaces(op.node, value));
         }
         let mut read = Copy::default();
         for reply in self.latest_replies[&op].values() {
@@ -296,9 +296,9 @@ impl Oracle {
             _ => {}
         }
         if let Some((op, entry, copy, _)) = history.last_read().filter(|_| answered) {
-            self.completed_reads.push((op.at, copy.newest(), now.step.index));
+            self.completed_reads.push((op.node, copy.newest(), now.step.index));
             let missed = history.missed(copy, entry.began, now.protocol.conflict);
-            let has_clock_skew = now.protocol.goes_by_clocks() && history.skewed().is_some();
+            let has_clock_skew = now.protocol.timestamps_commands() && history.skewed().is_some();
             let misses = match missed.first() {
                 Some(version) => self.misses(now.protocol, op, copy, *version),
                 None => vec![None],
@@ -401,9 +401,9 @@ impl Oracle {
     /// was requested. If so, returns that coordinator and the value.
     fn read_before<'w>(&self, op: &OpId, other: &'w Write) -> Option<(NodeId, &'w str)> {
         let has_read = self.completed_reads.iter().any(|(at, version, step)| {
-            (*at, *version) == (op.at, other.version) && *step < self.invoked_step[op]
+            (*at, *version) == (op.node, other.version) && *step < self.invoked_step[op]
         });
-        has_read.then_some((op.at, &other.value))
+        has_read.then_some((op.node, &other.value))
     }
 
     fn confirm(&mut self, now: &Moment<'_, Quorum>, op: OpId) {
@@ -418,17 +418,17 @@ impl Oracle {
             .collect();
         texts.into_iter().for_each(|text| self.allow("confirmed", text));
         if let Some(entry) = self.adds.get(&op).cloned().as_deref().and_then(chart::added) {
-            self.allow("confirmed", adds::saved(op.at, entry));
+            self.allow("confirmed", adds::saved(op.node, entry));
             if !now.protocol.replicas().any(|id| chart::union(&copy_at(now, id)).contains(&entry)) {
-                self.allow("confirmed", adds::saved_but_gone(op.at, entry));
+                self.allow("confirmed", adds::saved_but_gone(op.node, entry));
             }
         }
         let lacks = |id: &NodeId| !copy_at(now, *id).covers(version, now.protocol.conflict);
         let lacking = now.protocol.replicas().filter(lacks).count();
         let in_flight =
-            now.envelopes.iter().filter(|it| matches!(it.journey, DeliveryStatus::Due(_)));
+            now.envelopes.iter().filter(|it| matches!(it.status, DeliveryStatus::Due(_)));
         let writes = in_flight
-            .filter(|it| it.name.from == op.at && now.world.reaches(op.at, it.name.to))
+            .filter(|it| it.name.from == op.node && now.world.is_link_intact(op.node, it.name.to))
             .filter(
                 |it| matches!(&it.message, Message::Write { copy, .. } if copy.newest() == version),
             );
@@ -438,7 +438,7 @@ impl Oracle {
             .min();
         self.allow(
             "confirmed",
-            wording::confirmed(op.at, version, now.protocol.acks_needed(), lacking, late),
+            wording::confirmed(op.node, version, now.protocol.acks_needed(), lacking, late),
         );
     }
 
@@ -515,9 +515,9 @@ fn story_texts_match_the_facts_of_the_run() {
             oracle.observe(now);
             // `tests/runs/stories` checks the ending.
             let told = trace.parts.iter().filter(|part| part.at == Some(now.step.index));
-            for part in told.filter(|part| part.name != ENDING) {
+            for part in told.filter(|part| part.name != ENDING_PART_ID) {
                 *seen.entry(part.name).or_insert(0) += 1;
-                if now.is_interrupted() && wording::SENDING_PARTS.contains(&part.name) {
+                if now.crashed_mid_step() && wording::SENDING_PARTS.contains(&part.name) {
                     assert!(part.text.contains("crashes in the middle"), "{link}\n{}", part.text);
                     continue;
                 }

@@ -45,7 +45,7 @@ fn a_harmless_clock_excuses_no_broken_rule() {
 fn a_write_counts_if_its_clinic_crashes_while_sending_it() {
     let trace = run("write_back=on&skip=all&do=2ms.write.B.latex~4ms.crash.B.3~18ms.read.E");
     assert_holds(&trace, LINEARIZABLE);
-    assert_eq!(compare("f35-5W9do45QWhTqmkG5sOs1BId_Lnh4dygtgeTl0l5", &trace), DigestMatch::Yes);
+    assert_eq!(compare("f35-5W9do45QWhTqmkG5sOs1BId_Lnh4dygtgeTl0l5", &trace), DigestMatch::Same);
 }
 
 #[test]

@@ -147,7 +147,7 @@ fn events_and_cards_agree() {
                 else {
                     return;
                 };
-                let shown = &trace.stage().cards(now.step.index)[to.index()];
+                let shown = &trace.state_queries().cards(now.step.index)[to.index()];
                 let copy = &now.world.node(to).copy;
                 // A badge names the clinic that wrote the version only if another clinic has
                 // written a version with the same counter.

@@ -11,7 +11,7 @@ pub(super) fn doctor(world: &World<Quorum>, op: OpId) -> String {
     match side(world, op) {
         Some(OpKind::Write) => "Doctor 1".to_string(),
         Some(OpKind::Read) => "Doctor 2".to_string(),
-        None => clinic(op.at) + "'s doctor",
+        None => clinic(op.node) + "'s doctor",
     }
 }
 
@@ -19,7 +19,7 @@ pub(super) fn coordinator(world: &World<Quorum>, op: OpId) -> String {
     match side(world, op) {
         Some(OpKind::Write) => "the write coordinator".to_string(),
         Some(OpKind::Read) => "the read coordinator".to_string(),
-        None => clinic(op.at) + "'s coordinator",
+        None => clinic(op.node) + "'s coordinator",
     }
 }
 
@@ -29,7 +29,8 @@ pub(super) fn is_earlier(world: &World<Quorum>, op: OpId) -> bool {
     let own = &entries[&op];
     // Searching backward at each clinic keeps this cheap in a long run.
     world.nodes().any(|(at, node)| {
-        let all = (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { at, number }));
+        let all =
+            (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { node: at, number }));
         all.take_while(|it| it.began > own.began).any(|it| it.ask == own.ask)
     })
 }
@@ -39,8 +40,9 @@ pub(super) fn is_earlier(world: &World<Quorum>, op: OpId) -> bool {
 pub(super) fn is_second_write(world: &World<Quorum>, op: OpId) -> bool {
     let entries = &world.history().entries;
     let Some(own) = entries.get(&op).filter(|it| it.ask == OpKind::Write) else { return false };
-    world.nodes().filter(|(at, _)| *at != op.at).any(|(at, node)| {
-        let all = (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { at, number }));
+    world.nodes().filter(|(at, _)| *at != op.node).any(|(at, node)| {
+        let all =
+            (1..=node.numbered).rev().filter_map(|number| entries.get(&OpId { node: at, number }));
         let mut recent = all.take_while(|it| it.began + 1 >= own.began);
         recent.any(|it| it.began < own.began && it.ask == OpKind::Write)
     })

@@ -10,7 +10,7 @@ use crate::engine::message::{Command, Message, Note, OpKind, Timer};
 use crate::engine::record::{Copy, clinic};
 use lesson::Moment;
 use lesson::kit::faults::restarted;
-use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::kit::words::{capitalize, english_list, pluralize};
 use sim::{DeliveryStatus, Event, NodeId, OpId, Outcome};
 
 type Now<'m> = Moment<'m, Quorum>;
@@ -49,8 +49,8 @@ fn request(now: &Now, node: NodeId, command: &Command) -> String {
     }
 }
 
-fn starts_second_write(now: &Now, at: NodeId) -> bool {
-    let latest = OpId { at, number: now.world.node(at).numbered };
+fn starts_second_write(now: &Now, node: NodeId) -> bool {
+    let latest = OpId { node, number: now.world.node(node).numbered };
     now.step.applied.outcome == Outcome::Done && is_second_write(now.world, latest)
 }
 
@@ -64,12 +64,12 @@ fn restart(now: &Now) -> Option<String> {
     Some(format!("{} restarts {how}: {}", clinic(node), brief_contents(&now.world.node(node).copy)))
 }
 
-fn expiry(now: &Now, at: NodeId, timer: Timer) -> String {
-    let name = clinic(at);
-    let owner = |number| coordinator(now.world, OpId { at, number });
+fn expiry(now: &Now, node: NodeId, timer: Timer) -> String {
+    let name = clinic(node);
+    let owner = |number| coordinator(now.world, OpId { node, number });
     let recipients: Vec<String> = now.sent().map(|it| clinic(it.name.to)).collect();
     let has_sent = !recipients.is_empty();
-    let to = listed(&recipients);
+    let to = english_list(&recipients);
     match timer {
         Timer::Deadline(number) => owner(number) + " stops waiting",
         Timer::Handoff(_) if has_notes(now) => name + " must resend an unacknowledged write",
@@ -119,7 +119,7 @@ fn arrival(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
 fn storing(now: &Now, node: NodeId, copy: &Copy) -> String {
     let local = &now.world.node(node).copy;
     // The engine reaches this line exactly when the copy changes, even if the rule is off.
-    let has_changed = now.step.applied.lines.meets(Line::SaveFirst.into());
+    let has_changed = now.step.applied.lines.intersects(Line::SaveFirst.into());
     let verb = if local.items().len() > 1 {
         if has_changed { " and now holds " } else { " and still holds " }
     } else if has_changed && delivers_second_write(now) {
@@ -152,7 +152,7 @@ fn ack(now: &Now, op: OpId, from: NodeId) -> String {
 
 /// Says why the clinic `from` gets a repair, and names the others that the read has found stale.
 fn stale_like(now: &Now, op: OpId, from: NodeId, newest: &Copy) -> String {
-    let heard = now.world.node(op.at).ops.get(&op.number).into_iter().flat_map(|it| &it.heard);
+    let heard = now.world.node(op.node).ops.get(&op.number).into_iter().flat_map(|it| &it.heard);
     let stale = heard.filter(|(other, copy)| **other != from && *copy != newest);
     match stale.map(|(other, _)| *other).collect::<Vec<_>>()[..] {
         [] => ". That chart is stale".to_string(),
@@ -191,16 +191,16 @@ fn receipt(now: &Now, op: OpId, content: &str, from: NodeId) -> String {
 
 /// Whether the network has delivered this step's message before.
 fn is_repeat(now: &Now) -> bool {
-    let Some(id) = now.step.envelope else { return false };
+    let Some(id) = now.step.envelope_index else { return false };
     let own = &now.envelopes[id as usize];
     let since = &now.envelopes[own.copy_of.unwrap_or(id) as usize..];
     let copies = since.iter().filter(|it| it.name == own.name);
-    copies.filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_))).count() > 1
+    copies.filter(|it| matches!(it.status, DeliveryStatus::Arrived(_))).count() > 1
 }
 
 /// Says how far `op` is from its quorum, if it is still in `phase`.
 fn tally(now: &Now, op: OpId, phase: Phase) -> Option<String> {
-    let open = now.world.node(op.at).ops.get(&op.number).filter(|it| it.phase == phase)?;
+    let open = now.world.node(op.node).ops.get(&op.number).filter(|it| it.phase == phase)?;
     let (has, needs) = match phase {
         Phase::Query => (reply_count(open.counted), now.protocol.replies_needed()),
         _ => (pluralize(open.counted, "ACK"), now.protocol.w),
@@ -213,7 +213,7 @@ fn tally(now: &Now, op: OpId, phase: Phase) -> Option<String> {
 fn uncounted(now: &Now, op: OpId) -> &'static str {
     if now.world.history().entries[&op].ended.is_some() {
         " after the request has ended, so it no longer counts"
-    } else if now.world.node(op.at).ops.contains_key(&op.number) {
+    } else if now.world.node(op.node).ops.contains_key(&op.number) {
         ", but it has finished reading, so this late reply does not count"
     } else {
         ", but it has lost the request in a crash"
@@ -236,7 +236,7 @@ fn message_name(now: &Now, from: NodeId, message: &Message) -> String {
 
 /// Describes the loss of a message, or a fault that hits one in flight.
 fn mishap(now: &Now) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     let to = match envelope.message {
         Message::Ack { op, .. } | Message::Has { op, .. } => coordinator(now.world, op),
         _ => clinic(envelope.name.to),

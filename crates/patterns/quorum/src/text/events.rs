@@ -8,7 +8,7 @@ use crate::engine::chart::{ENTRIES_MAX, added, is_add};
 use crate::engine::message::{Command, Message, Note, Timer};
 use crate::engine::record::{Copy, clinic};
 use lesson::kit::names::letter;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use lesson::text::capitalize;
 use sim::NodeId;
 use std::fmt;
@@ -99,7 +99,7 @@ pub(crate) fn message_title(message: &Message) -> String {
         if *copy == Copy::default() {
             return "No allergies".to_string();
         }
-        capitalize(&listed(
+        capitalize(&english_list(
             &copy.items().iter().map(|item| value_text(&item.value)).collect::<Vec<_>>(),
         ))
     };

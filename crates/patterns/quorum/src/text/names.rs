@@ -3,7 +3,7 @@
 
 use crate::engine::chart::{self, ChartEntry, Value};
 use crate::engine::record::{Copy, Item, Version, clinic};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 use std::fmt;
 
@@ -28,7 +28,7 @@ pub(crate) fn contents(copy: &Copy) -> String {
     }
     let one =
         |item: &Item| format!("“{}” ({})", value_text(&item.value), version_label(item.version));
-    listed(&copy.items().iter().map(one).collect::<Vec<_>>())
+    english_list(&copy.items().iter().map(one).collect::<Vec<_>>())
 }
 
 /// Like `contents`, but spells out the initial copy as "no allergies (v1)".
@@ -47,7 +47,7 @@ pub(crate) fn origin(version: Version) -> String {
 
 /// Returns the [`origin`] of each sibling.
 pub(crate) fn origins(copy: &Copy) -> String {
-    listed(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
+    english_list(&copy.items().iter().map(|item| origin(item.version)).collect::<Vec<_>>())
 }
 
 /// Returns a clinic's badge on the diagram, such as "v2". If `is_ambiguous` is true for the

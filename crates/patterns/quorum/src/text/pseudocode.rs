@@ -86,7 +86,7 @@ periodically:                               # +compare
 /// Returns the pseudocode for these settings.
 pub(crate) fn listing(quorum: &Quorum) -> Algorithm {
     let mut code = Pseudocode::parse(LISTING, &RULES, switched_off(quorum));
-    code.add_after(Line::CountOnce, &hinted_handoff(quorum));
+    code.add_after_handler(Line::CountOnce, &hinted_handoff(quorum));
     if quorum.keeps_siblings() {
         code.replace(Line::NewVersion, SIBLING_VERSION);
         code.reword(Line::NewestCopy, "newest = all that none replaces");
@@ -100,7 +100,7 @@ pub(crate) fn listing(quorum: &Quorum) -> Algorithm {
     }
     if quorum.handoff != Handoff::Off {
         code.reword(Line::OnCopy, "on Write, Repair or HintDelivery(new):");
-        code.add_after(Line::OnCopy, "  if HintDelivery: send HintAck");
+        code.add_after_handler(Line::OnCopy, "  if HintDelivery: send HintAck");
     }
     if quorum.anti_entropy.is_none() {
         code.replace(Line::Compare, NO_ANTI_ENTROPY);

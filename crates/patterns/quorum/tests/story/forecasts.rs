@@ -15,7 +15,7 @@ fn check(sequel: &Sequel) -> Result<(), String> {
     let later = sequel.with(&requests, Span::ms(200));
     let succeeds = |fact| times_of(&later, fact).len() > times_of(sequel.trace, fact).len();
     let has_quorums = succeeds("answered") && succeeds("confirmed");
-    if has_quorums == sequel.row.cell.contains("no quorum") {
+    if has_quorums == sequel.row.cell_text.contains("no quorum") {
         return Err(format!("a read and a write succeed: {has_quorums}"));
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! Judges the chapters' answers and remedies by the messages and notes of the untyped trace.
 
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use sim::NodeId;
 use testing::stories::Asked;
 
@@ -9,7 +9,9 @@ use testing::stories::Asked;
 fn notes<'t>(trace: &'t Trace, fact: &str) -> Vec<(u32, &'t str)> {
     let records = (0..).zip(&trace.records);
     let all = records.flat_map(|(event, record)| record.notes.iter().map(move |it| (event, it)));
-    all.filter(|(_, note)| note.fact == fact).map(|(at, note)| (at, note.text.as_str())).collect()
+    all.filter(|(_, note)| note.fact_id == fact)
+        .map(|(at, note)| (at, note.text.as_str()))
+        .collect()
 }
 
 pub fn is_confirmed(trace: &Trace) -> bool {
@@ -38,7 +40,7 @@ fn has_write(trace: &Trace, clinic: NodeId, event: u32) -> bool {
     trace.messages.iter().any(|message| {
         let (kind, content) = message.label.split_once(' ').unwrap_or_default();
         let is_copy = ["WRITE", "REPAIR", "REPLAY", "SYNC"].contains(&kind);
-        let has_arrived = matches!(message.ending, Ending::Arrived(at) if at <= event);
+        let has_arrived = matches!(message.outcome, MessageOutcome::Arrived(at) if at <= event);
         is_copy && content.contains("v2") && message.name.to == clinic && has_arrived
     })
 }
@@ -46,7 +48,7 @@ fn has_write(trace: &Trace, clinic: NodeId, event: u32) -> bool {
 fn is_down(trace: &Trace, clinic: NodeId, event: u32) -> bool {
     let mut outages =
         trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(clinic));
-    outages.any(|it| it.from <= event && it.to.is_none_or(|to| event < to))
+    outages.any(|it| it.start_event <= event && it.end_event.is_none_or(|to| event < to))
 }
 
 /// Whether enough running clinics lack the write to answer a read on their own.

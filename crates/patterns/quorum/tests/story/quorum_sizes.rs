@@ -94,10 +94,12 @@ fn a_stored_link_without_delays_keeps_its_run_and_calls_its_fresh_read_luck() {
     assert_eq!(answers(&stored.trace), [true]);
     let (index, telling) = stored.chapter().expect("a chapter");
     assert!(index == 1 && telling.fits);
-    assert!(telling.parts.iter().all(|part| part.origin.is_some() && part.question.is_none()));
+    assert!(
+        telling.parts.iter().all(|part| part.original_index.is_some() && part.question.is_none())
+    );
     let compared = part(&stored, "quorums-overlap");
     assert!(compared.text.contains("by luck"));
-    assert_eq!(answers(&open(compared.runs[0].1).trace), [false]);
+    assert_eq!(answers(&open(compared.run_buttons[0].1).trace), [false]);
 }
 
 #[test]
@@ -109,7 +111,7 @@ fn the_remedies_of_the_last_chapter_keep_the_allergy_visible() {
         let remedy = part(&session, "write-back-first");
         let safer = match advice(remedy)[..] {
             [(name, value)] => set(&session, name, value),
-            _ => open(remedy.runs[0].1),
+            _ => open(remedy.run_buttons[0].1),
         };
         assert_eq!(answers(&safer.trace), [true, true], "{n} {r} {w}: {}", safer.link);
         assert!(safer.chapter().is_some_and(|(_, telling)| telling.fits), "{}", safer.link);
@@ -118,7 +120,7 @@ fn the_remedies_of_the_last_chapter_keep_the_allergy_visible() {
 
 #[test]
 fn write_back_keeps_the_allergy_visible_exactly_when_the_quorums_overlap() {
-    let start = open(part(&chapter(3), "write-back-first").runs[0].1);
+    let start = open(part(&chapter(3), "write-back-first").run_buttons[0].1);
     for ((n, r, w), session) in with_all_sizes(&start) {
         assert_eq!(answers(&session.trace), [true, r + w > n], "{}", session.link);
     }
@@ -126,7 +128,7 @@ fn write_back_keeps_the_allergy_visible_exactly_when_the_quorums_overlap() {
 
 #[test]
 fn the_advice_after_a_crash_lets_the_write_succeed() {
-    let start = open(part(&chapter(2), "choose-quorums").runs[0].1);
+    let start = open(part(&chapter(2), "choose-quorums").run_buttons[0].1);
     for ((n, _, w), session) in with_all_sizes(&start) {
         assert_eq!(is_confirmed(&session.trace), w < n, "{}", session.link);
         for (name, value) in advice(part(&session, "choose-quorums")) {
@@ -137,9 +139,9 @@ fn the_advice_after_a_crash_lets_the_write_succeed() {
 
 #[test]
 fn no_quorums_keep_both_writes_but_siblings_do() {
-    let start = open(part(&chapter(3), "two-writers").runs[0].1);
+    let start = open(part(&chapter(3), "two-writers").run_buttons[0].1);
     let keeps_penicillin = |session: &Session| {
-        let card = session.trace.stage().card(session.trace.last(), NodeId(0));
+        let card = session.trace.state_queries().card(session.trace.last(), NodeId(0));
         card.rows.iter().any(|row| row.value.contains("penicillin"))
     };
     for (_, session) in with_all_sizes(&start) {

@@ -1,6 +1,6 @@
 //! Tests the scenes of runs in which a coordinator's clinic has stopped.
 
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Item, Room};
 use lesson::link::Link;
 
@@ -8,7 +8,7 @@ use lesson::link::Link;
 fn texts(query: &str, event: Option<u32>, room: Room, key: &str) -> String {
     let trace = quorum::guide::lesson().run(&Link::parse(&format!("quorum?{query}")));
     let event = event.unwrap_or(trace.last());
-    let scene = view::stage::scene(&trace, event, room, &Direction::default()).expect(query);
+    let scene = view::stage::scene(&trace, event, room, &SceneOptions::default()).expect(query);
     let all = scene.item(key).map(Item::texts).unwrap_or_default();
     all.iter().map(|text| text.content.as_str()).collect::<Vec<_>>().join(" ")
 }

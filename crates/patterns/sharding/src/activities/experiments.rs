@@ -2,7 +2,7 @@
 //! runs while varying one setting. The defaults for **Compare settings** and **Many runs** are here
 //! too.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 pub(crate) const EXPERIMENTS: Experiments = experiments![
@@ -107,12 +107,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What share of the carts moves when a node joins?",
         watch: "On a ring, only the new node's share moves, so growing gets cheaper. With hash mod \
                 N, almost every cart moves, and the share rises with each node.",
-        claim: 1,
-        base: "carts=1000",
+        claim_number: 1,
+        base_query: "carts=1000",
         over: "nodes",
         values: NODES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "ring", link: "vnodes=16" },
             Setting { name: "mod N", link: "placement=mod" },
         ],
@@ -124,12 +124,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How uneven are the nodes?",
         watch: "A variance of 0.6 means that a node is typically 78% off its fair share. Four \
                 times the points halve that error, until the number of carts limits it.",
-        claim: 2,
-        base: "nodes=4&carts=1000&skip=all",
+        claim_number: 2,
+        base_query: "nodes=4&carts=1000&skip=all",
         over: "vnodes",
         values: &["1", "4", "16", "64", "256"],
-        spacing: Spacing::Log,
-        lines: &[],
+        x_scale: AxisScale::Log,
+        declared_series: &[],
         plots: &[Plot::of("variance").logarithmic()],
         seeds: 100,
     },
@@ -138,12 +138,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What share of the requests goes to the hot cart's node?",
         watch: "More nodes spread the other carts, but the share of the hot cart's node never \
                 falls below that of the hot cart itself.",
-        claim: 5,
-        base: "placement=mod&carts=20&traffic=20",
+        claim_number: 5,
+        base_query: "placement=mod&carts=20&traffic=20",
         over: "nodes",
         values: NODES,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "half for one cart", link: "hot=50%" },
             Setting { name: "no hot cart", link: "hot=0%" },
         ],
@@ -154,6 +154,6 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 
 /// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
 /// run to measure.
-pub(crate) fn study() -> Study {
-    Study { compare: Some("placement"), measure: "carts=1000" }
+pub(crate) fn study() -> StudyDefaults {
+    StudyDefaults { compared_setting: Some("placement"), many_runs_query: "carts=1000" }
 }

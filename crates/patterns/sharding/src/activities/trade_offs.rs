@@ -8,7 +8,7 @@ use crate::engine::algorithm::{Line, RULES};
 use lesson::algorithm::off;
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, Source,
     TradeOffs, Unit, has_fact,
 };
 use lesson::run::Trace;
@@ -20,10 +20,10 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("placement", placement, placement_picture),
         Setting::new("nodes", nodes, nodes_picture),
     ],
-    happenings: &[Happening {
-        is_at: |trace, event| has_fact(trace, event, "gives-up"),
-        happens: "a request gets no answer",
-        absent: "no request times out",
+    happenings: &[BadEvent {
+        occurs_at: |trace, event| has_fact(trace, event, "gives-up"),
+        occurred_text: "a request gets no answer",
+        absent_text: "no request times out",
     }],
 };
 
@@ -70,7 +70,7 @@ fn fullest() -> Figure {
 }
 
 fn moved() -> Figure {
-    Figure::metric("moved_percent", Unit::Share).times(0.01)
+    Figure::metric("moved_percent", Unit::Share).scaled_by(0.01)
 }
 
 fn ring_points() -> Figure {
@@ -85,7 +85,11 @@ fn spread(seed: u32, better: Option<&str>, worse: Option<&str>) -> Effect {
         let text = format!("The fullest node holds {most} carts; a fair share is {fair}.");
         Outcome::new(run.end(), format!("{most} carts"), text)
     });
-    Effect { better: better.map(String::from), worse: worse.map(String::from), ..effect }
+    Effect {
+        text_if_better: better.map(String::from),
+        text_if_worse: worse.map(String::from),
+        ..effect
+    }
 }
 
 /// Says that carts spread more or less evenly, which the learner's one ring need not show.
@@ -135,7 +139,7 @@ fn vnodes_picture(values: &Values) -> Picture {
     let assumes =
         format!("your {nodes} nodes and 1,000 carts with random hashes. A fair share is {fair}.");
     Picture::new(columns, assumes)
-        .values("1 2 4 8 16 32 64 128 256")
+        .setting_values("1 2 4 8 16 32 64 128 256")
         .need(
             "Roughly even, with a small ring",
             "vnodes=16",
@@ -154,7 +158,7 @@ fn tell_moved(run: &Played<'_>) -> Outcome {
 }
 
 fn placement(change: &Change<'_>) -> Effects {
-    let (values, is_mod) = (change.now, change.words("placement")[1] == "mod");
+    let (values, is_mod) = (change.now, change.keywords("placement")[1] == "mod");
     let seeds = typical_seeds(values);
     let is_story =
         |it: &&Values| it.get("hashes") == Value::Choice("story") && it.count("carts") == 12;
@@ -169,13 +173,13 @@ fn placement(change: &Change<'_>) -> Effects {
     let moves = Effect::new("moves", title, query, moved(), tell_moved)
         .better(format!("On average, a join moves **only 1 in {all} carts**, not {old} in {all}."))
         .worse(format!("On average, a join moves **{old} in {all} carts**, not 1 in {all}."))
-        .answering(&["finds-her-cart", "view", "routed"]);
+        .spoiling_parts(&["finds-her-cart", "view", "routed"]);
     let even = "Many carts **spread almost evenly**, without a ring or virtual nodes.";
     let uneven = on_average("less", values);
     let (better, worse) = if is_mod { (Some(even), None) } else { (None, Some(&*uneven)) };
     let spreads = seeds.iter().map(|seed| spread(*seed, better, worse));
     let effects = Effects::of([moves].into_iter().chain(spreads));
-    if !off::<Line>(&RULES, values).meets(Line::HandOff.into()) {
+    if !off::<Line>(&RULES, values).intersects(Line::HandOff.into()) {
         return effects;
     }
     // No cart moves, but the placement still decides how many get an owner that lacks them.
@@ -219,7 +223,7 @@ fn nodes(change: &Change<'_>) -> Effects {
     Effects::of([
         spread(SEED_FOR_NODES, better, worse),
         waits
-            .per_side([change.before, change.now].map(|it| format!("{QUIET}&{}", join(it))))
+            .queries_per_side([change.before, change.now].map(|it| format!("{QUIET}&{}", join(it))))
             .either(
                 "A join **waits for {now} nodes**, not {before}; any crash among them stalls it.",
             ),

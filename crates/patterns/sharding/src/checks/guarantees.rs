@@ -9,7 +9,9 @@ use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
 use crate::settings::Placement;
-use lesson::kit::guarantees::{FinalFinding, Finding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{
+    FinalGuaranteeResult, GuaranteeResult, Unmet, final_guarantee, guarantee, require,
+};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::Always;
 use sim::{NodeId, SortedSet, Status, World};
@@ -61,7 +63,7 @@ pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
         "a cart moved between two nodes that both stayed",
         "no cart has moved between two nodes that both stayed"
     )
-    .checked(|id| guarantee(id, Always, minimal).of_history().given(has_ring))
+    .checked(|id| guarantee(id, Always, minimal).of_history().promised_if(has_ring))
     .exported_as(MINIMAL)
     .ranked(5),
     Guarantee::new(
@@ -77,12 +79,12 @@ pub(crate) const GUARANTEES: Guarantees<Sharding> = guarantees![
     .ranked(4),
 ];
 
-fn has_ring(store: &Sharding) -> Finding {
+fn has_ring(store: &Sharding) -> GuaranteeResult {
     let is_ring = store.settings.placement == Placement::Ring;
     require(is_ring, "with hash mod N, a new N can change any cart's owner")
 }
 
-fn one_owner(store: &Sharding, world: &World<Sharding>) -> Finding {
+fn one_owner(store: &Sharding, world: &World<Sharding>) -> GuaranteeResult {
     let running = || shards(world).filter(|(id, _)| world.slot(*id).status != Status::Down);
     let maps: SortedSet<NodeSet> = running().flat_map(|(_, it)| served_maps(store, it)).collect();
     if maps.len() < 2 {
@@ -118,7 +120,7 @@ fn would_answer(store: &Sharding, id: NodeId, shard: &Shard, key: Key) -> bool {
         && !(store.is_on(Line::WaitForCart) && shard.awaited_from(store, id, key).is_some())
 }
 
-pub(crate) fn fresh(store: &Sharding, world: &World<Sharding>) -> Finding {
+pub(crate) fn fresh(store: &Sharding, world: &World<Sharding>) -> GuaranteeResult {
     let Some(view) = &world.history().last_view else { return Ok(()) };
     missing_item(store, view).map_or(Ok(()), |item| {
         let by = if view.by == APP { "the app server's cache".into() } else { name(view.by) };
@@ -133,7 +135,7 @@ pub(crate) fn missing_item<'v>(store: &Sharding, view: &'v AnsweredView) -> Opti
     expected.find(|item| !view.shown.contains(*item))
 }
 
-fn kept(store: &Sharding, world: &World<Sharding>) -> Finding {
+fn kept(store: &Sharding, world: &World<Sharding>) -> GuaranteeResult {
     let lost = lost_item(store, world);
     lost.map_or(Ok(()), |(key, item)| Err(format!("no disk has “{item}” in cart {key}")))
 }
@@ -157,14 +159,14 @@ pub(crate) fn lost_item<'w>(
 }
 
 /// Checks that carts move only to a node that joins, or from a node that leaves.
-fn minimal(_: &Sharding, world: &World<Sharding>) -> Finding {
+fn minimal(_: &Sharding, world: &World<Sharding>) -> GuaranteeResult {
     world.history().needless_move.map_or(Ok(()), |(key, from, to)| {
         let (from, to) = (name(from), name(to));
         Err(format!("{from} handed cart {key} to {to}, although neither joined or left"))
     })
 }
 
-fn settled(store: &Sharding, world: &World<Sharding>) -> FinalFinding {
+fn settled(store: &Sharding, world: &World<Sharding>) -> FinalGuaranteeResult {
     let coordinator = coordinator(world);
     for (id, shard) in shards(world) {
         if coordinator.pending.contains(id) || !shard.is_done() {
@@ -204,7 +206,7 @@ pub(crate) fn blocking_outage(world: &World<Sharding>) -> Option<String> {
     if let Some(stopped) = nodes.find(|id| !world.is_up(*id)) {
         return Some(format!("{} is not running", name(stopped)));
     }
-    let (from, to) = needed.iter().find(|(from, to)| !world.reaches(*from, *to))?;
+    let (from, to) = needed.iter().find(|(from, to)| !world.is_link_intact(*from, *to))?;
     Some(format!("{} cannot reach {}", name(*from), name(*to)))
 }
 

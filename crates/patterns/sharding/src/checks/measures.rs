@@ -12,18 +12,18 @@ use crate::engine::placement::{APP, Key, Map};
 use crate::engine::protocol::{is_open, shards};
 use crate::settings::{Hashes, Placement};
 use lesson::statement::Unit::{Count, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Metric, Run, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Metric, Run, TheoreticalMean};
 use sim::{DeliveryStatus, SortedSet, World};
 
 /// The sentences with which exercises report a metric.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("moved", Count("cart", "carts"), "{} moved to another node")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("moved", Count("cart", "carts"), "{} moved to another node")
         .if_zero("no cart has moved yet"),
-    quantity("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
-    quantity("unanswered", Count("request", "requests"), "{} got no answer")
+    metric_statement("fullest", Count("cart", "carts"), "the fullest node ended with {}"),
+    metric_statement("unanswered", Count("request", "requests"), "{} got no answer")
         .if_zero("no request has timed out yet"),
-    quantity("slowest_ms", Millis, "the slowest answer took {}")
+    metric_statement("slowest_ms", Millis, "the slowest answer took {}")
         .if_unmeasured("no request has been answered yet"),
 ];
 
@@ -62,8 +62,8 @@ pub(crate) fn most_carts(world: &World<Sharding>) -> usize {
 /// carts that existed when the change began, and those that were created in time to move with it.
 fn moved_percent(store: &Sharding, run: &Run<'_, Sharding>, map: Map) -> f64 {
     let published = run.envelopes.iter().find(|it| it.message == Message::NewMap(map));
-    let began = published.map_or(u32::MAX, |it| it.sent_by);
-    let added = run.envelopes.iter().filter_map(|it| match (&it.message, it.journey) {
+    let began = published.map_or(u32::MAX, |it| it.sent_in_step);
+    let added = run.envelopes.iter().filter_map(|it| match (&it.message, it.status) {
         (Message::Ask { request, .. }, DeliveryStatus::Arrived(at)) if at < began => {
             request.item.as_ref().map(|_| request.key)
         }
@@ -101,7 +101,7 @@ fn hot_node_percent(store: &Sharding, run: &Run<'_, Sharding>) -> Option<f64> {
     (all > 0).then(|| 100.0 * f64::from(to_owner) / f64::from(all))
 }
 
-pub(crate) fn theory(store: &Sharding) -> Vec<Theory> {
+pub(crate) fn theory(store: &Sharding) -> Vec<TheoreticalMean> {
     let settings = &store.settings;
     if settings.hashes == Hashes::Story || !store.is_on(Line::HandOff) {
         return Vec::new();
@@ -113,8 +113,8 @@ pub(crate) fn theory(store: &Sharding) -> Vec<Theory> {
         Placement::Mod => (n / (n + 1.0), "N / (N + 1)", 0.0),
     };
     let mut all = vec![
-        Theory { metric: "moved_percent", mean: 100.0 * moved, source: formula },
-        Theory {
+        TheoreticalMean { metric: "moved_percent", mean: 100.0 * moved, source: formula },
+        TheoreticalMean {
             metric: "variance",
             mean: arc_variance + (n - 1.0 - arc_variance) / k,
             source: "a + (N − 1 − a) / K, where a is (N − 1) / (NV + 1) on a ring and otherwise 0",
@@ -125,7 +125,7 @@ pub(crate) fn theory(store: &Sharding) -> Vec<Theory> {
     if views > 0 && !settings.cache {
         let is_hot = |index: &u32| store.traffic_key(*index) == store.hashing.hot_cart;
         let hot_share = (0..views).filter(is_hot).count() as f64 / f64::from(views);
-        all.push(Theory {
+        all.push(TheoreticalMean {
             metric: "hot_node_percent",
             // Any other cart is on the hot cart's node with probability (1 + `arc_variance`) / N.
             mean: 100.0 * (hot_share + (1.0 - hot_share) * (1.0 + arc_variance) / n),

@@ -1,7 +1,7 @@
 //! The model checks that **Proofs** offers, with their titles and bounds.
 
 use super::guarantees::{FRESH, KEPT, MINIMAL, ONE_OWNER, SETTLED};
-use lesson::kit::tables::{Commands, breaks, holds};
+use lesson::kit::tables::{Commands, expect_holds, expect_violation};
 use lesson::{Bounds, Timers};
 use pieces::{ModelChecks, model_checks};
 
@@ -16,8 +16,10 @@ pub(crate) use small;
 
 /// Bounds for a search that starts as Node C joins. No cart moves to or from Node B, so it reports
 /// Done before the search begins.
-pub(crate) const JOINING: Bounds =
-    Bounds { opening: &["command.K", "deliver.K-B.NewMap", "deliver.B-K.Done"], ..Bounds::CALM };
+pub(crate) const JOINING: Bounds = Bounds {
+    opening_moves: &["command.K", "deliver.K-B.NewMap", "deliver.B-K.Done"],
+    ..Bounds::NO_FAULTS_OR_TIMERS
+};
 const FAULTY: Bounds = Bounds { drops: 1, duplicates: 1, crashes: 1, restarts: 1, ..JOINING };
 const RESENDING: Bounds = Bounds { timers: Timers::AtMost(1), drops: 1, ..JOINING };
 pub(crate) const DUPLICATING: Bounds = Bounds { duplicates: 1, ..JOINING };
@@ -33,11 +35,18 @@ pub(crate) const LEAVE_VIEW: Commands = &["join.K.C", "leave.K.C", "view.R.63"];
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "fresh",
-        holds("A view during a move misses nothing", small!(), ADD_VIEW, JOINING, FRESH, 1_398)
+        expect_holds(
+            "A view during a move misses nothing",
+            small!(),
+            ADD_VIEW,
+            JOINING,
+            FRESH,
+            1_398
+        )
     ),
     (
         "resend",
-        holds(
+        expect_holds(
             "A view misses nothing after a loss and a resend",
             small!(),
             ADD_VIEW,
@@ -48,7 +57,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "leave",
-        holds(
+        expect_holds(
             "A view misses nothing if the new node leaves at once",
             small!(),
             LEAVE_VIEW,
@@ -59,7 +68,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "kept",
-        holds(
+        expect_holds(
             "No item is lost to a loss, a duplicate and a crash",
             small!(),
             ADD,
@@ -70,7 +79,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "one-owner",
-        holds(
+        expect_holds(
             "A cart never has two owners, despite faults",
             small!(),
             JOIN,
@@ -81,7 +90,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "settled",
-        holds(
+        expect_holds(
             "A move finishes in every order of messages",
             small!(),
             JOIN,
@@ -92,29 +101,29 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "minimal",
-        holds(
+        expect_holds(
             "On a ring, carts move only to the new node",
             "nodes=2",
             JOIN,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             MINIMAL,
             67
         )
     ),
     (
         "mod",
-        breaks(
+        expect_violation(
             "With hash mod N, carts move between old nodes",
             "nodes=2&placement=mod",
             JOIN,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             MINIMAL,
             2,
         )
     ),
     (
         "check-owner",
-        breaks(
+        expect_violation(
             "Broken rule: a stale map is trusted",
             small!("check-owner"),
             VIEW,
@@ -125,7 +134,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "import-once",
-        breaks(
+        expect_violation(
             "Broken rule: a repeated handoff is stored again",
             small!("import-once"),
             ADD,

@@ -5,7 +5,7 @@
 use crate::checks::guarantees::{FRESH, KEPT, ONE_OWNER, SETTLED};
 use crate::checks::model_checks::{ADD, DUPLICATING, JOIN, JOINING, LEAVE_VIEW, VIEW, small};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::shortest;
+use lesson::kit::tables::shortest_violation;
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 
@@ -53,7 +53,7 @@ pub(crate) const RULE_OPTIONS: &[(&str, &str)] = &rule_options(&RULES);
 /// `shortest` is the length of the shortest counterexample.
 pub(crate) static RULES: [Rule; 7] = [
     Rule {
-        check: shortest(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
+        check: shortest_violation(small!("one-at-a-time"), LEAVE_VIEW, JOINING, FRESH, 11),
         ..rule(
             "one-at-a-time",
             FRESH,
@@ -62,7 +62,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("check-owner"), VIEW, JOINING, FRESH, 7),
+        check: shortest_violation(small!("check-owner"), VIEW, JOINING, FRESH, 7),
         ..rule(
             "check-owner",
             FRESH,
@@ -71,7 +71,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
+        check: shortest_violation(small!("wait-for-cart"), JOIN, JOINING, ONE_OWNER, 4),
         ..rule(
             "wait-for-cart",
             ONE_OWNER,
@@ -81,7 +81,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("hand-off"), VIEW, JOINING, FRESH, 8),
+        check: shortest_violation(small!("hand-off"), VIEW, JOINING, FRESH, 8),
         ..rule(
             "hand-off",
             FRESH,
@@ -90,7 +90,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
+        check: shortest_violation(small!("import-once"), ADD, DUPLICATING, KEPT, 12),
         ..rule(
             "import-once",
             KEPT,
@@ -99,7 +99,7 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
+        check: shortest_violation(small!("keep-until-ack"), JOIN, JOINING, KEPT, 4),
         ..rule(
             "keep-until-ack",
             KEPT,
@@ -108,7 +108,13 @@ pub(crate) static RULES: [Rule; 7] = [
         )
     },
     Rule {
-        check: shortest(small!("resend"), JOIN, Bounds { drops: 1, ..JOINING }, SETTLED, 6),
+        check: shortest_violation(
+            small!("resend"),
+            JOIN,
+            Bounds { drops: 1, ..JOINING },
+            SETTLED,
+            6,
+        ),
         ..rule(
             "resend",
             SETTLED,

@@ -204,7 +204,7 @@ impl Note {
 
     /// Returns the start or completion of an operation that the note reports, if any.
     pub(crate) fn milestone(&self) -> Option<Milestone> {
-        let op = |number| OpId { at: APP, number };
+        let op = |number| OpId { node: APP, number };
         match self {
             Note::Asked { request, .. } => Some(Milestone::Begins(op(request.id))),
             Note::Answered { request, .. } => Some(Milestone::Completes(op(request.id))),

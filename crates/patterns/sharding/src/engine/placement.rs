@@ -8,7 +8,7 @@
 use crate::settings::{Hashes, Placement, Settings};
 use lesson::kit::names;
 use sim::NodeId;
-use sim::random::mix;
+use sim::random::splitmix64_finalize;
 use sim::sorted::sort_numbers;
 use std::ops::RangeInclusive;
 
@@ -256,5 +256,7 @@ impl Hashing {
 
 /// Returns a 32-bit hash. `space` is 0 for carts, and a node's id for its points.
 fn random_hash(seed: u64, space: u16, index: u16) -> u64 {
-    mix(mix(mix(seed) ^ u64::from(space)) ^ u64::from(index)) >> 32
+    splitmix64_finalize(
+        splitmix64_finalize(splitmix64_finalize(seed) ^ u64::from(space)) ^ u64::from(index),
+    ) >> 32
 }

@@ -93,7 +93,7 @@ impl Sharding {
     }
 
     pub(crate) fn is_on(&self, line: Line) -> bool {
-        !self.settings.off.meets(line.into())
+        !self.settings.off.intersects(line.into())
     }
 
     pub(crate) fn arm_resend(&self, io: &mut Io<'_>) {
@@ -156,14 +156,14 @@ impl Protocol for Sharding {
 
     pieces::forward! { guarantees: guarantees::GUARANTEES }
 
-    fn leg(&self, message: &Message) -> usize {
+    fn delay_class(&self, message: &Message) -> usize {
         usize::from(matches!(message, Message::Handoff { .. }))
     }
 
     /// Keeps the run going until the carts have finished moving, with two exceptions. If the move
     /// is blocked, the run ends after a few resends. With the `OneAtATime` rule off, map changes
     /// can overlap and might never finish, so the run ends after a larger, fixed number of resends.
-    fn rests(&self, world: &World<Self>) -> Option<Span> {
+    fn settle_time(&self, world: &World<Self>) -> Option<Span> {
         if guarantees::is_blocked(world) {
             Some(self.settings.resend.times(3))
         } else {
@@ -171,7 +171,7 @@ impl Protocol for Sharding {
         }
     }
 
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         activity == PendingActivity::Timer(&Timer::Resend)
     }
 }

@@ -9,8 +9,8 @@ pub const PROFILE: Profile = Profile {
     name: "sharding",
     aliases: &[("consistent-hashing", ""), ("hash-ring", ""), ("partitioning", ""), ("shards", "")],
     path_rank: 64,
-    home: include_str!("home.txt"),
-    which: include_str!("which.txt"),
-    recap: include_str!("recap.txt"),
-    closing: include_str!("closing.txt"),
+    home_card: include_str!("home.txt"),
+    which_pattern_rows: include_str!("which.txt"),
+    recap_cards: include_str!("recap.txt"),
+    closing_page: include_str!("closing.txt"),
 };

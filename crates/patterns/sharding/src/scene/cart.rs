@@ -47,7 +47,7 @@ impl Cart {
             Style::Filled => shape.tinted(color).fill(color),
             Style::Dashed => shape.tinted(color).fill(Color::Panel).dash(Dash::Dashed),
         };
-        let ink = if style == Style::Filled { Color::On } else { color };
+        let ink = if style == Style::Filled { Color::TextOnFill } else { color };
         let label = |at| Shape::label(at, key.to_string(), MIN_SIZE).fill(ink);
         if size == Size::Tag {
             let tag = paint(Shape::rect(frame, 4.0).stroke(color, 1.1));

@@ -56,7 +56,7 @@ impl Layout {
         let count = f64::from(self.count);
         let gap = if self.is_narrow() { 3.0 } else { 48.0 / count };
         let step = (self.row.width + gap) / count;
-        self.row.part(step * f64::from(node.0 - FIRST_SHARD), 0.0, step - gap, self.row.height)
+        self.row.sub_rect(step * f64::from(node.0 - FIRST_SHARD), 0.0, step - gap, self.row.height)
     }
 
     /// Returns the path of a message.
@@ -92,7 +92,7 @@ impl Layout {
             .line_to(far.toward(near, bend))
             .curve_to(far, far, far.offset(0.0, radius))
             .line_to(end)
-            .resting_before_end(30.0)
+            .pin_messages_before_end(30.0)
     }
 
     /// Returns the path from the app server or the coordinator down to a storage node. It ends

@@ -100,22 +100,22 @@ pub(super) fn inset(view: &View<'_>) -> (Item, String) {
     let (panel, conclusion) = view.panel("Requests per second", conclusion, ink);
     let frame = view.layout.inset;
     let plot = if view.layout.is_narrow() {
-        frame.part(6.0, 6.0, frame.width - 72.0, 32.0)
+        frame.sub_rect(6.0, 6.0, frame.width - 72.0, 32.0)
     } else {
-        frame.part(12.0, 78.0, frame.width - 24.0, frame.height - 148.0)
+        frame.sub_rect(12.0, 78.0, frame.width - 24.0, frame.height - 148.0)
     };
     let highest = loads.iter().map(|(_, load)| load.served()).fold(cached(view), f64::max);
     let unit = plot.height / highest.max(1.5 * LIMIT);
     // The cache is no node, so its bar stands beyond the end of the limit line.
     let cache_width = if view.store.settings.cache { CACHE_WIDTH } else { 0.0 };
-    let cache_column = plot.part(plot.width - cache_width, 0.0, cache_width, plot.height);
+    let cache_column = plot.sub_rect(plot.width - cache_width, 0.0, cache_width, plot.height);
     let cache = view.store.settings.cache.then(|| cache_bar(view, cache_column, unit));
-    let plot = plot.part(0.0, 0.0, plot.width - cache_width, plot.height);
+    let plot = plot.sub_rect(0.0, 0.0, plot.width - cache_width, plot.height);
     let step = plot.width / loads.len() as f64;
     let members = app(view.shot.world).map.nodes;
     let bars = loads.iter().enumerate().filter(|(_, (id, _))| members.contains(*id)).map(
         |(index, (id, load))| {
-            let column = plot.part(step * index as f64, 0.0, step, plot.height);
+            let column = plot.sub_rect(step * index as f64, 0.0, step, plot.height);
             bar(view, *id, *load, column, unit)
         },
     );
@@ -157,7 +157,7 @@ fn limit_line(view: &View<'_>, plot: Rect, y: f64, label_space: f64) -> Item {
 /// Returns the bar of the views that the app server's cache answers.
 fn cache_bar(view: &View<'_>, column: Rect, unit: f64) -> Item {
     let (rate, middle) = (cached(view), column.width / 2.0);
-    let frame = column.part(8.0, column.height - rate * unit, column.width - 16.0, rate * unit);
+    let frame = column.sub_rect(8.0, column.height - rate * unit, column.width - 16.0, rate * unit);
     let label = |at: Point, text: &str, size| Shape::label(at, text, size).fill(Color::Answer);
     let (value, foot) =
         ((rate.round() as u32).to_string(), column.at(middle, column.height + 10.0));
@@ -178,7 +178,7 @@ fn cache_bar(view: &View<'_>, column: Rect, unit: f64) -> Item {
 /// Returns a node's bar in `column`. `unit` is the height of one request per second.
 fn bar(view: &View<'_>, id: NodeId, load: Load, column: Rect, unit: f64) -> Item {
     let segment = |from: f64, to: f64| {
-        column.part(
+        column.sub_rect(
             column.width * 0.12,
             column.height - to * unit,
             column.width * 0.76,

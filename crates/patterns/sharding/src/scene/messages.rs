@@ -8,22 +8,24 @@ use crate::engine::message::{Message, contents, describe_carts, keys};
 use crate::engine::placement::{APP, COORDINATOR, letter};
 use crate::engine::protocol::{coordinator, shards};
 use lesson::Lesson;
-use lesson::draw::{CapsuleContent, Color, Progress, Scene};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Scene};
 use lesson::kit::words::capitalize;
 use sim::NodeId;
 
 pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
     add_tracks(view, scene);
-    let flights = view.shot.flights();
+    let flights = view.shot.visible_messages();
     let is_row_full = view.layout.is_narrow()
         && flights.iter().any(|(flight, sent)| {
-            matches!((flight.progress, sent.message), (Progress::Moving(_), Message::NewMap(_)))
-                && sent.to != APP
+            matches!(
+                (flight.progress, sent.message),
+                (DeliveryProgress::Moving(_), Message::NewMap(_))
+            ) && sent.to != APP
         });
     let mut losses = Vec::new();
     for (flight, sent) in flights {
         // One lost message stands for all its resends, whose labels would crowd each other out.
-        if flight.progress == Progress::Lost && sent.message.request().is_none() {
+        if flight.progress == DeliveryProgress::Lost && sent.message.request().is_none() {
             let loss = (sent.from, sent.to, std::mem::discriminant(sent.message));
             if losses.contains(&loss) {
                 continue;
@@ -36,7 +38,7 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
         let (track, mut content) =
             (view.layout.track(sent.from, sent.to), capsule_content(view, sent.message));
         let is_map = matches!(sent.message, Message::NewMap(_));
-        if is_map && flight.progress == Progress::Lost {
+        if is_map && flight.progress == DeliveryProgress::Lost {
             if sent.to != APP {
                 // The label may stand above another node, so it names its receiver.
                 content.label = format!("To {}", letter(sent.to));
@@ -44,7 +46,7 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             content.label.push_str(": lost");
         }
         // The narrow layout has room for one row of labels, which the maps for the nodes fill.
-        if is_map && sent.to == APP && is_row_full && flight.progress != Progress::Held {
+        if is_map && sent.to == APP && is_row_full && flight.progress != DeliveryProgress::Held {
             continue;
         }
         let is_empty_answer = content.color == Some(Color::Bad) && !content.label.is_empty();
@@ -53,16 +55,16 @@ pub(super) fn add(view: &View<'_>, scene: &mut Scene) {
             // The answer stays in view after it arrives, because it explains what the shopper's
             // phone shows.
             let middle = track.length() / 2.0;
-            scene.send(flight, track.resting_before_end(middle), content);
+            scene.send(flight, track.pin_messages_before_end(middle), content);
         } else if is_map && sent.to != APP && !view.shot.is_cut(sent.from, sent.to) {
-            scene.deliver(flight, view.layout.map_track(sent.to), content);
+            scene.add_absorbed_message(flight, view.layout.map_track(sent.to), content);
         } else if matches!(sent.message, Message::Handoff { .. } | Message::Ack { .. }) {
             // Handoffs and their ACKs share one line below the nodes. Draw each below its sender,
             // so that their left-to-right order stays that of the nodes.
             let distance = track.length() - if view.layout.is_narrow() { 32.0 } else { 56.0 };
-            scene.deliver(flight, track.resting_before_end(distance), content);
+            scene.add_absorbed_message(flight, track.pin_messages_before_end(distance), content);
         } else {
-            scene.deliver(flight, track, content);
+            scene.add_absorbed_message(flight, track, content);
         }
     }
 }
@@ -88,11 +90,11 @@ fn add_tracks(view: &View<'_>, scene: &mut Scene) {
         if view.shot.is_cut(from, to) {
             scene.add_cut(&key, &track);
         } else if from == APP && !view.shot.has_cue(EVEN) && Load::of(view, to).is_overloaded() {
-            let mut busy = track.used(format!("busy-{key}"), Color::Bad);
+            let mut busy = track.solid_item(format!("busy-{key}"), Color::Bad);
             busy.shapes[0].stroke_width = 6.0;
             scene.add(busy);
         } else {
-            scene.add(track.idle(key));
+            scene.add(track.dotted_item(key));
         }
     }
 }

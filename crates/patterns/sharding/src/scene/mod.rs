@@ -162,7 +162,7 @@ impl View<'_> {
         };
         let center = frame.at(frame.width / 2.0, frame.height - rise);
         let line = Shape::label(center, &conclusion, size).fit(frame.width - 14.0).fill(color);
-        (things::inset("inset", frame, title, Color::Edge).shape(line), conclusion)
+        (things::titled_panel("inset", frame, title, Color::Edge).shape(line), conclusion)
     }
 
     fn summary(&self, conclusion: &str) -> String {

@@ -219,7 +219,7 @@ pub(super) fn points(view: &View<'_>, hashing: &Hashing, geometry: RingGeometry)
             return (nearest >= largest + 3.0).then(|| item.shape(dot));
         }
         let is_new = view.map.joined() == Some(node);
-        let (fill, ink) = if is_new { (color, Color::On) } else { (color.tint(), color) };
+        let (fill, ink) = if is_new { (color, Color::TextOnFill) } else { (color.tint(), color) };
         Some(item.shapes([
             Shape::circle(center, (nearest / 2.0 - 0.75).min(largest)).tinted(color).fill(fill),
             Shape::label(center, letter(node), MIN_SIZE).fill(ink),

@@ -46,7 +46,7 @@ fn outage(view: &View<'_>, id: NodeId) -> Option<StatusLine> {
     if matches!(id, APP | COORDINATOR) && status == Status::Up && is_isolated(view, id) {
         return Some(plain(&["cut off"], Color::Bad));
     }
-    let (word, color, _) = things::outage(status)?;
+    let (word, color, _) = things::outage_label(status)?;
     Some(plain(&[word, if status == Status::Down { "off" } else { "idle" }], color))
 }
 
@@ -165,7 +165,7 @@ fn node(view: &View<'_>, id: NodeId, shard: &Shard) -> Item {
     let center = frame.at(frame.width / 2.0, frame.height - foot / 2.0 - 1.0);
     let label = Item::of_text("state", fitting_label(center, &wordings, frame.width - 7.0, ink));
     let height = frame.height - TITLE_HEIGHT - foot - 3.0;
-    let area = frame.part(4.0, TITLE_HEIGHT + 2.0, frame.width - 8.0, height);
+    let area = frame.sub_rect(4.0, TITLE_HEIGHT + 2.0, frame.width - 8.0, height);
     let sizes: &[Size] =
         if view.layout.is_narrow() { &[Size::Tag] } else { &[Size::Full, Size::Tag] };
     let carts = arrange_in_grid(&carts(view, id, shard), sizes, area)
@@ -332,11 +332,11 @@ fn queue(view: &View<'_>, id: NodeId, shard: &Shard) -> Option<Item> {
     let node = view.layout.node(id);
     let (gap, bar_height, height) =
         if view.layout.is_narrow() { (4.0, 9.0, 29.0) } else { (7.0, 16.0, 38.0) };
-    let frame = node.part(0.0, node.height + gap, node.width, height);
+    let frame = node.sub_rect(0.0, node.height + gap, node.width, height);
     let shown = waiting.min((frame.width / 12.0) as usize);
     let left = (frame.width - 12.0 * shown as f64) / 2.0;
     let bar = |index: usize| {
-        let bar = frame.part(left + 12.0 * index as f64 + 1.5, 0.0, 9.0, bar_height);
+        let bar = frame.sub_rect(left + 12.0 * index as f64 + 1.5, 0.0, 9.0, bar_height);
         Item::new(index.to_string(), bar).shape(Shape::rect(bar, 3.0).solid(Color::Bad))
     };
     let wordings =

@@ -10,7 +10,7 @@ use crate::engine::protocol::{app, shards};
 use lesson::draw::things::{self, Mood, Outfit, Tail};
 use lesson::draw::{Color, Dash, Item, Point, Rect, Room, Shape, Track};
 use lesson::kit::words::capitalize;
-use lesson::telling::Order;
+use lesson::telling::PlannedCommand;
 use lesson::{Shot, pluralize};
 use sim::{NodeId, Status};
 
@@ -68,12 +68,14 @@ fn find_request<'s>(
 
 /// Whether a request has come due after the event `asked`, and the app server has not taken it.
 fn has_untaken_request(shot: &Shot<'_, Sharding>, asked: u32) -> bool {
-    let is_later = |order: &Order<Sharding>| {
-        order.node == APP && order.time.is_some() && (asked + 1..=shot.event).contains(&order.due)
+    let is_later = |order: &PlannedCommand<Sharding>| {
+        order.node == APP
+            && order.time.is_some()
+            && (asked + 1..=shot.event).contains(&order.due_event)
     };
     !shot.world.is_up(APP)
         && !shot.has_cue(lesson::live::CUE)
-        && Order::listed(shot.trace).iter().any(is_later)
+        && PlannedCommand::all_as_listed(shot.trace).iter().any(is_later)
 }
 
 impl<'s> ShopperRequest<'s> {
@@ -148,7 +150,9 @@ pub(super) fn items(view: &View<'_>) -> Vec<Item> {
     let mut items = vec![main.part_of(APP)];
     if !view.layout.is_narrow() {
         let end = app.at(0.0, app.height * 0.6);
-        items.push(Track::from(Point::new(frame.right(), end.y)).line_to(end).idle("connection"));
+        items.push(
+            Track::from(Point::new(frame.right(), end.y)).line_to(end).dotted_item("connection"),
+        );
         if !view.shows_crowd() {
             items.push(ana(view.shopper_request.as_ref(), frame.at(-32.0, frame.height * 0.58)));
         }
@@ -174,7 +178,7 @@ fn phone(ana_cart: Key, latest: Option<&ShopperRequest<'_>>, frame: Rect) -> Ite
         .map_or_else(|| (vec!["Not opened".to_string()], Color::Soft), ShopperRequest::status);
     let is_tall = frame.height > 100.0;
     let screen = if is_tall {
-        frame.part(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
+        frame.sub_rect(6.0, 15.0, frame.width - 12.0, frame.height - 23.0)
     } else {
         frame.grown(-3.0)
     };
@@ -277,7 +281,7 @@ fn crowd(view: &View<'_>) -> Item {
         .shape(fitting_label(frame.at(90.0, 134.0), &[name], frame.width, Color::Soft))
         .child(things::bubble(
             "speech",
-            frame.part(0.0, 0.0, 180.0, 52.0),
+            frame.sub_rect(0.0, 0.0, 180.0, 52.0),
             &long,
             color,
             Tail::Down,

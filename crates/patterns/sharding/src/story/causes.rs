@@ -10,12 +10,12 @@ use crate::engine::message::{BOOK, Message, Note};
 use crate::engine::placement::{APP, COORDINATOR, name};
 use lesson::kit::words::capitalize;
 use lesson::telling::Obstacle;
-use pieces::causes::{because, outage, setbacks};
+use pieces::causes::{because_clause, message_obstacles, outage};
 use sim::NodeId;
 
 /// Explains a missing answer, as seen from the event `now`.
 pub(super) fn why_unanswered(run: &Run, visit: &Visit, now: u32) -> String {
-    if let Some(obstacle) = run.stoppage(APP, visit.ended) {
+    if let Some(obstacle) = run.crash_or_pause(APP, visit.ended) {
         let outage = clause(run, obstacle, visit.ended);
         return capitalize(&format!("{outage}, so it cannot pass on a reply."));
     }
@@ -40,8 +40,9 @@ pub(super) fn why_slow(run: &Run, visit: &Visit) -> Option<String> {
 
 /// Returns ", because" with what has kept a new map from `to` by `event`.
 pub(super) fn why_old_map(run: &Run, to: NodeId, event: u32) -> String {
-    let lost = setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, to));
-    because(run, lost.last().copied().or(outage(run.trace, COORDINATOR, 0, event)), event)
+    let lost =
+        message_obstacles(run, event, &|it, _| (it.name.from, it.name.to) == (COORDINATOR, to));
+    because_clause(run, lost.last().copied().or(outage(run.trace, COORDINATOR, 0, event)), event)
 }
 
 pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
@@ -53,7 +54,7 @@ pub(super) fn last_asked(run: &Run, visit: &Visit) -> NodeId {
 /// Returns the faults that hit the messages of `visit`, or `node` while it has the request.
 fn obstacles(run: &Run, visit: &Visit, node: NodeId) -> Vec<Obstacle> {
     let served = visit.served(run).map_or(visit.ended, |(event, _)| event.min(visit.ended));
-    let mut all = setbacks(run, visit.ended, &|_, it| visit.has(it));
+    let mut all = message_obstacles(run, visit.ended, &|_, it| visit.has(it));
     all.extend(visit.arrival(run, node).and_then(|at| outage(run.trace, node, at, served)));
     all
 }
@@ -69,7 +70,7 @@ fn wait_at(run: &Run, visit: &Visit, node: NodeId, event: u32) -> Option<String>
         return (queue.len() > 1).then(|| format!("Requests have had to queue at {owner}{pause}."));
     }
     let sender = shard.awaited_from(run.settings, node, visit.request.key);
-    let hits = setbacks(run, event, &|it, sent| match sent {
+    let hits = message_obstacles(run, event, &|it, sent| match sent {
         Message::NewMap(_) => it.name.to == sender.unwrap_or(node),
         Message::Handoff { .. } => Some(it.name.from) == sender && it.name.to == node,
         _ => false,

@@ -11,7 +11,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::placement::{Key, letter};
 use crate::scene::{MISPLACED, NO_MOVE, SHOW_ANSWER};
 use crate::settings::{Hashes, Placement, Settings};
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::telling::{Plot, Question, Telling};
 
 const QUERY: &str = "placement=mod&latency=constant&off=hand-off&skip=all&\
@@ -21,7 +21,7 @@ pub(super) const PROBLEM: Plot<Sharding> = Plot::new("The problem", QUERY, tell)
     .cues(&[NO_MOVE])
     .hiding_settings(&["placement", "nodes"])
     .hiding_mechanism()
-    .scripts(&[two_views]);
+    .scripts_for_settings(&[two_views]);
 
 const NEW_OWNERS: Question = Question {
     text: "A fourth node joins, and mod 3 becomes mod 4. How many of the 12 carts get a new owner?",
@@ -59,7 +59,7 @@ fn two_looks(run: &Run, story: &mut Telling) -> Option<()> {
     if found.is_some() && has_original_carts(run) && first.ended < join.at {
         let reason = "A cart stays only if mod 3 and mod 4 give the same remainder. That is true \
                       for 3 of the 12 carts.";
-        part.answers(NEW_OWNERS, "9 carts", reason);
+        part.answer_question(NEW_OWNERS, "9 carts", reason);
     }
     cost_of_a_node(run, story, &join, second.ended);
     found
@@ -77,7 +77,7 @@ fn too_many_carts(run: &Run, story: &mut Telling) {
     part.say(format!(
         "A store splits its carts into {} parts, called shards, one per node. Each cart’s key (its \
          ID) becomes a number, its hash.",
-        spelled(nodes.into())
+        number_in_words(nodes.into())
     ));
     match placement {
         Placement::Mod => {

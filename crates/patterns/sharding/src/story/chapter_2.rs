@@ -13,14 +13,14 @@ use crate::engine::algorithm::Line;
 use crate::engine::placement::{COORDINATOR, Key};
 use crate::scene::{COMPARE_POINTS, TRACE_KEY};
 use crate::settings::{Hashes, Placement, Settings};
-use lesson::kit::words::{counted, pluralize};
+use lesson::kit::words::{count_in_words, pluralize};
 use lesson::telling::{Plot, Telling};
 use sim::Span;
 
 const STAKES: &str = "A store spreads carts over nodes, and must find [[Ana]]’s.";
 
 pub(super) const PATTERN: Plot<Sharding> =
-    Plot::new("The pattern", "", tell).scripts(&[add_during_move]);
+    Plot::new("The pattern", "", tell).scripts_for_settings(&[add_during_move]);
 
 const OPENING: &str = "hash-ring";
 const SHARES: &str = "virtual-nodes";
@@ -119,7 +119,8 @@ fn several_points(run: &Run, story: &mut Telling, at: u32) {
     let nodes = run.settings.first_map().nodes;
     let (most, _) = hashing.fullest(nodes);
     let (most_with_one, fullest) = hashing.with_one_point(settings).fullest(nodes);
-    let points = format!("{}, called virtual nodes", counted(settings.vnodes.into(), "point"));
+    let points =
+        format!("{}, called virtual nodes", count_in_words(settings.vnodes.into(), "point"));
     let part = story.part(SHARES, at, "Several points for each node");
     part.focus(&["inset"]).cues(&[COMPARE_POINTS]);
     if most >= most_with_one {
@@ -169,9 +170,9 @@ fn joins_the_ring(run: &Run, story: &mut Telling, join: &Join) {
     let effect = match moved {
         0 => ". By chance, no cart lies there".to_string(),
         _ if exceeds_share => format!(". By chance, {} {verb}", of_the_carts(run, moved)),
-        _ => format!(", so only {} {verb}", counted(moved, "cart")),
+        _ => format!(", so only {} {verb}", count_in_words(moved, "cart")),
     };
-    let points = counted(vnodes.into(), "point");
+    let points = count_in_words(vnodes.into(), "point");
     let share = run.settings.hashing.ring_share(run.settings.all_nodes(), join.node);
     let arcs = match vnodes {
         _ if share < VISIBLE_SHARE => "a small part of the ring",

@@ -13,14 +13,15 @@ use crate::engine::placement::{APP, letter};
 use crate::engine::shard::CAPACITY;
 use crate::scene::EVEN;
 use crate::settings::{Placement, Settings};
-use lesson::kit::words::{pluralize, spelled};
+use lesson::kit::words::{number_in_words, pluralize};
 use lesson::telling::{Plot, Question, Telling};
 use sim::{NodeId, Span};
 
 const QUERY: &str = "nodes=4&traffic=24&hot=50%&latency=constant&do=1.1s.join.K.E";
 
-pub(super) const LIMIT: Plot<Sharding> =
-    Plot::new("Where it breaks", QUERY, tell).scripts(&[join_under_load]).further(FURTHER_RUNS);
+pub(super) const LIMIT: Plot<Sharding> = Plot::new("Where it breaks", QUERY, tell)
+    .scripts_for_settings(&[join_under_load])
+    .further(FURTHER_RUNS);
 
 // The load is shown just before the join, and just before the traffic ends.
 const BEFORE_JOIN: Span = Span::ms(1_099);
@@ -90,7 +91,7 @@ fn famous_cart(run: &Run, story: &mut Telling) -> Option<()> {
         "The store now gets {} a second. Each of its {} nodes can serve {CAPACITY} a second, \
          {outlook}.",
         pluralize(traffic, "request"),
-        spelled(nodes.into())
+        number_in_words(nodes.into())
     ));
     Some(())
 }
@@ -110,7 +111,7 @@ fn hot_key(run: &Run, story: &mut Telling, traffic: &Traffic, owner: NodeId) -> 
         1 => "even without other carts, so the fans".to_string(),
         2 => format!("so requests for both of {}’s carts", letter(owner)),
         count @ ..=12 => {
-            format!("so requests for all {} of {}’s carts", spelled(count), letter(owner))
+            format!("so requests for all {} of {}’s carts", number_in_words(count), letter(owner))
         }
         _ => "so requests for its other carts also".to_string(),
     };
@@ -124,7 +125,8 @@ fn hot_key(run: &Run, story: &mut Telling, traffic: &Traffic, owner: NodeId) -> 
         let others = if traffic.overloaded == 2 { "another node" } else { "other nodes" };
         part.say(format!("Ordinary requests overload {others}."));
     }
-    if !run.settings.settings.cache && run.stoppage(APP, event_at(run, BEFORE_JOIN)).is_none() {
+    if !run.settings.settings.cache && run.crash_or_pause(APP, event_at(run, BEFORE_JOIN)).is_none()
+    {
         story.offer(WITH_A_CACHE);
     }
     Some(())
@@ -174,7 +176,7 @@ fn overload_remains(
             format!("joins, but Mod N leaves [[Mia’s cart]] on {owner}, so")
         }
         0 => format!("{takes} none of {owner}’s carts, so"),
-        _ => format!("{takes} {} of {owner}’s carts, but", spelled(taken)),
+        _ => format!("{takes} {} of {owner}’s carts, but", number_in_words(taken)),
     };
     Some(format!(
         "{added} {change} {} still gets {rate}. Moving carts helps a node that has too many carts, \
@@ -210,7 +212,7 @@ fn another_node(run: &Run, story: &mut Telling, after: &Traffic, text: String) {
         run.settings.hashing.hot_cart
     );
     let question = if placement == Placement::Ring { OTHER_RING } else { OTHER_PLACEMENT };
-    part.answers(question, "No", reason);
+    part.answer_question(question, "No", reason);
 }
 
 fn shoppers_give_up(run: &Run, story: &mut Telling, earliest: u32) {

@@ -6,7 +6,7 @@ use super::facts::order::Order;
 use crate::Sharding;
 use crate::engine::placement::{APP, Key, letter};
 use crate::scene::MOVING_CART;
-use lesson::telling::{Telling, labels};
+use lesson::telling::{Telling, intern_all};
 
 /// Chapter 1: Ana views her cart before and after the join.
 pub(super) fn two_views(store: &Sharding) -> Option<String> {
@@ -39,6 +39,6 @@ pub(super) fn follow_anas_cart(run: &Run, story: &mut Telling) -> Key {
     if moving == usual || Order::all(run, APP).iter().all(|order| order.cart() != Some(moving)) {
         return usual;
     }
-    story.cues = labels(story.cues.iter().chain([&MOVING_CART]));
+    story.cues = intern_all(story.cues.iter().chain([&MOVING_CART]));
     moving
 }

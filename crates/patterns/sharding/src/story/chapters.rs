@@ -12,7 +12,7 @@ use crate::scene::{NO_MOVE, SHOW_ANSWER};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Sharding> =
@@ -20,26 +20,26 @@ pub(crate) static STORY: Story<Sharding> =
         .nouns(&[("App server", "the app server"), ("Coordinator", "the coordinator")])
         .settings(&[("placement", "Placement"), ("nodes", "Nodes"), ("vnodes", "Virtual nodes")])
         .value_names(&[("ring", "Ring"), ("mod", "Mod N"), ("story", "hand-picked")])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("hot-key", 12..84, "the requests keep coming"),
             ("another-node", 119..178, "the requests keep coming"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["one-point", "crash-in-move", "hot-key"])
+        .suggested_experiments(&["one-point", "crash-in-move", "hot-key"])
         .layout_cues(&[NO_MOVE, SHOW_ANSWER]);
 
-const WORDS: &[Word] = &[
-    Word::new("Ana", Color::Id(3)),
-    Word::new("Moved", Color::Answer),
-    Word::new("Mia’s cart", Color::Bad),
-    Word::node("app server", Color::Ink, "R"),
-    Word::node("coordinator", Color::Ink, "K"),
-    Word::node("Node A", Color::Id(0), "A"),
-    Word::node("Node B", Color::Id(1), "B"),
-    Word::node("Node C", Color::Id(2), "C"),
-    Word::node("Node D", Color::Id(4), "D"),
-    Word::node("Node E", Color::Id(3), "E"),
-    Word::node("Node F", Color::Request, "F"),
-    Word::node("Node G", Color::Warn, "G"),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::new("Ana", Color::Id(3)),
+    ColoredWord::new("Moved", Color::Answer),
+    ColoredWord::new("Mia’s cart", Color::Bad),
+    ColoredWord::node("app server", Color::Ink, "R"),
+    ColoredWord::node("coordinator", Color::Ink, "K"),
+    ColoredWord::node("Node A", Color::Id(0), "A"),
+    ColoredWord::node("Node B", Color::Id(1), "B"),
+    ColoredWord::node("Node C", Color::Id(2), "C"),
+    ColoredWord::node("Node D", Color::Id(4), "D"),
+    ColoredWord::node("Node E", Color::Id(3), "E"),
+    ColoredWord::node("Node F", Color::Request, "F"),
+    ColoredWord::node("Node G", Color::Warn, "G"),
 ];

@@ -11,7 +11,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::placement::{APP, Key, letter};
 use crate::engine::protocol::app;
 use crate::scene::{ONE_SERVER, SHOW_ANSWER};
-use lesson::kit::words::{capitalize, counted, listed};
+use lesson::kit::words::{capitalize, count_in_words, english_list};
 use lesson::telling::{Question, Telling, ToldPart};
 use sim::Span;
 
@@ -148,8 +148,8 @@ fn adds_tea(run: &Run, story: &mut Telling, moving: &Move, add: &Visit) {
         _ if arrived.contains(&cart) => String::new(),
         0 => String::new(),
         1 => format!("cart {} has arrived, but ", numbers[0]),
-        2 | 3 => format!("carts {} have arrived, but ", listed(&numbers)),
-        count => format!("{} have arrived, but ", counted(count, "cart")),
+        2 | 3 => format!("carts {} have arrived, but ", english_list(&numbers)),
+        count => format!("{} have arrived, but ", count_in_words(count, "cart")),
     };
     let place = if arrived.contains(&cart) {
         "has already arrived"
@@ -173,7 +173,7 @@ fn old_owner_part<'s>(story: &'s mut Telling, moving: &Move, at: u32) -> &'s mut
 fn old_owner_redirects(run: &Run, story: &mut Telling, moving: &Move, add: &Visit, at: u32) {
     let cart = moving.cart;
     let from = letter(moving.from);
-    let sequel = if run.stoppage(APP, at).is_some() || run.is_cut_off(moving.from, APP, at) {
+    let sequel = if run.crash_or_pause(APP, at).is_some() || run.is_cut_off(moving.from, APP, at) {
         "but the [[app server]] cannot receive it now"
     } else {
         "so the [[app server]] can ask the right node"
@@ -199,7 +199,7 @@ fn old_owner_redirects(run: &Run, story: &mut Telling, moving: &Move, add: &Visi
          lost when {from} deletes that copy.",
         letter(moving.to)
     );
-    part.answers(Question { text, options }, REDIRECT, reason);
+    part.answer_question(Question { text, options }, REDIRECT, reason);
 }
 
 fn old_owner_serves(run: &Run, story: &mut Telling, moving: &Move, add: &Visit) -> Option<()> {

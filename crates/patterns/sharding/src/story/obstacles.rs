@@ -2,7 +2,7 @@
 
 use super::Run;
 use crate::engine::placement::{APP, COORDINATOR, letter};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::telling::Obstacle;
 use pieces::causes;
 use sim::NodeId;
@@ -20,7 +20,7 @@ pub(super) fn cut_off_from(run: &Run, server: NodeId, event: u32) -> Vec<NodeId>
 pub(super) fn named(nodes: &[NodeId]) -> String {
     let letters: Vec<String> = nodes.iter().map(|node| letter(*node).to_string()).collect();
     let noun = if letters.len() == 1 { "Node" } else { "Nodes" };
-    format!("{noun} {}", listed(&letters))
+    format!("{noun} {}", english_list(&letters))
 }
 
 /// Words `obstacle`. A lasting split at a server names every node behind it.
@@ -30,7 +30,11 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
     {
         let nodes = cut_off_from(run, server, event);
         if nodes.contains(&node) {
-            return format!("{} is cut off from {}", causes::noun(run, server), named(&nodes));
+            return format!(
+                "{} is cut off from {}",
+                causes::noun_for_node(run, server),
+                named(&nodes)
+            );
         }
     }
     causes::clause(run, obstacle, event)
@@ -40,7 +44,7 @@ pub(super) fn clause(run: &Run, obstacle: Obstacle, event: u32) -> String {
 /// One connection stands for all that a split cuts.
 pub(super) fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> String {
     let is_split = |obstacle: &Obstacle| match *obstacle {
-        Obstacle::Cut(from, to) => !causes::is_one_way(run.trace, from, to, event),
+        Obstacle::Cut(from, to) => !causes::is_cut_one_way(run.trace, from, to, event),
         _ => false,
     };
     let mut clauses = Vec::new();

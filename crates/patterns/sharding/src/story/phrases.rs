@@ -8,8 +8,8 @@ use crate::engine::placement::{APP, COORDINATOR, letter, name};
 use crate::engine::shard::CAPACITY;
 use crate::scene::Load;
 use crate::settings::Hashes;
-use lesson::kit::words::{listed, pluralize};
-use lesson::telling::{Telling, labels};
+use lesson::kit::words::{english_list, pluralize};
+use lesson::telling::{Telling, intern_all};
 use sim::NodeId;
 
 /// Returns a node's name as a colored word.
@@ -20,7 +20,7 @@ pub(super) fn marked(node: NodeId) -> String {
 /// Returns a focus on these items of the scene, and on these nodes.
 pub(super) fn focus(items: &[&str], nodes: &[NodeId]) -> &'static [&'static str] {
     let nodes = nodes.iter().map(|node| format!("node-{}", letter(*node)));
-    labels(items.iter().map(ToString::to_string).chain(nodes))
+    intern_all(items.iter().map(ToString::to_string).chain(nodes))
 }
 
 /// Returns "9 of the 12 carts".
@@ -42,7 +42,7 @@ pub(super) fn random_hashes(run: &Run) -> &'static str {
 
 /// Returns "the book and the tea".
 pub(super) fn the_items(items: &Items) -> String {
-    listed(&items.iter().map(|item| format!("the {item}")).collect::<Vec<_>>())
+    english_list(&items.iter().map(|item| format!("the {item}")).collect::<Vec<_>>())
 }
 
 /// Returns "3 of 48 shoppers get".
@@ -77,7 +77,7 @@ pub(super) fn join_begins(run: &Run, story: &mut Telling) -> Option<()> {
     let told = story.parts.last()?.event;
     let join = Join::find(run).filter(|join| join.at > told)?;
     // A later fault leaves the parts before it as they are.
-    run.trace.fault_intervals.iter().find(|fault| fault.from <= join.at)?;
+    run.trace.fault_intervals.iter().find(|fault| fault.start_event <= join.at)?;
     let part = story.part("join-begins", join.at, "A new node is added").focus(&["coordinator"]);
     part.say(format!(
         "The [[coordinator]] starts adding {}. It sends out a new list of nodes, which gives {} a \

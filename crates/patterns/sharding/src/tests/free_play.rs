@@ -81,7 +81,7 @@ fn a_clickable_part_is_drawn_above_its_owner() {
 fn the_menu_of_a_node_removes_it_and_adds_it_again() {
     let mut game = Game::open(lesson(), "");
     for expected in ["leave.K.B", "join.K.B"] {
-        let [lesson::live::Click::Intervention(_, action)] = &game.menu("B")[..] else {
+        let [lesson::live::ClickEffect::Intervention(_, action)] = &game.menu("B")[..] else {
             panic!("one line")
         };
         assert_eq!(action.text(&game.trace.cast), expected);

@@ -14,8 +14,8 @@ use crate::checks::guarantees::SETTLED;
 use crate::engine::algorithm::{Line, RULES};
 use lesson::link::Link;
 use lesson::run::Trace;
-use sim::End;
-use sim::random::below;
+use sim::RunEndReason;
+use sim::random::uniform_below;
 use testing::support::{self, pick, seeded_rng};
 use testing::{
     assert_holds, assert_no_violations, is_upheld, measure_and_check, metric, promised, rules, run,
@@ -26,7 +26,7 @@ testing::use_library!(sharding);
 
 /// Returns a row of a node's card at the end of the run.
 fn row(trace: &Trace, node: &str, name: &str) -> Option<String> {
-    let card = trace.stage().card(trace.last(), trace.node(node).expect("a node"));
+    let card = trace.state_queries().card(trace.last(), trace.node_by_code(node).expect("a node"));
     card.rows.into_iter().find(|row| row.name == name).map(|row| row.value)
 }
 
@@ -62,22 +62,22 @@ fn every_line_is_listed_fits_and_runs() {
 /// early in the run, so that they overlap with the first moves of carts.
 fn busy_store(number: u64) -> Link {
     let mut rng = seeded_rng(0x5a4d, number);
-    let nodes = 2 + below(&mut rng, 3);
+    let nodes = 2 + uniform_below(&mut rng, 3);
     let settings = ["", "", "placement=mod", "vnodes=1", "traffic=5&hot=50%", "vnodes=8&carts=70"];
     let network = ["", "", "loss=20%&dup=20%", "loss=50%", "latency=exponential&dup=30%"];
     let (settings, network) = (pick(&mut rng, &settings), pick(&mut rng, &network));
     let mut link =
         Link::parse(&format!("sharding?nodes={nodes}&{settings}&{network}&seed={number}"));
     for item in 0..10 {
-        let node = ["A", "B", "C", "D", "E"][below(&mut rng, nodes + 1) as usize];
+        let node = ["A", "B", "C", "D", "E"][uniform_below(&mut rng, nodes + 1) as usize];
         let key = pick(&mut rng, &[63, 63, 55, 13, 7]);
-        let intervention = match below(&mut rng, 6) {
+        let intervention = match uniform_below(&mut rng, 6) {
             0 => format!("join.K.{node}"),
             1 => format!("leave.K.{node}"),
             2 | 3 => format!("add.R.{key}.item{item}"),
             _ => format!("view.R.{key}"),
         };
-        link.interventions.push(format!("{}ms.{intervention}", 1 + below(&mut rng, 1_200)));
+        link.interventions.push(format!("{}ms.{intervention}", 1 + uniform_below(&mut rng, 1_200)));
     }
     link
 }
@@ -115,7 +115,7 @@ fn a_move_survives_a_restart_of_any_node_at_any_time() {
 #[test]
 fn a_node_that_stays_down_excuses_the_move_and_the_run_ends() {
     let trace = run::<Sharding>("do=150ms.crash.D");
-    assert!(promised(&trace, SETTLED).is_err() && trace.end == End::Settled);
+    assert!(promised(&trace, SETTLED).is_err() && trace.end_reason == RunEndReason::Settled);
     assert_eq!(row(&trace, "C", "outgoing").as_deref(), Some("cart 63 for Node D"));
 }
 

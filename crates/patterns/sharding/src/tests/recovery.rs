@@ -17,7 +17,7 @@ fn a_stale_map_is_replaced_after_a_timeout() {
     assert_no_violations(&trace);
     let part = trace.parts.iter().find(|part| part.name == "no-answer").expect("a timeout");
     assert!(part.text.contains("stale map"), "{}", part.text);
-    assert_eq!(compare("f19-5emZJaqjPk7fJn6ftZd6sk4", &trace), DigestMatch::Earlier(19));
+    assert_eq!(compare("f19-5emZJaqjPk7fJn6ftZd6sk4", &trace), DigestMatch::FromEarlierRelease(19));
 }
 
 #[test]
@@ -39,7 +39,10 @@ fn a_postponed_change_survives_a_crash_of_the_coordinator() {
     );
     assert_eq!(row(&trace, "K", "map").as_deref(), Some("version 3: B, C, D"));
     assert_holds(&trace, SETTLED);
-    assert_eq!(compare("f20-FehDJoPnLzda_uSMEEsQvkqX", &trace), DigestMatch::Earlier(20));
+    assert_eq!(
+        compare("f20-FehDJoPnLzda_uSMEEsQvkqX", &trace),
+        DigestMatch::FromEarlierRelease(20)
+    );
 }
 
 #[test]
@@ -50,7 +53,7 @@ fn a_cut_that_the_move_does_not_cross_does_not_end_the_run() {
     }
     let trace = run::<Sharding>("skip=all&loss=30%&do=0.cut.A-B~200ms.join.K.D");
     assert_holds(&trace, SETTLED);
-    assert_eq!(compare("f30-9kXkJLF3Q6ylSVqcq5AQ2q7or1Cmj9Q0-N", &trace), DigestMatch::Yes);
+    assert_eq!(compare("f30-9kXkJLF3Q6ylSVqcq5AQ2q7or1Cmj9Q0-N", &trace), DigestMatch::Same);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 
 use crate::Sharding;
 use crate::engine::placement::COORDINATOR;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Geometry, Room, Scene};
 use testing::{run, scenes};
 use view::stage;
@@ -53,7 +53,7 @@ fn extreme_settings_are_laid_out_in_every_room() {
         let trace = run::<Sharding>(query);
         for event in (0..=trace.last()).step_by(trace.records.len() / 12 + 1) {
             for room in Room::ALL {
-                let scene = stage::scene(&trace, event, room, &Direction::default());
+                let scene = stage::scene(&trace, event, room, &SceneOptions::default());
                 let problems = scene.expect("a scene").layout_problems();
                 assert_eq!(problems, [""; 0], "{query} at {event} in {room:?}");
             }
@@ -63,7 +63,7 @@ fn extreme_settings_are_laid_out_in_every_room() {
 
 fn last_scene(query: &str, room: Room) -> Scene {
     let trace = run::<Sharding>(query);
-    stage::scene(&trace, trace.last(), room, &Direction::default()).expect("a scene")
+    stage::scene(&trace, trace.last(), room, &SceneOptions::default()).expect("a scene")
 }
 
 #[test]
@@ -93,7 +93,8 @@ fn the_cost_of_a_join_is_not_shown_as_a_success() {
 #[test]
 fn the_coordinator_is_dimmed_only_while_it_is_idle() {
     let is_dimmed = |query: &str, event: u32| {
-        let scene = stage::scene(&run::<Sharding>(query), event, Room::Wide, &Direction::default());
+        let scene =
+            stage::scene(&run::<Sharding>(query), event, Room::Wide, &SceneOptions::default());
         let scene = scene.expect("a scene");
         scene.node(COORDINATOR).expect("an item").children[0].opacity < 1.0
     };
@@ -105,7 +106,7 @@ fn the_coordinator_is_dimmed_only_while_it_is_idle() {
 fn a_basket_slides_along_with_its_number() {
     let trace = run::<Sharding>("");
     let [before, after] = [0, trace.last()].map(|event| {
-        stage::scene(&trace, event, Room::Wide, &Direction::default()).expect("a scene")
+        stage::scene(&trace, event, Room::Wide, &SceneOptions::default()).expect("a scene")
     });
     // Cart 47 moves one place to the left on Node A once cart 38 is gone.
     let positions = [0.0, 0.25, 1.0].map(|time| {

@@ -2,7 +2,7 @@
 //! trade-offs, says what the model leaves out, and cites the sources.
 
 use lesson::About;
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 
 pub(crate) const ABOUT: About = About {
     name: "sharding",
@@ -18,14 +18,17 @@ pub(crate) const ABOUT: About = About {
               moves exactly the share that theory predicts. With Hashes set to random, the share \
               varies.",
     trade_offs: &[
-        good(1, "On a ring, a node that joins or leaves moves only its own share of the keys."),
-        good(2, "Virtual nodes even out the shares, and spread a move over many nodes."),
-        good(3, "A handoff that is safe to repeat survives crashes and lost messages."),
-        bad(4, "Sharding adds no copies, so a node that is down takes its keys with it."),
-        bad(5, "One hot key overloads its node, however many nodes there are."),
+        advantage(
+            1,
+            "On a ring, a node that joins or leaves moves only its own share of the keys.",
+        ),
+        advantage(2, "Virtual nodes even out the shares, and spread a move over many nodes."),
+        advantage(3, "A handoff that is safe to repeat survives crashes and lost messages."),
+        disadvantage(4, "Sharding adds no copies, so a node that is down takes its keys with it."),
+        disadvantage(5, "One hot key overloads its node, however many nodes there are."),
     ],
     sources: &[
-        cited("Karger and others", "Consistent hashing and random trees", 1997),
-        cited("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
+        citation("Karger and others", "Consistent hashing and random trees", 1997),
+        citation("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
     ],
 };

@@ -9,14 +9,14 @@ use crate::engine::protocol::Node;
 use crate::engine::shard::Shard;
 use lesson::Moment;
 use lesson::kit::words::{capitalize, pluralize};
-use pieces::mishap;
+use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, Sharding>;
 
 /// Returns the caption of an event, or `None` if the generic one will do.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
-    if let Some((sent, predicate)) = mishap(now) {
+    if let Some((sent, predicate)) = disturbed_message(now) {
         let message = describe(sent.name.from, &sent.message);
         return Some(format!("On its way to {}, {message} {predicate}.", actor(sent.name.to)));
     }
@@ -70,7 +70,7 @@ fn timeout(now: &Now<'_>, node: NodeId, timer: Timer) -> String {
     match (timer, first.map(|sent| &sent.message)) {
         (Timer::Serve, Some(Message::Cart { request, .. })) => {
             let next = match now.world.node(node) {
-                Node::Shard(shard) if !shard.queue.is_empty() && !now.is_interrupted() => {
+                Node::Shard(shard) if !shard.queue.is_empty() && !now.crashed_mid_step() => {
                     ". It starts on the next request, so its queue shrinks"
                 }
                 _ => "",
@@ -112,7 +112,7 @@ fn describe(from: NodeId, message: &Message) -> String {
 
 /// Continues the caption of a delivery.
 fn effect(now: &Now<'_>, to: NodeId, message: &Message) -> String {
-    if now.is_interrupted() {
+    if now.crashed_mid_step() {
         return String::new();
     }
     match (now.world.node(to), message) {

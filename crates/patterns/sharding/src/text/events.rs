@@ -3,7 +3,7 @@
 use crate::engine::message::{Change, Command, Message, Note, Request, Timer};
 use crate::engine::message::{contents, describe_carts, keys};
 use crate::engine::placement::name;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use std::fmt::{self, Display, Formatter};
 
 impl Display for Request {
@@ -82,7 +82,7 @@ impl Display for Note {
             }
             Note::Answered { items, .. } => {
                 let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
-                format!("The shopper sees {}.", listed(&quoted))
+                format!("The shopper sees {}.", english_list(&quoted))
             }
             Note::Cached { key, .. } => {
                 format!("The app server shows cart {key} from its cache, without asking a node.")

@@ -16,9 +16,9 @@ fn check(sequel: &Sequel) -> Result<(), String> {
     let later = sequel.with(&round.repeat(EARLY_ROUNDS + 1), GAP);
     let start = sequel.start().after(GAP.times((EARLY_ROUNDS * round.len()) as u64));
     let notes = later.records.iter().filter(|it| it.time >= start).flat_map(|it| &it.notes);
-    let full = notes.filter(|note| note.fact == "answered" && note.text.contains("sees “book"));
+    let full = notes.filter(|note| note.fact_id == "answered" && note.text.contains("sees “book"));
     let cell = format!("{} of {}", full.count(), round.len());
-    if cell == sequel.row.cell { Ok(()) } else { Err(cell) }
+    if cell == sequel.row.cell_text { Ok(()) } else { Err(cell) }
 }
 
 /// Returns a view of each cart, as even traffic asks for them.

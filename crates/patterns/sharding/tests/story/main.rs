@@ -136,7 +136,7 @@ fn carts_with_new_remainder() -> usize {
     let owners = |nodes: u8| -> Vec<String> {
         let trace = run(&format!("placement=mod&traffic=6&nodes={nodes}"));
         let notes = trace.records.iter().flat_map(|record| &record.notes);
-        notes.filter(|note| note.fact == "asks").map(|note| note.text.clone()).collect()
+        notes.filter(|note| note.fact_id == "asks").map(|note| note.text.clone()).collect()
     };
     owners(3).into_iter().zip(owners(4)).filter(|(before, after)| before != after).count()
 }
@@ -158,7 +158,8 @@ fn has_hot_key(trace: &Trace) -> bool {
     let requests = || trace.messages.iter().filter(|it| it.label.starts_with("Get cart"));
     let mut carts = requests().map(|request| &request.label);
     carts.any(|cart| {
-        let times: Vec<_> = requests().filter(|it| it.label == *cart).map(|it| it.sent).collect();
+        let times: Vec<_> =
+            requests().filter(|it| it.label == *cart).map(|it| it.sent_at).collect();
         times.windows(6).any(|six| six[5].since(six[0]).as_ms() < 500.0)
     })
 }
@@ -172,7 +173,7 @@ fn results(query: &str) -> Vec<String> {
     let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
     outcomes
         .into_iter()
-        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_lasting))
+        .filter(|it| it.row.as_ref().is_some_and(|row| !row.is_final_state))
         .map(|it| it.result)
         .collect()
 }
@@ -211,7 +212,7 @@ fn the_chapters_fit_other_rings() {
             let link = Link::parse(&format!("sharding?{settings}"));
             let values = lesson.params().resolve(&link.params).0;
             let own = if chapter == 2 { "do=1.1s.join.K.E" } else { "" };
-            let script = story.scripts((chapter, None), &values).remove(0);
+            let script = story.scripts_for_settings((chapter, None), &values).remove(0);
             let query = format!("{settings}&{}", script.as_deref().unwrap_or(own));
             let telling = story.tell((chapter, None), &run(&query));
             assert!(telling.fits, "{query}");
@@ -283,7 +284,7 @@ fn a_row_shows_the_result_and_names_its_cause() {
         let outcomes = sharding::guide::lesson().story().expect("a story").outcomes(&run(query));
         let mut rows = outcomes.iter().filter_map(|it| Some((it.row.as_ref()?, &it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == subject).expect(query);
-        assert!(row.cell.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
+        assert!(row.cell_text.starts_with(cell) && told.contains(cause), "{query}: {row:?} {told}");
     }
 }
 
@@ -295,6 +296,8 @@ fn only_a_wait_that_is_much_longer_than_usual_changes_a_row() {
     };
     assert!(row("0.delay.C-R.1.50ms").is_none_or(|row| !row.is_changed));
     let slow = row("0.delay.C-R.1.450ms").expect("a row");
-    assert!(slow.is_changed && slow.usual.contains(" after ") && slow.now.contains(" after "));
+    assert!(
+        slow.is_changed && slow.usual_result.contains(" after ") && slow.now.contains(" after ")
+    );
     assert!(slow.cause.contains("was delayed"), "{}", slow.cause);
 }

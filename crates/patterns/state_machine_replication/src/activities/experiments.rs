@@ -3,7 +3,7 @@
 //! `checks/paper.rs` and `checks/lease_runs.rs`.
 
 use crate::checks::{lease_runs, paper};
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. `Experiment::claim(n, …)` demonstrates claim `n`, one of the numbered
@@ -443,8 +443,8 @@ pub(crate) const TOPICS: &[Phrase] = &[
 ];
 
 /// Returns the setting to compare and the run to measure by default.
-pub(crate) fn study() -> Study {
-    Study { compare: Some("replication"), measure: "workload=election" }
+pub(crate) fn study() -> StudyDefaults {
+    StudyDefaults { compared_setting: Some("replication"), many_runs_query: "workload=election" }
 }
 
 /// Sweeps over many seeds: elections compared with theory, and the cost of consensus.
@@ -456,12 +456,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
                 candidate run as well. A wider range has fewer elections without a winner, a \
                 narrower one has its first candidate sooner. Theory assumes constant delays and no \
                 PreVote (Ongaro 2014, chapter 9).",
-        claim: 9,
-        base: "workload=election&latency=constant&delay=10ms&prevote=off&election=150ms",
+        claim_number: 9,
+        base_query: "workload=election&latency=constant&delay=10ms&prevote=off&election=150ms",
         over: "election_most",
         values: &["180ms", "200ms", "225ms", "250ms", "300ms", "400ms", "600ms", "900ms"],
-        spacing: Spacing::Log,
-        lines: &[
+        x_scale: AxisScale::Log,
+        declared_series: &[
             Setting { name: "3 nodes", link: "nodes=3" },
             Setting { name: "5 nodes", link: "nodes=5" },
             Setting { name: "9 nodes", link: "nodes=9" },
@@ -475,12 +475,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "An entry is committed when the fastest half of the other nodes have written it. If \
                 delays differ, a larger half waits for slower nodes. The number of messages grows \
                 with the nodes.",
-        claim: 12,
-        base: "workload=steady&sensors=1&delay=5ms&election=1s",
+        claim_number: 12,
+        base_query: "workload=steady&sensors=1&delay=5ms&election=1s",
         over: "nodes",
         values: &["1", "2", "3", "5", "7", "9"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "constant", link: "latency=constant" },
             Setting { name: "uniform", link: "latency=uniform" },
             Setting { name: "exponential", link: "latency=exponential" },

@@ -61,7 +61,7 @@ impl Raft {
             };
             open.ask == Action::Alert
                 && world.is_up(*sensor)
-                && self.servers().all(|id| !world.reaches(*sensor, id))
+                && self.servers().all(|id| !world.is_link_intact(*sensor, id))
                 && !self.servers().any(knows)
         };
         let mut sensors = (1..=self.sensors).map(|number| self.sensor(number));

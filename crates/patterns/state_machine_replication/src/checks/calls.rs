@@ -5,8 +5,8 @@
 use super::violations::broken;
 use crate::engine::machine::{Action, View};
 use crate::engine::message::Note;
-use lesson::kit::history::{DisplayOnly, MAX_CHECKED_OPS, judged, non_linearizable_ops};
-use lesson::text::{not_linearizable, too_long};
+use lesson::kit::history::{DisplayOnly, MAX_CHECKED_OPS, check_step_limit, non_linearizable_ops};
+use lesson::text::{history_too_long_reason, not_linearizable_reason};
 use sim::linearizable::{Model, Operation};
 use sim::sorted::SortedMap;
 use sim::{NodeId, OpId, Span, Time};
@@ -52,7 +52,7 @@ impl Model for SingleMachine {
     type Call = Action;
     type Answer = View;
 
-    fn start(&self) -> View {
+    fn initial_state(&self) -> View {
         View::default()
     }
 
@@ -64,7 +64,7 @@ impl Model for SingleMachine {
     /// Whether the effect of `action` could be visible in `reply`. A sensor reading is visible only
     /// if the reply contains its value. Once a later reading overwrites that value, no trace of it
     /// remains.
-    fn explains(&self, action: &Action, reply: &View) -> bool {
+    fn could_cause(&self, action: &Action, reply: &View) -> bool {
         match action {
             Action::Reading(quantity, value) => reply.reading(*quantity) == *value,
             Action::Alert | Action::Reset => reply.alerts > 0,
@@ -72,7 +72,7 @@ impl Model for SingleMachine {
         }
     }
 
-    fn only_looks(&self, ask: &Action) -> bool {
+    fn is_read_only(&self, ask: &Action) -> bool {
         *ask == Action::Read
     }
 }
@@ -92,12 +92,12 @@ impl Calls {
                 // A client sends a queued request in the step in which it gets a response.
                 self.last_was_response &= self.clock > self.step_began.0;
                 self.clock += 1;
-                self.pending.insert(op.at, self.calls.len() as u32);
+                self.pending.insert(op.node, self.calls.len() as u32);
                 let (op, ask, began) = (*op, *ask, self.clock);
                 self.calls.push(Call { op, ask, began, began_at: now, ended: None });
             }
             Note::Answered { op, view, .. } => {
-                let Some(at) = self.pending.remove(&op.at) else { return };
+                let Some(at) = self.pending.remove(&op.node) else { return };
                 self.clock += 1;
                 self.last_was_response = true;
                 self.calls[at as usize].ended = Some((self.clock, now, *view));
@@ -154,16 +154,16 @@ impl Calls {
         let describe = |at: &usize| broken::request(calls[*at]);
         let descriptions: Vec<String> =
             non_linearizable_ops(&SingleMachine, &ops).iter().map(describe).collect();
-        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable(&descriptions)) }
+        if descriptions.is_empty() { Ok(()) } else { Err(not_linearizable_reason(&descriptions)) }
     }
 
     /// Returns `Ok` if the whole history is within the checker's bounds. The error names the bound
     /// that was exceeded.
     pub(crate) fn judged(&self) -> Result<(), String> {
         if self.calls.len() + self.conflicting.len() > MAX_CHECKED_OPS {
-            return Err(too_long(MAX_CHECKED_OPS));
+            return Err(history_too_long_reason(MAX_CHECKED_OPS));
         }
-        judged(&SingleMachine, &self.operations().1)
+        check_step_limit(&SingleMachine, &self.operations().1)
     }
 
     /// Returns the requests to check, and the same requests in the checker's format. Unanswered
@@ -174,7 +174,7 @@ impl Calls {
             self.calls.iter().chain(&self.conflicting).filter(is_relevant).collect();
         let op = |call: &&Call| Operation {
             call: call.ask,
-            invoked: call.began,
+            invocation_index: call.began,
             returned: call.ended.map(|(position, _, view)| (position, view)),
         };
         let ops = calls.iter().map(op).collect();
@@ -187,18 +187,18 @@ mod tests {
     use super::*;
     use crate::engine::machine::Quantity;
     use sim::linearizable::oracle;
-    use sim::random::below;
+    use sim::random::uniform_below;
 
     #[test]
     fn the_linearizability_check_agrees_with_brute_force() {
-        let call = |rng: &mut _| match below(rng, 6) {
+        let call = |rng: &mut _| match uniform_below(rng, 6) {
             0 | 1 => Action::Read,
             2 => Action::Alert,
             3 => Action::Reset,
-            4 => Action::Reading(Quantity::Vibration, 2 + 6 * below(rng, 2) as i32),
-            _ => Action::Reading(Quantity::Temperature, 20 + 70 * below(rng, 2) as i32),
+            4 => Action::Reading(Quantity::Vibration, 2 + 6 * uniform_below(rng, 2) as i32),
+            _ => Action::Reading(Quantity::Temperature, 20 + 70 * uniform_below(rng, 2) as i32),
         };
-        let (yes, no) = oracle::compare(&SingleMachine, call, 4_000);
+        let (yes, no) = oracle::assert_matches_brute_force(&SingleMachine, call, 4_000);
         assert!(yes > 1_000 && no > 200, "{yes} have an order, {no} have none");
     }
 }

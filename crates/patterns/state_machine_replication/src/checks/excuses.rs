@@ -80,8 +80,8 @@ pub(super) fn why_still_leading(raft: &Raft, world: &World<Raft>) -> Option<Stri
     let crashed_in_step = |other: &NodeId| {
         world.slot(*other).status == NodeStatus::Down
             && world.history().has_mid_step_crash(*other)
-            && world.reaches(id, *other)
-            && world.reaches(*other, id)
+            && world.is_link_intact(id, *other)
+            && world.is_link_intact(*other, id)
     };
     let crashed = voters.iter().filter(crashed_in_step).count();
     if reachable_voters(voters, world, id) + crashed >= voters.majority() {

@@ -20,7 +20,7 @@ use crate::engine::voters::Voters;
 use crate::text::{because, obstacle};
 use crate::{Raft, ReadsBy, Replication};
 use lesson::Switch;
-use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Finally, Sometimes};
 use sim::{GuaranteeCheck, NodeId, Status as NodeStatus, World};
@@ -138,7 +138,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no candidate without a majority has deposed a working leader"
     )
     .ranked(15)
-    .checked(|id| of_consensus(id, not_deposed).given(uses_prevote)),
+    .checked(|id| of_consensus(id, not_deposed).promised_if(uses_prevote)),
     Guarantee::new(
         CAN_COMMIT,
         "A leader with entries to commit has one from its own term",
@@ -162,7 +162,9 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no leader was left without a majority"
     )
     .ranked(18)
-    .checked(|id| guarantee(id, Finally, heard).within(has_consensus).given(checks_quorum))
+    .checked(|id| guarantee(id, Finally, heard)
+        .with_limit_check(has_consensus)
+        .promised_if(checks_quorum))
     .excused(excuses::why_still_leading),
     Guarantee::new(
         ELECTED,
@@ -175,7 +177,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no connected majority was left without a leader"
     )
     .ranked(19)
-    .checked(|id| final_guarantee!(id, elected).given(only_probabilistic)),
+    .checked(|id| final_guarantee!(id, elected).promised_if(only_probabilistic)),
     Guarantee::new(
         MATCHING,
         "Logs with the same term at an index are equal up to there (log matching)",
@@ -199,7 +201,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no two different entries have been applied at the same index"
     )
     .ranked(2)
-    .checked(|id| guarantee(id, Always, same).given(replicated)),
+    .checked(|id| guarantee(id, Always, same).promised_if(replicated)),
     Guarantee::new(
         IN_ORDER,
         "Nodes apply only committed entries, and commit only entries they have",
@@ -237,7 +239,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no node has become a voter before it had copied the log"
     )
     .ranked(17)
-    .checked(|id| guarantee(id, Always, copied).of_history().given(replicated))
+    .checked(|id| guarantee(id, Always, copied).of_history().promised_if(replicated))
     .excused(excuses::damaged_new_voter)
     .only_if(|raft| raft.standby > 0),
     Guarantee::new(
@@ -249,7 +251,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .exported_as("A request takes effect once")
     .reported("a request took effect twice", "no request has taken effect twice")
     .ranked(3)
-    .checked(|id| guarantee(id, Always, once).of_history().given(replicated)),
+    .checked(|id| guarantee(id, Always, once).of_history().promised_if(replicated)),
     Guarantee::new(
         LINEARIZABLE,
         "Clients see a single machine (linearizable)",
@@ -264,8 +266,8 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .ranked(1)
     .checked(|id| guarantee(id, Always, linearizable)
         .of_history()
-        .given(leases_are_protected)
-        .within(|_, world| world.history().calls.judged()))
+        .promised_if(leases_are_protected)
+        .with_limit_check(|_, world| world.history().calls.judged()))
     .excused(excuses::stale_read_from_drift),
     Guarantee::new(
         PUBLISHED,
@@ -287,7 +289,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     .exported_as("A subscriber takes every event once, in order")
     .reported("a subscriber accepted a wrong event", "no subscriber has accepted a wrong event")
     .ranked(14)
-    .checked(|id| guarantee(id, Always, taken).of_history().within(all_events_taken)),
+    .checked(|id| guarantee(id, Always, taken).of_history().with_limit_check(all_events_taken)),
     Guarantee::new(
         ALONE,
         "A leader answers alone only until another node is elected (lease)",
@@ -300,14 +302,14 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no replaced leader has answered a read alone"
     )
     .ranked(7)
-    .checked(|id| guarantee(id, Always, alone).of_history().given(leases_are_protected))
+    .checked(|id| guarantee(id, Always, alone).of_history().promised_if(leases_are_protected))
     .excused(excuses::excess_drift)
     .only_if(Raft::uses_leases),
     Guarantee::new(LED, "A leader is elected", "At some moment a node leads.")
         .exported_as("A node leads")
         .reported("a leader was elected", "no leader has been elected")
         .ranked(20)
-        .checked(|id| guarantee(id, Sometimes, led).given(replicated)),
+        .checked(|id| guarantee(id, Sometimes, led).promised_if(replicated)),
     Guarantee::new(
         COMMITTED,
         "An entry is committed",
@@ -315,7 +317,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
     )
     .reported("an entry was committed", "no entry has been committed")
     .ranked(21)
-    .checked(|id| guarantee(id, Sometimes, committed).given(replicated)),
+    .checked(|id| guarantee(id, Sometimes, committed).promised_if(replicated)),
     Guarantee::new(
         STOPPED,
         "The machine is shut down on every voting node",
@@ -327,7 +329,7 @@ pub(crate) const GUARANTEES: Guarantees<Raft> = guarantees![
         "no alert has shut the machine down on every voting node"
     )
     .ranked(22)
-    .checked(|id| guarantee(id, Sometimes, stopped).given(replicated)),
+    .checked(|id| guarantee(id, Sometimes, stopped).promised_if(replicated)),
 ];
 
 /// Returns the guarantees for these settings. Those that only some settings have come last.
@@ -344,7 +346,7 @@ fn of_consensus(
     id: &'static str,
     holds: fn(&Raft, &World<Raft>) -> Outcome,
 ) -> GuaranteeCheck<Raft> {
-    guarantee(id, Always, holds).given(replicated).within(has_consensus)
+    guarantee(id, Always, holds).promised_if(replicated).with_limit_check(has_consensus)
 }
 
 fn has_consensus(raft: &Raft, _: &World<Raft>) -> Outcome {
@@ -524,7 +526,8 @@ fn can_commit(raft: &Raft, world: &World<Raft>) -> Outcome {
 
 /// Returns the number of working voters that `id` is connected to, including itself.
 pub(super) fn reachable_voters(voters: Voters, world: &World<Raft>, id: NodeId) -> usize {
-    let both = |other: &NodeId| world.reaches(id, *other) && world.reaches(*other, id);
+    let both =
+        |other: &NodeId| world.is_link_intact(id, *other) && world.is_link_intact(*other, id);
     let answers = |other: &NodeId| working_server(world, *other).is_some() && both(other);
     voters.iter().filter(|other| *other == id || answers(other)).count()
 }
@@ -549,9 +552,10 @@ fn heard(raft: &Raft, world: &World<Raft>) -> Outcome {
     Err(broken::heard(id, server.term, reachable_voters(voters, world, id), voters.count()))
 }
 
-fn elected(raft: &Raft, world: &World<Raft>) -> FinalFinding {
+fn elected(raft: &Raft, world: &World<Raft>) -> FinalGuaranteeResult {
     let voters = raft.latest_voters(world);
-    let groups = world.groups(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
+    let groups = world
+        .connected_components(voters.iter(), |id| voters.iter().filter(|it| *it != id).collect());
     let is_majority = |group: &&Vec<NodeId>| group.len() >= voters.majority();
     let Some(group) = groups.iter().find(is_majority) else {
         return Err(Unmet::NotJudged(open::NO_MAJORITY.to_string()));

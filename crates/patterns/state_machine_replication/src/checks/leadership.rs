@@ -81,7 +81,7 @@ impl Raft {
         let hears_leader = |id: NodeId| {
             let role = working_server(world, id).map(|server| &server.role);
             matches!(role, Some(Role::Follower(Some(it))) if *it == leader)
-                && world.reaches(leader, id)
+                && world.is_link_intact(leader, id)
         };
         voters.iter().filter(can_win).all(hears_leader).then_some(leader)
     }

@@ -7,15 +7,15 @@
 use super::timings::ElectionOutcome;
 use crate::{Mistake, Raft, Replication, Workload, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{Quantity, quantity};
-use lesson::{Latency, Metric, Run, Switch, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Latency, Metric, Run, Switch, TheoreticalMean};
 use sim::Span;
 
 /// The sentences that state the value of a metric in a verdict.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("leaders", Count("election", "elections"), "the cluster completed {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("leaders", Count("election", "elections"), "the cluster completed {}")
         .if_zero("no leader has been elected yet"),
-    quantity("answered", Count("request", "requests"), "the cluster answered {}")
+    metric_statement("answered", Count("request", "requests"), "the cluster answered {}")
         .if_zero("no request has been answered yet"),
 ];
 
@@ -138,14 +138,14 @@ pub(crate) fn quorum_round_trip(nodes: u32, latency: Latency) -> f64 {
 }
 
 /// Returns the theoretical expectations for these settings.
-pub(crate) fn expected(raft: &Raft) -> Vec<Theory> {
+pub(crate) fn expected(raft: &Raft) -> Vec<TheoreticalMean> {
     let is_modeled = raft.replication == Replication::Raft
         && raft.mistake == Mistake::None
         && raft.off.is_empty();
     match raft.workload {
         Workload::Steady if is_modeled && raft.sensors == 1 => {
             let (mean, source) = (commit_ms(raft), text::COMMIT_TIME);
-            vec![Theory { metric: "commit_ms", mean, source }]
+            vec![TheoreticalMean { metric: "commit_ms", mean, source }]
         }
         Workload::Election
             if is_modeled && raft.latency == Latency::Constant && raft.prevote == Switch::Off =>
@@ -167,7 +167,7 @@ pub(crate) fn commit_ms(raft: &Raft) -> f64 {
 /// Predicts the share of split votes and the election time after the leader crashes. The model
 /// assumes that a follower's election timer starts when the leader's last message arrives. It also
 /// assumes that a vote request takes one fsync plus one message delay.
-fn elections(raft: &Raft) -> Vec<Theory> {
+fn elections(raft: &Raft) -> Vec<TheoreticalMean> {
     let nodes = raft.initial_voters().count() as u32;
     let alive = nodes - 1;
     let range = raft.election_most.as_ms() - raft.election.as_ms();
@@ -188,7 +188,7 @@ fn elections(raft: &Raft) -> Vec<Theory> {
     let win_time = 2.0 * request_latency;
     let timer_offset = raft.delay.as_ms() - raft.heartbeat.as_ms() / 2.0;
     let split_time = split / (1.0 - split) * (first_timeout + request_latency / 2.0);
-    let theory = |metric, mean, source| Theory { metric, mean, source };
+    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
     let shares = theory("split_share", split, text::SPLIT_SHARE);
     let time = theory(
         "election_ms",

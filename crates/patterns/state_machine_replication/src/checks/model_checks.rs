@@ -17,14 +17,14 @@
 use super::guarantees::{
     ALONE, COMPLETE, COPIED, DURABLE, IN_ORDER, LINEARIZABLE, NOT_DEPOSED, ONCE, ONE_VOTE, SAME,
 };
-use lesson::kit::tables::{breaks, holds};
+use lesson::kit::tables::{expect_holds, expect_violation};
 use lesson::{Bounds, Check, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Returns bounds in which at most `max_timers` timers fire. Messages arrive in any order or not at
 /// all, and no node crashes.
 pub(crate) const fn timers(max_timers: u8) -> Bounds {
-    Bounds { timers: Timers::AtMost(max_timers), ..Bounds::CALM }
+    Bounds { timers: Timers::AtMost(max_timers), ..Bounds::NO_FAULTS_OR_TIMERS }
 }
 
 /// Like `timers`, plus one crash and one restart.
@@ -45,7 +45,7 @@ pub(crate) const fn duplicate(max_timers: u8) -> Bounds {
 /// mistake loses an entry only after four elections, which is too deep for a search from the
 /// initial state.
 pub(crate) const FIGURE_8: Bounds = Bounds {
-    opening: &[
+    opening_moves: &[
         "timer.A",
         "deliver.A-B.VOTE?",
         "deliver.B-A.VOTE",
@@ -67,7 +67,7 @@ pub(crate) const FIGURE_8: Bounds = Bounds {
 /// Starts with two leaders among four nodes: A in term 1 and C in term 2. None of their entries has
 /// been delivered, and each has been asked for a membership change.
 pub(crate) const TWO_LEADERS: Bounds = Bounds {
-    opening: &[
+    opening_moves: &[
         "timer.A",
         "deliver.A-B.VOTE?",
         "deliver.A-C.VOTE?",
@@ -87,7 +87,7 @@ pub(crate) const TWO_LEADERS: Bounds = Bounds {
 /// Starts with Node A as leader and its first entry committed. Node C has acknowledged a heartbeat,
 /// so A holds a lease as long as no time passes. One node may crash and restart.
 pub(crate) const LEASE_AND_RESTART: Bounds = Bounds {
-    opening: &[
+    opening_moves: &[
         "timer.A",
         "deliver.A-C.VOTE?",
         "deliver.C-A.VOTE",
@@ -107,7 +107,7 @@ pub(crate) const LEASE_AND_RESTART: Bounds = Bounds {
 macro_rules! removed {
     ($($asked:literal),*) => {
         Bounds {
-            opening: &[
+            opening_moves: &[
                 "timer.A",
                 $($asked,)*
                 "deliver.A-B.VOTE?",
@@ -129,7 +129,7 @@ macro_rules! removed {
 
 /// A removed node deposes the leader. PreVote is off, and voters consider a candidate even while
 /// they hear from a leader.
-pub(crate) const DISRUPTIVE_SERVER: Check = breaks(
+pub(crate) const DISRUPTIVE_SERVER: Check = expect_violation(
     "Broken rule: a removed node deposes the leader",
     "sensors=1&workload=idle&check_quorum=off&nodes=3&force=off&off=ask-first",
     &["remove.A.C"],
@@ -167,7 +167,7 @@ macro_rules! leased {
 pub(crate) use leased;
 
 /// With the rule `copy-first` off, a node with an empty log becomes a voter.
-pub(crate) const EMPTY_VOTER: Check = breaks(
+pub(crate) const EMPTY_VOTER: Check = expect_violation(
     "Broken rule: a new node votes with an empty log",
     small!("nodes=2&standby=1&force=off&off=copy-first"),
     &["add.A.B"],
@@ -181,7 +181,7 @@ pub(crate) const EMPTY_VOTER: Check = breaks(
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "one-vote",
-        holds(
+        expect_holds(
             "No node votes twice, with a crash at any moment",
             small!("nodes=3"),
             &[],
@@ -192,7 +192,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "durable",
-        holds(
+        expect_holds(
             "Committed entries are on a majority of disks, with a crash",
             small!("nodes=3"),
             &[],
@@ -203,7 +203,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "same",
-        holds(
+        expect_holds(
             "An alert in any order of messages: no two nodes disagree",
             small!("nodes=3&force=off"),
             ONE_ALERT,
@@ -214,7 +214,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "once",
-        holds(
+        expect_holds(
             "An alert that arrives twice is applied once",
             small!("nodes=2&force=off"),
             ONE_ALERT,
@@ -225,7 +225,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "vote-on-disk",
-        breaks(
+        expect_violation(
             "Broken rule: a node does not save its vote",
             small!("nodes=3&force=off&mistake=forget-vote"),
             &[],
@@ -236,7 +236,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "own-term",
-        breaks(
+        expect_violation(
             "Broken rule: copies of old entries count (Figure 8)",
             small!("nodes=3&force=off&batch=1&mistake=old-terms"),
             &[],
@@ -247,7 +247,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "compare-logs",
-        breaks(
+        expect_violation(
             "Broken rule: nodes vote without comparing logs",
             small!("nodes=3&force=off&mistake=no-check"),
             &[],
@@ -258,7 +258,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "disk-first",
-        breaks(
+        expect_violation(
             "Broken rule: a node answers before it has saved",
             small!("nodes=3&force=1s&heartbeat=150ms&mistake=early-answer"),
             &[],
@@ -269,7 +269,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "cut-on-conflict",
-        breaks(
+        expect_violation(
             "Broken rule: a short message cuts the log",
             small!("nodes=3&force=off&batch=1&mistake=truncate"),
             ONE_ALERT,
@@ -280,7 +280,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "committed-only",
-        breaks(
+        expect_violation(
             "Broken rule: a node applies uncommitted entries",
             small!("nodes=3&force=off&mistake=uncommitted"),
             &[],
@@ -291,7 +291,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "apply-once",
-        breaks(
+        expect_violation(
             "Broken rule: a repeated alert is not recognized",
             small!("nodes=3&force=off&mistake=no-sessions"),
             ONE_ALERT,
@@ -302,7 +302,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "ask-before-read",
-        breaks(
+        expect_violation(
             "Broken rule: a restarted leader reads from memory",
             small!("nodes=1&mistake=local-read"),
             &["alert.S1", "read.OP"],
@@ -313,7 +313,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "voters",
-        holds(
+        expect_holds(
             "A node is removed at any moment: no entry is lost",
             small!("nodes=3&force=off"),
             &["remove.A.C"],
@@ -324,7 +324,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "joins",
-        holds(
+        expect_holds(
             "A node is added at any moment: no two nodes disagree",
             small!("nodes=3&standby=1&force=off"),
             &["add.A.C"],
@@ -335,7 +335,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "commit-first",
-        breaks(
+        expect_violation(
             "Broken rule: two leaders change the same set of voters",
             small!("nodes=4&force=off&off=commit-first"),
             &["remove.A.D", "remove.C.A"],
@@ -346,7 +346,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "one-change",
-        breaks(
+        expect_violation(
             "Broken rule: two nodes are removed at once",
             small!("nodes=3&force=off&off=one-change"),
             &["remove.A.B", "remove.A.C"],
@@ -357,7 +357,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "wait-after-restart",
-        breaks(
+        expect_violation(
             "Broken rule: a restarted node votes during a lease",
             leased!("off=wait-after-restart"),
             &["read.OP"],
@@ -369,7 +369,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ("disturbs", DISRUPTIVE_SERVER),
     (
         "sticks",
-        holds(
+        expect_holds(
             "With CheckQuorum alone, a removed node deposes no leader",
             "sensors=1&workload=idle&prevote=off&nodes=3&force=off",
             &["remove.A.C"],
@@ -380,7 +380,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "undisturbed",
-        holds(
+        expect_holds(
             "With PreVote too, a removed node deposes no leader",
             "sensors=1&workload=idle&nodes=3&force=off",
             &["remove.A.C"],

@@ -16,8 +16,8 @@ use crate::checks::model_checks::{
 };
 use crate::checks::paper::{FIGURE_4_3, FIGURE_8_D, TWO_CHANGES};
 use crate::{Mistake, Raft, Replication};
-use lesson::algorithm::{Named, rule_options};
-use lesson::kit::tables::shortest;
+use lesson::algorithm::{LineEnum, rule_options};
+use lesson::kit::tables::shortest_violation;
 use lesson::{Rule, Switch, lines};
 use pieces::rule;
 use sim::Lines;
@@ -105,7 +105,7 @@ fn disabled_rules(raft: &Raft) -> Lines {
 /// Returns the names of the lines disabled by `off` or `mistake`.
 pub(crate) fn disabled_rule_names(raft: &Raft) -> impl Iterator<Item = &'static str> {
     let off = disabled_rules(raft);
-    Line::ALL.iter().filter(move |(line, _)| off.meets((*line).into())).map(|(_, name)| *name)
+    Line::ALL.iter().filter(move |(line, _)| off.intersects((*line).into())).map(|(_, name)| *name)
 }
 
 /// The values that `off` accepts in links.
@@ -142,7 +142,7 @@ pub(crate) static LEASE_RULES: &[Rule] = ALL_RULES.split_at(BASE_RULE_COUNT).1;
 pub(crate) static ALL_RULES: [Rule; 19] = [
     Rule {
         off: Some(("mistake", "uncommitted")),
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=3&force=off&off=committed-only"),
             &[],
             timers(1),
@@ -159,7 +159,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("mistake", "no-sessions")),
-        check: shortest(small!("nodes=3&force=off&off=apply-once"), ALERT, duplicate(1), ONCE, 11),
+        check: shortest_violation(
+            small!("nodes=3&force=off&off=apply-once"),
+            ALERT,
+            duplicate(1),
+            ONCE,
+            11,
+        ),
         ..rule(
             "apply-once",
             ONCE,
@@ -189,7 +195,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("mistake", "no-check")),
-        check: shortest(small!("nodes=3&force=off&off=compare-logs"), &[], timers(2), COMPLETE, 8),
+        check: shortest_violation(
+            small!("nodes=3&force=off&off=compare-logs"),
+            &[],
+            timers(2),
+            COMPLETE,
+            8,
+        ),
         ..rule(
             "compare-logs",
             COMPLETE,
@@ -203,7 +215,13 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("mistake", "forget-vote")),
-        check: shortest(small!("nodes=3&force=off&off=vote-on-disk"), &[], crash(2), ONE_VOTE, 5),
+        check: shortest_violation(
+            small!("nodes=3&force=off&off=vote-on-disk"),
+            &[],
+            crash(2),
+            ONE_VOTE,
+            5,
+        ),
         ..rule(
             "vote-on-disk",
             ONE_VOTE,
@@ -222,7 +240,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     ),
     Rule {
         off: Some(("mistake", "truncate")),
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=3&force=off&batch=1&off=cut-on-conflict"),
             ALERT,
             duplicate(1),
@@ -239,7 +257,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("mistake", "early-answer")),
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=3&force=1s&heartbeat=150ms&off=disk-first"),
             &[],
             timers(1),
@@ -263,7 +281,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     ),
     Rule {
         off: Some(("mistake", "old-terms")),
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=3&force=off&batch=1&off=own-term"),
             &[],
             FIGURE_8,
@@ -281,7 +299,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
     },
     Rule {
         off: Some(("mistake", "local-read")),
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=1&off=ask-before-read"),
             &["alert.S1", "read.OP"],
             crash(2),
@@ -319,7 +337,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=4&force=off&off=commit-first"),
             &["remove.A.D", "remove.C.A"],
             TWO_LEADERS,
@@ -335,7 +353,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             small!("nodes=3&force=off&off=one-change"),
             &["remove.A.B", "remove.A.C"],
             timers(2),
@@ -351,7 +369,7 @@ pub(crate) static ALL_RULES: [Rule; 19] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             leased!("off=wait-after-restart"),
             &["read.OP"],
             LEASE_AND_RESTART,

@@ -52,7 +52,7 @@ impl Raft {
                 self.retry_request(c, next, io);
             }
             Input::Message { message: Message::Reply { sequence, view }, .. } => {
-                let op = OpId { at: io.me(), number: sequence };
+                let op = OpId { node: io.me(), number: sequence };
                 let Some(pending) = c.open.filter(|pending| pending.sequence == sequence) else {
                     return self.handle_extra_reply(c, op, view, io);
                 };
@@ -98,7 +98,7 @@ impl Raft {
         let ask = c.queue.remove(0);
         c.sequence += 1;
         let sequence = c.sequence;
-        io.note(Note::Asked { op: OpId { at: io.me(), number: sequence }, ask });
+        io.note(Note::Asked { op: OpId { node: io.me(), number: sequence }, ask });
         c.open = Some(PendingRequest { sequence, ask, tries: 0 });
         match self.replication {
             Replication::Raft => self.send_pending(c, io),
@@ -123,13 +123,13 @@ impl Raft {
         let Some(pending) = &mut c.open else { return };
         pending.tries = (pending.tries + 1).min(FOREGROUND_RETRIES);
         c.leader = node;
-        io.note(Note::AsksAgain { op: OpId { at: io.me(), number: pending.sequence }, node });
+        io.note(Note::AsksAgain { op: OpId { node: io.me(), number: pending.sequence }, node });
         self.send_pending(c, io);
     }
 
     fn handle_redirect(&self, c: &mut Client, leader: Option<NodeId>, io: &mut Context<'_, Self>) {
         let Some(pending) = c.open else { return };
-        let op = OpId { at: io.me(), number: pending.sequence };
+        let op = OpId { node: io.me(), number: pending.sequence };
         io.note(Note::Redirected { op, leader });
         match leader {
             Some(leader) => {

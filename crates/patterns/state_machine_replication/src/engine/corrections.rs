@@ -62,7 +62,7 @@ pub(crate) fn corrected_in(now: &Moment<'_, Raft>) -> Release {
 /// Released versions repeated a subscription only on a timer, which a crash or an earlier
 /// acknowledgment had canceled.
 fn sends_subscription(now: &Moment<'_, Raft>) -> bool {
-    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize].message);
+    let mut sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize].message);
     sent.any(|message| matches!(message, Message::Subscribe { .. } | Message::Unsubscribe))
 }
 
@@ -85,7 +85,7 @@ fn is_first_reply(now: &Moment<'_, Raft>, term: u32, round: u32) -> bool {
     let Some((follower, leader, _)) = now.arrived() else { return false };
     let mut earlier = now.envelopes.iter().filter(|it| {
         (it.name.from, it.name.to) == (follower, leader)
-            && matches!(it.journey, DeliveryStatus::Arrived(at) if at < now.step.index)
+            && matches!(it.status, DeliveryStatus::Arrived(at) if at < now.step.index)
     });
     !earlier.any(|envelope| match envelope.message {
         Message::Accepted { term: of, round: answered, .. }

@@ -105,7 +105,7 @@ impl Raft {
         let index = s.read_index().filter(|index| s.applied >= *index);
         let (Some(left), Some(index)) = (left, index) else { return false };
         io.line(Line::LeaseRead);
-        io.note(Note::ReadsAlone { op: OpId { at: client, number: sequence }, index, left });
+        io.note(Note::ReadsAlone { op: OpId { node: client, number: sequence }, index, left });
         io.send(client, Message::Reply { sequence, view: s.machine.view });
         true
     }

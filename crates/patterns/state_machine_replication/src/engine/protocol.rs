@@ -31,7 +31,7 @@ impl Protocol for Raft {
         self.roles()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("operators", "computer")]
     }
 
@@ -82,22 +82,22 @@ impl Protocol for Raft {
         guarantees::for_settings(self)
     }
 
-    fn excuse(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+    fn broken_assumption(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
         GUARANTEES.excuse(self, world, guarantee)
     }
 
-    fn rests(&self, world: &World<Raft>) -> Option<Span> {
+    fn settle_time(&self, world: &World<Raft>) -> Option<Span> {
         self.wait_to_end(world).filter(|_| !self.lacks_leader(world))
     }
 
-    fn rests_if_stuck(&self, world: &World<Raft>) -> Option<Span> {
+    fn settle_time_if_stuck(&self, world: &World<Raft>) -> Option<Span> {
         self.wait_to_end(world)
     }
 
     /// Traffic among servers, the event stream and subscribers never stops. It therefore counts as
     /// background activity, which does not keep a run going. A client's retries also count as
     /// background activity once it has waited a long time (`Timer::Persist`).
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => !matches!(timer, Timer::Fail | Timer::Retry),
             PendingActivity::Message(
@@ -111,7 +111,7 @@ impl Protocol for Raft {
 impl Raft {
     /// Whether this line of the algorithm is on.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Whether all rules that Leader Completeness depends on are on.

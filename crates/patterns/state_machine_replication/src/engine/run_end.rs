@@ -17,7 +17,7 @@ const LONGEST_WAIT_FACTOR: u64 = 30;
 
 /// Whether both nodes are running and can exchange messages.
 pub(crate) fn connected(world: &World<Raft>, a: NodeId, b: NodeId) -> bool {
-    world.is_up(a) && world.is_up(b) && world.reaches(a, b) && world.reaches(b, a)
+    world.is_up(a) && world.is_up(b) && world.is_link_intact(a, b) && world.is_link_intact(b, a)
 }
 
 /// Returns the server `id` if it is running and has not halted because of a damaged log.
@@ -86,8 +86,8 @@ impl Raft {
                 (other.leader(id), other.term) == (Some(leader), server.term)
                     && (other.log.last(), other.applied) == (end, end.index)
                     && world.is_up(id)
-                    && world.reaches(leader, id)
-                    && world.reaches(id, leader)
+                    && world.is_link_intact(leader, id)
+                    && world.is_link_intact(id, leader)
             }
             None => false,
         };
@@ -128,8 +128,8 @@ impl Raft {
         let knows_next = server.lead().is_some_and(|lead| lead.published.is_some());
         server.machine.transitions.len() > stream.transitions as usize
             && world.is_up(self.stream())
-            && world.reaches(id, self.stream())
-            && (knows_next || world.reaches(self.stream(), id))
+            && world.is_link_intact(id, self.stream())
+            && (knows_next || world.is_link_intact(self.stream(), id))
     }
 
     /// Whether a subscriber lacks an event that the stream can still deliver.
@@ -139,8 +139,8 @@ impl Raft {
             let Some(subscriber) = world.node(*id).subscriber() else { return false };
             subscriber.wants == Subscription::Events
                 && subscriber.next as usize <= stream.items.len()
-                && (world.is_up(from) && world.is_up(*id) && world.reaches(from, *id))
-                && (*next == subscriber.next || world.reaches(*id, from))
+                && (world.is_up(from) && world.is_up(*id) && world.is_link_intact(from, *id))
+                && (*next == subscriber.next || world.is_link_intact(*id, from))
         })
     }
 

@@ -7,7 +7,7 @@ use crate::engine::log::Position;
 use crate::engine::message::Message;
 use crate::text::letter;
 use lesson::draw::{Color, Item, Rect, Shape};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 
 /// A consistency check that followers have just passed before they truncated their logs.
@@ -44,7 +44,7 @@ impl Check {
         let names: Vec<String> = self.followers.iter().map(|it| letter(*it).to_string()).collect();
         let question = format!("{}: is your entry {index} from term {term}?", letter(self.leader));
         let we = if names.len() == 1 { "I" } else { "we" };
-        let answer = format!("{}: yes, so {we} replace what follows", listed(&names));
+        let answer = format!("{}: yes, so {we} replace what follows", english_list(&names));
         ([question, answer], format!("entry {index},\nterm {term}?\n{}: yes", names.join(", ")))
     }
 

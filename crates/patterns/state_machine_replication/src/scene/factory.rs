@@ -107,7 +107,7 @@ pub(super) fn condition_label(key: &str, frame: Rect, condition: Condition) -> I
 fn sensor(ctx: &SceneContext<'_>, number: u16, frame: Rect) -> Item {
     let id = ctx.raft.sensor(number);
     let (request, outage) =
-        (ctx.factory.last_request[id.index()], things::outage(ctx.shot.status(id)));
+        (ctx.factory.last_request[id.index()], things::outage_label(ctx.shot.status(id)));
     let (value, color) = match (outage, request) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         (None, Some(Action::Alert)) => (names::request(Action::Alert), Color::Bad),

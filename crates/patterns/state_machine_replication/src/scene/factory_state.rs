@@ -102,7 +102,7 @@ impl FactoryState {
         let (node_count, operator) = (shot.world.slots().len(), raft.operators());
         let (view, last_request, tries) =
             (View::default(), vec![None; node_count], vec![0; node_count]);
-        let orders = Order::listed(shot.trace);
+        let orders = Order::all_as_listed(shot.trace);
         let mut factory = FactoryState {
             view,
             overheating_since: None,

@@ -15,7 +15,7 @@ use crate::engine::state::{Role, Server};
 use crate::engine::voters::Voters;
 use crate::text::{self, letter, names};
 use lesson::draw::{Color, Sign};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::{NodeId, Span};
 
 /// The time for which free play, whose clock does not stop at an event, reports a truncation.
@@ -157,7 +157,7 @@ fn overwritten(ctx: &SceneContext<'_>) -> Option<StatusLine> {
     let (age, wording) = if ctx.shot.has_cue(OVERWRITTEN) {
         ("old ", "was never committed".to_string())
     } else {
-        ("", format!("removed from {}", listed(&nodes)))
+        ("", format!("removed from {}", english_list(&nodes)))
     };
     Some(line(
         "removed",

@@ -13,7 +13,7 @@ use crate::engine::message::Message;
 use crate::engine::rules::{Answer, Round};
 use crate::text::{self, letter, names};
 use lesson::SentMessage;
-use lesson::draw::{CapsuleContent, Color, Flight, Progress, Scene, Track};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, Scene, SceneMessage, Track};
 use lesson::run::trace::RecordKind;
 use sim::{NodeId, Span};
 
@@ -29,15 +29,15 @@ pub(super) fn add_messages(
     partition: Option<&PartitionLine>,
     scene: &mut Scene,
 ) {
-    let flights = ctx.shot.flights().into_iter().rev();
+    let flights = ctx.shot.visible_messages().into_iter().rev();
     let flights = flights.filter(|(flight, sent)| is_relevant(ctx, *flight, sent)).take(DRAWN_MAX);
     let mut all: Vec<_> =
         flights.map(|it| (capsule_content(ctx, counts, &it.1), it.0, it.1)).collect();
     // Hide unlabeled (routine) messages where they would distract from a chapter's text: while a
     // labeled message is shown, and in the parts about two leaders, stepping down, overwritten logs
     // and IDs.
-    let is_labeled = |content: &CapsuleContent, flight: &Flight| {
-        !content.label.is_empty() && flight.progress != Progress::Arrived
+    let is_labeled = |content: &CapsuleContent, flight: &SceneMessage| {
+        !content.label.is_empty() && flight.progress != DeliveryProgress::Arrived
     };
     let has_labeled = all.iter().any(|(content, flight, _)| is_labeled(content, flight));
     let hides_dots =
@@ -46,7 +46,7 @@ pub(super) fn add_messages(
         all.retain(|(content, ..)| !content.label.is_empty());
     }
     for (content, flight, sent) in all {
-        let is_lost = flight.progress == Progress::Lost;
+        let is_lost = flight.progress == DeliveryProgress::Lost;
         let track = ctx.layout.track(sent.from, sent.to);
         let is_internal = sent.from.max(sent.to).0 < ctx.raft.nodes;
         let partition = partition.filter(|_| is_internal && ctx.shot.is_cut(sent.from, sent.to));
@@ -63,10 +63,10 @@ pub(super) fn add_messages(
             Some(share) if is_lost => scene.send(flight, shortened(ctx, &track, share), content),
             Some(share) if is_dot && flight.is_in_transit() => {
                 let rest = ((1.0 - share) * track.length() + 16.0).min(track.length());
-                scene.send(flight, track.resting_before_end(rest), content);
+                scene.send(flight, track.pin_messages_before_end(rest), content);
             }
-            _ if flight.progress == Progress::Arrived && lingers(ctx, &sent) => {}
-            _ => scene.deliver(flight, track, content),
+            _ if flight.progress == DeliveryProgress::Arrived && lingers(ctx, &sent) => {}
+            _ => scene.add_absorbed_message(flight, track, content),
         }
     }
     add_lingering(ctx, scene);
@@ -75,12 +75,12 @@ pub(super) fn add_messages(
 /// Returns whether a message is worth drawing. Lost messages would pile up, so most are drawn only
 /// at the instant of their loss. Two kinds stay in view a little longer: AppendEntries with
 /// entries, and requests to a crashed node.
-fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Raft>) -> bool {
+fn is_relevant(ctx: &SceneContext<'_>, flight: SceneMessage, sent: &SentMessage<'_, Raft>) -> bool {
     let is_hidden = |id: NodeId| id >= ctx.raft.stream() && !observers::is_shown(ctx, id);
     if is_hidden(sent.from) || is_hidden(sent.to) {
         return false;
     }
-    if flight.progress != Progress::Lost {
+    if flight.progress != DeliveryProgress::Lost {
         let is_late_vote = matches!(sent.message, Message::Voted { .. })
             && ctx.leaders().any(|it| it.0 == sent.to);
         // No cross stops it on its way to a sensor, so it would seem to get through the partition.
@@ -94,7 +94,7 @@ fn is_relevant(ctx: &SceneContext<'_>, flight: Flight, sent: &SentMessage<'_, Ra
         return true;
     }
     let trace = ctx.shot.trace;
-    let lost = trace.end_time(&trace.messages[flight.id as usize]);
+    let lost = trace.message_end_time(&trace.messages[flight.id as usize]);
     let age = lost.map_or(Span(0), |lost| ctx.shot.now().since(lost));
     match sent.message {
         Message::Append { entries, .. } if !entries.is_empty() => age <= ctx.raft.delay.times(2),
@@ -132,10 +132,14 @@ fn add_lingering(ctx: &SceneContext<'_>, scene: &mut Scene) {
     let recent = ctx.shot.deliveries().rev().take_while(|it| record(it.0).time == ctx.shot.now());
     for (event, sent) in recent.filter(|(_, sent)| lingers(ctx, sent)) {
         let Some(id) = record(event).message else { continue };
-        let flight = Flight { id, is_reply: !ctx.is_replicated(), progress: Progress::Arrived };
+        let flight = SceneMessage {
+            id,
+            is_reply: !ctx.is_replicated(),
+            progress: DeliveryProgress::Arrived,
+        };
         let track = ctx.layout.track(sent.from, sent.to);
         let rest = 0.42 * track.length();
-        scene.send(flight, track.resting_before_end(rest), capsule_content(ctx, &[], &sent));
+        scene.send(flight, track.pin_messages_before_end(rest), capsule_content(ctx, &[], &sent));
     }
 }
 
@@ -227,7 +231,7 @@ fn append_content(
     entries: &[Entry],
 ) -> CapsuleContent {
     let Some(last) = entries.last() else { return CapsuleContent::default() };
-    let record = ctx.shot.trace.record(sent.sent_by);
+    let record = ctx.shot.trace.record(sent.send_event);
     let is_unreachable = ctx.is_down(sent.to) || ctx.shot.is_cut(sent.from, sent.to);
     let is_ahead = counts.iter().any(|it| it.leader == sent.from && it.index <= previous);
     if (record.kind == RecordKind::Timer && is_unreachable)
@@ -265,9 +269,9 @@ fn accepted_content(
     sent: &SentMessage<'_, Raft>,
     matched: u32,
 ) -> CapsuleContent {
-    let record = ctx.shot.trace.record(sent.sent_by);
+    let record = ctx.shot.trace.record(sent.send_event);
     let has_written =
-        record.kind == RecordKind::Fsynced || record.notes.iter().any(|it| it.fact == "appends");
+        record.kind == RecordKind::Fsynced || record.notes.iter().any(|it| it.fact_id == "appends");
     let is_counted = counts.iter().any(|it| it.leader == sent.to && it.index == matched);
     let entry = ctx.shot.world.node(sent.to).server().and_then(|leader| leader.log.get(matched));
     match entry.filter(|_| has_written && is_counted) {

@@ -23,9 +23,9 @@ impl PartitionLine {
     pub(crate) fn of(ctx: &SceneContext<'_>) -> Option<PartitionLine> {
         let (raft, world, nodes) = (ctx.raft, ctx.shot.world, &ctx.layout.nodes);
         let is_far = |id: NodeId| id.0 > 0 && ctx.shot.is_cut(NodeId(0), id);
-        let is_split = raft
-            .servers()
-            .all(|a| raft.others(a).all(|b| world.reaches(a, b) == (is_far(a) == is_far(b))));
+        let is_split = raft.servers().all(|a| {
+            raft.others(a).all(|b| world.is_link_intact(a, b) == (is_far(a) == is_far(b)))
+        });
         let gaps = raft.servers().filter_map(|id| {
             let next = NodeId((id.0 + 1) % raft.nodes);
             (is_far(id) != is_far(next)).then(|| nodes[id.index()].toward(nodes[next.index()], 0.5))
@@ -266,7 +266,7 @@ pub(super) fn add_tracks(
             let crossing = partition.filter(|_| is_on_its_side).and_then(|it| it.crossing(&track));
             match crossing.map(|share| track.at(share)) {
                 Some(_) if is_settled && b.0 < ctx.raft.nodes => {}
-                Some(at) => scene.add(track.idle(format!("cut-{key}")).shapes([
+                Some(at) => scene.add(track.dotted_item(format!("cut-{key}")).shapes([
                     Shape::circle(at, 8.0).solid(BACKGROUND),
                     Sign::Cross.shape(at, Color::Bad, 0.9),
                 ])),
@@ -275,13 +275,13 @@ pub(super) fn add_tracks(
         } else if is_confirmed {
             let at = track.at(0.5);
             let badge = Rect::around(at, 20.0, 20.0);
-            scene.add(track.used(format!("stored-{key}"), Color::Answer).shapes([
+            scene.add(track.solid_item(format!("stored-{key}"), Color::Answer).shapes([
                 Shape::rect(badge, 10.0).solid(Color::Answer),
-                Sign::Check.shape(at, Color::On, 0.8),
+                Sign::Check.shape(at, Color::TextOnFill, 0.8),
             ]));
         } else if ctx.is_live() || !partition.is_some_and(|it| it.meets(ctx, &track)) {
             // A working connection that crosses the partition line would look cut.
-            scene.add(track.idle(format!("track-{key}")));
+            scene.add(track.dotted_item(format!("track-{key}")));
         }
     }
     if let Some(partition) = partition {

@@ -19,7 +19,7 @@ const FOLLOWER: &str = "follower";
 
 /// Returns the word under a node, and its color.
 pub(super) fn role(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> (&'static str, Color) {
-    if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {
+    if let Some((word, color, _)) = things::outage_label(ctx.shot.status(id)) {
         return (word, color);
     }
     let condition = Condition::from(server.machine.view.status);
@@ -57,7 +57,7 @@ pub(super) fn term(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> u32 {
 
 pub(super) fn node(ctx: &SceneContext<'_>, id: NodeId, server: &Server) -> Item {
     let (center, radius) = (ctx.layout.nodes[id.index()], ctx.layout.radius);
-    let (term, outage) = (term(ctx, id, server), things::outage(ctx.shot.status(id)));
+    let (term, outage) = (term(ctx, id, server), things::outage_label(ctx.shot.status(id)));
     let color = outage.map_or(term_color(term), |(_, color, _)| color);
     let leads = server.lead().is_some() && !ctx.is_down(id);
     let mut disc = Shape::circle(center, radius).stroke(color, if leads { 3.5 } else { 1.8 });
@@ -127,7 +127,7 @@ fn countdown_arc(
             Some(("lease", arc(left.min(1.0), Color::Answer)))
         }
         Role::Follower(_) | Role::Candidate(_) => {
-            let left = ctx.shot.trace.countdown(id, ctx.shot.event)?.left(ctx.shot.now());
+            let left = ctx.shot.trace.countdown(id, ctx.shot.event)?.fraction_left(ctx.shot.now());
             Some(("timer", arc(left, if left < 0.25 { Color::Warn } else { Color::Edge })))
         }
     }
@@ -190,7 +190,7 @@ pub(super) fn timer_label(ctx: &SceneContext<'_>) -> Option<Item> {
     let has_room =
         ctx.raft.nodes <= 5 && !(ctx.layout.is_narrow() && ctx.shot.has_cue(cue::SILENCE));
     let id = lowest.filter(|_| ctx.shot.has_cue(TIMER) && has_room)?;
-    let arc = 360.0 * ctx.shot.trace.countdown(id, ctx.shot.event)?.left(ctx.shot.now());
+    let arc = 360.0 * ctx.shot.trace.countdown(id, ctx.shot.event)?.fraction_left(ctx.shot.now());
     let on_arc = |angle: f64| center(id).polar(ctx.layout.radius + 6.0, angle);
     let end = on_arc(110.0).offset(if ctx.layout.is_narrow() { 10.0 } else { 22.0 }, 18.0);
     let label = Shape::text(end.offset(3.0, 5.0), "election timer", MIN_SIZE).bold();

@@ -80,7 +80,7 @@ fn event_color(event: Event) -> Color {
 
 /// Returns the name under an observer, or a word such as "crashed" if it is not running.
 fn caption(ctx: &SceneContext<'_>, id: NodeId, at: Point, name: &str) -> Shape {
-    match things::outage(ctx.shot.status(id)) {
+    match things::outage_label(ctx.shot.status(id)) {
         Some((word, color, _)) => Shape::text(at, word, MIN_SIZE).bold().fill(color),
         None => Shape::text(at, name, MIN_SIZE).fill(Color::Soft),
     }
@@ -141,7 +141,7 @@ fn database(ctx: &SceneContext<'_>) -> Item {
 /// operator last learned.
 fn operator_card(ctx: &SceneContext<'_>) -> Option<(&'static str, String, Color)> {
     let (id, node) = (ctx.raft.operators(), ctx.shot.world.node(ctx.raft.operators()));
-    if let Some((word, color, _)) = things::outage(ctx.shot.status(id)) {
+    if let Some((word, color, _)) = things::outage_label(ctx.shot.status(id)) {
         return Some(("", word.to_string(), color));
     }
     if let Some(open) = node.client()?.open {

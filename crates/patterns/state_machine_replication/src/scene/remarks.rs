@@ -173,7 +173,7 @@ pub(super) fn tag(ctx: &SceneContext<'_>, id: NodeId) -> Option<(&'static str, C
     }
     let restarts = |event: u32| {
         let record = ctx.shot.trace.record(event);
-        record.node == Some(id) && record.notes.iter().any(|it| it.fact == "restarts")
+        record.node == Some(id) && record.notes.iter().any(|it| it.fact_id == "restarts")
     };
     if ctx.shot.has_cue(cue::RESTARTED) && (0..=ctx.shot.event).any(restarts) {
         return Some(("restarted", Color::Answer));

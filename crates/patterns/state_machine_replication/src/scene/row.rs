@@ -185,7 +185,7 @@ fn remark(frame: Rect, wordings: &[String], color: Color) -> Item {
 /// Returns the frame of the tile in `cell`.
 pub(super) fn inner(cell: Rect) -> Rect {
     let margin = if cell.height > 30.0 { 2.5 } else { 1.2 };
-    cell.part(2.0, margin, cell.width - 4.0, cell.height - 2.0 * margin)
+    cell.sub_rect(2.0, margin, cell.width - 4.0, cell.height - 2.0 * margin)
 }
 
 fn snapshot(frame: Rect, last: u32) -> Item {
@@ -230,11 +230,11 @@ fn tile(
         Footnote::Text(text) if is_tall && !is_dense => text,
         _ => String::new(),
     };
-    let band = frame.part(0.0, 0.54 * frame.height, frame.width, 0.46 * frame.height);
+    let band = frame.sub_rect(0.0, 0.54 * frame.height, frame.width, 0.46 * frame.height);
     let check = (is_tall && is_counted).then(|| {
         [
             Shape::rect(band, 4.0).solid(Color::Answer),
-            Sign::Check.shape(band.center(), Color::On, 0.85),
+            Sign::Check.shape(band.center(), Color::TextOnFill, 0.85),
         ]
     });
     let has_second = !second.is_empty() && text::width(&second, MIN_SIZE) <= cell.width - 1.0;

@@ -27,7 +27,7 @@ pub(super) fn table(ctx: &SceneContext<'_>, counts: &[ReplicaCount]) -> Item {
     };
     let is_contradicted = matches!(ctx.factory.update, Some(OperatorUpdate::Contradiction(..)));
     let border = if is_contradicted { Color::Bad } else { Color::Edge };
-    let mut table = things::inset("logs", frame, title, border);
+    let mut table = things::titled_panel("logs", frame, title, border);
     table.shapes.retain(|shape| shape.as_text().is_none_or(|text| !text.content.is_empty()));
     if ctx.is_replicated() {
         table = table.child(slots(ctx, &window)).children(column(ctx, &window, counts));

@@ -48,7 +48,7 @@ impl Tally {
         let gap = spare / (groups().count() + 1) as f64;
         let mut x = gap;
         for group in groups() {
-            shapes.extend(group.shapes(frame.part(x, 29.0, group.width(), 23.0)));
+            shapes.extend(group.shapes(frame.sub_rect(x, 29.0, group.width(), 23.0)));
             x += group.width() + gap;
         }
         shapes
@@ -73,7 +73,7 @@ impl Group {
         let (width, left) = (self.tile_width(), (row.width - self.row_width()) / 2.0);
         let tile = |(index, label): (u32, &String)| {
             let frame =
-                row.part(left + f64::from(index) * (width + TILE_GAP), 0.0, width, row.height);
+                row.sub_rect(left + f64::from(index) * (width + TILE_GAP), 0.0, width, row.height);
             let label = Shape::label(frame.center(), label, MIN_SIZE);
             [Shape::rect(frame, 5.0).tinted(self.color), label.fill(self.color)]
         };
@@ -142,7 +142,7 @@ fn tries(ctx: &SceneContext<'_>) -> Option<Tally> {
     })?;
     let sent = notes.iter().filter(|(.., note)| {
         matches!(note, Note::Asked { op, .. } | Note::AsksAgain { op, .. }
-            if (op.at, op.number) == (request.client, request.sequence))
+            if (op.node, op.number) == (request.client, request.sequence))
     });
     let repeats = sent.clone().filter(|(event, ..)| *event > logged).count();
     let group = |count: usize, caption: &str, color| Group {

@@ -5,7 +5,7 @@ use crate::Raft;
 use crate::checks::lease_runs::{SLOW_LEADER, SLOW_LEADER_ALLOWED};
 use crate::checks::paper;
 use crate::story::chapters::STORY;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{self, Color, Item, Room, Scene};
 use lesson::run::Trace;
 use testing::run;
@@ -18,18 +18,19 @@ fn part(id: &str, room: Room) -> Scene {
         .iter()
         .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
-    let further = part.further_run("").map(|(_, event)| (part.runs[0].1, event));
+    let direction =
+        SceneOptions { cues: [chapter.cues, part.cues].concat(), ..SceneOptions::default() };
+    let further = part.further_run("").map(|(_, event)| (part.run_buttons[0].1, event));
     let (query, event) = further.unwrap_or((chapter.query, part.event));
     stage::scene(&run::<Raft>(query), event, room, &direction).expect("a scene")
 }
 
 fn scene_at(trace: &Trace, event: u32) -> Scene {
-    stage::scene(trace, event, Room::Wide, &Direction::default()).expect("a scene")
+    stage::scene(trace, event, Room::Wide, &SceneOptions::default()).expect("a scene")
 }
 
 fn events<'t>(trace: &'t Trace, fact: &'t str) -> impl DoubleEndedIterator<Item = u32> + 't {
-    (0..=trace.last()).filter(move |it| trace.record(*it).notes.iter().any(|it| it.fact == fact))
+    (0..=trace.last()).filter(move |it| trace.record(*it).notes.iter().any(|it| it.fact_id == fact))
 }
 
 /// Returns the scene at the first event of a run that announces `fact`.
@@ -168,7 +169,7 @@ fn the_durations_in_the_texts_are_those_of_the_runs() {
 
 #[test]
 fn the_offered_runs_commit_the_alert_during_the_partition_and_only_once() {
-    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").runs;
+    let runs = STORY.storyboard().chapters[2].parts.last().expect("a part").run_buttons;
     let scene = first_scene_with(runs[1].1, "machine-stops");
     assert!(scene.item("crack").is_some() && item_text(&scene, "machine") == "shut down");
     let trace = run::<Raft>(runs[0].1);
@@ -212,9 +213,13 @@ fn no_election_shows_a_count_of_zero() {
 
 #[test]
 fn dots_lie_under_the_labels_of_a_crowded_election() {
-    let scene = stage::scene(&run::<Raft>("nodes=9"), 30, Room::Presenting, &Direction::default());
-    let has_label: Vec<bool> =
-        scene.expect("a scene").visible_capsules().map(|it| it.form != draw::Form::Dot).collect();
+    let scene =
+        stage::scene(&run::<Raft>("nodes=9"), 30, Room::Presenting, &SceneOptions::default());
+    let has_label: Vec<bool> = scene
+        .expect("a scene")
+        .visible_capsules()
+        .map(|it| it.detail != draw::CapsuleDetail::Dot)
+        .collect();
     assert!(has_label.is_sorted() && has_label.first() != has_label.last(), "{has_label:?}");
 }
 
@@ -269,7 +274,7 @@ fn every_size_and_long_logs_are_laid_out() {
         let trace = run::<Raft>(&query);
         for event in (0..=trace.last()).step_by(stride) {
             for room in Room::ALL {
-                let scene = stage::scene(&trace, event, room, &Direction::default());
+                let scene = stage::scene(&trace, event, room, &SceneOptions::default());
                 assert!(scene.is_some() || room == Room::Narrow, "{query}");
                 let problems = scene.map(|it| it.layout_problems()).unwrap_or_default();
                 assert_eq!(problems, [""; 0], "{query} at {event} ({room:?})");
@@ -332,7 +337,7 @@ fn the_crack_runs_between_a_sensor_and_the_nearest_node_only_if_they_are_cut() {
 
 #[test]
 fn a_chapter_shows_an_observer_that_has_crashed() {
-    let direction = Direction { cues: vec![super::GUIDED], ..Direction::default() };
+    let direction = SceneOptions { cues: vec![super::GUIDED], ..SceneOptions::default() };
     for (code, key) in [("OP", "operator"), ("DB", "database"), ("ES", "stream")] {
         let trace = run::<Raft>(&format!("do=0.crash.{code}"));
         let scene = stage::scene(&trace, 1, Room::Wide, &direction).expect("a scene");
@@ -342,7 +347,7 @@ fn a_chapter_shows_an_observer_that_has_crashed() {
 
 #[test]
 fn a_chapter_draws_no_line_between_a_sensor_and_the_nodes_of_its_side() {
-    let direction = Direction { cues: vec![super::GUIDED], ..Direction::default() };
+    let direction = SceneOptions { cues: vec![super::GUIDED], ..SceneOptions::default() };
     for (nodes, own) in [(3, "C"), (3, "A"), (5, "A"), (5, "C"), (5, "D"), (5, "E")] {
         let trace = run::<Raft>(&format!("nodes={nodes}&do=0.split.{own},S1"));
         for room in Room::ALL {

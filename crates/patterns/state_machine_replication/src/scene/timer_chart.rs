@@ -31,7 +31,7 @@ pub(super) fn item(ctx: &SceneContext<'_>) -> Option<Item> {
     } else {
         "Election timers over time"
     };
-    let mut panel = things::inset("timers", frame, title, Color::Edge);
+    let mut panel = things::titled_panel("timers", frame, title, Color::Edge);
     if ctx.layout.is_narrow() {
         let title = Shape::text(frame.at(12.0, 14.0), title, MIN_SIZE);
         panel.shapes[1] = title.bold().fill(Color::Soft);
@@ -66,11 +66,11 @@ impl<'c> Chart<'c> {
     fn heartbeats(&self, id: NodeId) -> Vec<Time> {
         let time = |event| self.ctx.shot.trace.record(event).time;
         let all = self.ctx.shot.deliveries().filter(|(_, sent)| {
-            matches!(sent.message, Message::Append { .. }) && time(sent.sent_by) >= self.start
+            matches!(sent.message, Message::Append { .. }) && time(sent.send_event) >= self.start
         });
         let own = all.filter(|(_, sent)| sent.to == id || sent.from == id);
         let mut times: Vec<Time> = own
-            .map(|(arrival, sent)| time(if sent.to == id { arrival } else { sent.sent_by }))
+            .map(|(arrival, sent)| time(if sent.to == id { arrival } else { sent.send_event }))
             .collect();
         times.dedup();
         times

@@ -8,7 +8,7 @@ use super::wording::with_size;
 use crate::engine::machine::Action;
 use crate::scene::{GUIDED, cue};
 use crate::{Raft, Replication};
-use lesson::kit::words::{capitalize, spelled};
+use lesson::kit::words::{capitalize, number_in_words};
 use lesson::telling::{Plot, Question, Telling};
 use sim::NodeId;
 
@@ -43,7 +43,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     alert_arrives(run, part, &alert);
     if running(run, arrival).has(NODE_B) && !alerted(run, arrival).has(NODE_B) {
         let reason = "Node B receives no alert, and nothing tells it that it has missed one.";
-        part.answers(STATE_AT_B, "It is running", reason);
+        part.answer_question(STATE_AT_B, "It is running", reason);
     }
     operator_asks(run, story, "operator-asks").and(reading)
 }
@@ -55,14 +55,14 @@ fn two_nodes(run: &Run, story: &mut Telling) {
         2 => "Two nodes, one machine",
         _ => "Several nodes, one machine",
     };
-    let part = story.part("two-nodes", 0, title).lasting();
+    let part = story.part("two-nodes", 0, title).keep_cues();
     if nodes == 1 {
         part.focus(&["node-A"]).say(format!(
             "{}, a single node controls a factory machine, and none can take over if it fails.",
             with_size(run)
         ));
     } else {
-        let count = capitalize(&spelled(nodes.into()));
+        let count = capitalize(&number_in_words(nodes.into()));
         let other = if nodes == 2 { "the other" } else { "another" };
         part.focus(&["node-A", "node-B"]).say(format!(
             "{count} nodes control a factory machine, so that one can take over if {other} fails."

@@ -8,7 +8,7 @@ use super::{Run, elections, no_replication, replication};
 use crate::engine::machine::Action;
 use crate::scene::{GUIDED, TIMER, cue};
 use crate::{Raft, Replication};
-use lesson::kit::words::{capitalize, spelled};
+use lesson::kit::words::{capitalize, number_in_words};
 use lesson::telling::{Plot, Telling, ToldPart};
 
 pub(super) const PATTERN: Plot<Raft> = Plot::new("The pattern", "", tell).cues(&[GUIDED]);
@@ -57,7 +57,7 @@ fn after_election(run: &Run, story: &mut Telling) -> Option<()> {
 fn same_inputs(run: &Run, story: &mut Telling) {
     let voters = run.settings.initial_voters().count();
     let part = story.part("same-inputs", 0, "Same inputs, same order").focus(LOGS);
-    part.cues(&[TIMER, cue::SAME_LOG]).lasting().detail(
+    part.cues(&[TIMER, cue::SAME_LOG]).keep_cues().detail(
         "A log is a numbered list of inputs, and every node runs the same program on it. Agreeing \
          on one order despite failures is called consensus. Raft is a consensus algorithm.",
     );
@@ -75,7 +75,7 @@ fn same_inputs(run: &Run, story: &mut Telling) {
         part.say(format!(
             "{} nodes{standby} control a factory machine, and must agree when to stop it. Each \
              logs the sensors' inputs, and matching logs give the same state.",
-            capitalize(&spelled(voters))
+            capitalize(&number_in_words(voters))
         ));
     }
     part.say("The Raft algorithm elects a leader to choose the order.");
@@ -89,13 +89,13 @@ fn follower_crashes(run: &Run, story: &mut Telling, crash: &Crash) -> Option<()>
         return None;
     }
     let rest = if left + 1 == voters.count() {
-        format!("the other {}", spelled(left))
+        format!("the other {}", number_in_words(left))
     } else {
-        format!("{} connected nodes", spelled(left))
+        format!("{} connected nodes", number_in_words(left))
     };
     let node = name(crash.node);
     let part = story.part("follower-crashes", at, "A follower crashes");
-    part.focus(keys(&[crash.node])).cues(&[cue::ODD_SIZE]).lasting();
+    part.focus(keys(&[crash.node])).cues(&[cue::ODD_SIZE]).keep_cues();
     if at == crash.at && crash.hits_leader(run) {
         part.title = "A node crashes";
         part.say(format!("{node}, by chance the leader, crashes, but {rest} are a majority."));
@@ -111,22 +111,22 @@ fn follower_crashes(run: &Run, story: &mut Telling, crash: &Crash) -> Option<()>
 fn odd_sizes(part: &mut ToldPart, nodes: usize) {
     const ONE_MORE: [&str; 4] = ["A fourth", "A sixth", "An eighth", "A tenth"];
     let spare = (nodes - 1) / 2;
-    let all = spelled(nodes);
+    let all = number_in_words(nodes);
     let crashes = if spare == 1 { "crash" } else { "crashes" };
-    part.say(format!("{} nodes survive {} {crashes}.", capitalize(&all), spelled(spare)));
+    part.say(format!("{} nodes survive {} {crashes}.", capitalize(&all), number_in_words(spare)));
     let (comparison, majority) = if nodes % 2 == 1 {
         (format!("{} node would not help", ONE_MORE[spare - 1]), spare + 2)
     } else {
-        (format!("{} would do as well", capitalize(&spelled(nodes - 1))), spare + 1)
+        (format!("{} would do as well", capitalize(&number_in_words(nodes - 1))), spare + 1)
     };
     part.say(format!(
         "{comparison}, because a majority would then be {}. So clusters usually have odd sizes.",
-        spelled(majority)
+        number_in_words(majority)
     ));
     part.detail(format!(
         "With {} of {all} nodes down, nothing more is committed. A larger cluster tolerates more \
          crashes, but is no faster.",
-        spelled(spare + 1)
+        number_in_words(spare + 1)
     ));
 }
 

@@ -13,8 +13,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::scene::{GUIDED, cue};
 use crate::{Raft, Replication, text};
-use lesson::kit::words::{capitalize, spelled};
-use lesson::run::trace::Ending;
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::{Plot, Telling, ToldPart};
 use pieces::causes::clause;
 use sim::NodeId;
@@ -26,7 +26,7 @@ const QUERY: &str = "latency=constant&skip=all&do=320ms.reading.S1.temperature.7
 
 pub(super) const LIMIT: Plot<Raft> = Plot::new("Where it breaks", QUERY, tell)
     .cues(&[GUIDED])
-    .scripts(&[chapter_scripts::cut_off_leader])
+    .scripts_for_settings(&[chapter_scripts::cut_off_leader])
     .further(FURTHER_RUNS);
 
 const ALERT_TITLE: &str = "An alert on the smaller side";
@@ -69,7 +69,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 fn fresh_cluster(run: &Run, story: &mut Telling) {
     let nodes = run.settings.nodes;
     let part = story.part("fresh-cluster", 0, "The same cluster, from the start");
-    part.cues(&[cue::FRESH_START]).lasting().focus(LOGS);
+    part.cues(&[cue::FRESH_START]).keep_cues().focus(LOGS);
     if nodes == 1 {
         part.say("A single node starts with an empty log. This time its network will fail.");
         return;
@@ -77,7 +77,7 @@ fn fresh_cluster(run: &Run, story: &mut Telling) {
     part.say(format!(
         "{} followers start again with empty logs. This time the network between them \
          will fail.",
-        capitalize(&spelled(nodes.into()))
+        capitalize(&number_in_words(nodes.into()))
     ));
 }
 
@@ -110,7 +110,7 @@ pub(super) fn network_splits<'t>(run: &Run, story: &'t mut Telling, at: u32) -> 
 
 fn split(run: &Run, story: &mut Telling, partition: &Partition) {
     let voters = run.settings.initial_voters();
-    let near = reached(run, partition.at, partition.alert.op.at);
+    let near = reached(run, partition.at, partition.alert.op.node);
     let leaders = leaders(run, partition.at);
     let part = network_splits(run, story, partition.at);
     let Some(leader) = leaders.iter().find(|leader| near.has(*leader)) else {
@@ -137,12 +137,12 @@ fn split(run: &Run, story: &mut Telling, partition: &Partition) {
     let is_far = |id: &NodeId| run.at(partition.at, |now| now.is_cut(leader, *id));
     let far = match voters.iter().filter(is_far).count() {
         1 => "node".to_string(),
-        count => format!("{} nodes", spelled(count)),
+        count => format!("{} nodes", number_in_words(count)),
     };
     part.say(format!("Its heartbeats to the other {far} are lost."));
     let ordered = partition.alert.ordered(run);
     for message in run.trace.messages.iter().filter(|message| message.name.from == leader) {
-        if let Ending::Lost(at, _) = message.ending
+        if let MessageOutcome::Lost(at, _) = message.outcome
             && (part.event..ordered).contains(&at)
         {
             part.event = at;

@@ -13,7 +13,7 @@ use crate::scene::{GUIDED, TIMER};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<Raft> =
@@ -39,7 +39,7 @@ pub(crate) static STORY: Story<Raft> =
             ("workload=idle", "none"),
             ("workload=steady", "nonstop readings"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("majority-commits", 108..124, "Sensor 2's reading becomes entry 4"),
             ("same-state", 127..164, "the followers apply the alert and entry 4"),
@@ -49,26 +49,26 @@ pub(crate) static STORY: Story<Raft> =
             ("heals", 210..307, "the larger side commits a reading"),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["leader-crashes", "majority", "false-alert"])
+        .suggested_experiments(&["leader-crashes", "majority", "false-alert"])
         .layout_cues(&[GUIDED, TIMER]);
 
-const WORDS: &[Word] = &[
-    Word::node("Node A", Color::Ink, "A"),
-    Word::node("Node B", Color::Ink, "B"),
-    Word::node("Node C", Color::Ink, "C"),
-    Word::node("Node D", Color::Ink, "D"),
-    Word::node("Node E", Color::Ink, "E"),
-    Word::node("Sensor 1", Color::Ink, "S1"),
-    Word::node("Sensor 2", Color::Ink, "S2"),
-    Word::node("operator", Color::Id(2), "OP"),
-    Word::new("term 1", Color::Id(0)),
-    Word::new("term 2", Color::Id(1)),
-    Word::new("AppendEntries", Color::Id(0)),
-    Word::new("no-op", Color::Id(0)),
-    Word::new("running", Color::Answer),
-    Word::new("shut down", Color::Ink),
-    Word::new("overheats", Color::Bad),
-    Word::new("3 of 5", Color::Answer),
-    Word::new("2 of 5", Color::Warn),
-    Word::new("never committed", Color::Bad),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Node A", Color::Ink, "A"),
+    ColoredWord::node("Node B", Color::Ink, "B"),
+    ColoredWord::node("Node C", Color::Ink, "C"),
+    ColoredWord::node("Node D", Color::Ink, "D"),
+    ColoredWord::node("Node E", Color::Ink, "E"),
+    ColoredWord::node("Sensor 1", Color::Ink, "S1"),
+    ColoredWord::node("Sensor 2", Color::Ink, "S2"),
+    ColoredWord::node("operator", Color::Id(2), "OP"),
+    ColoredWord::new("term 1", Color::Id(0)),
+    ColoredWord::new("term 2", Color::Id(1)),
+    ColoredWord::new("AppendEntries", Color::Id(0)),
+    ColoredWord::new("no-op", Color::Id(0)),
+    ColoredWord::new("running", Color::Answer),
+    ColoredWord::new("shut down", Color::Ink),
+    ColoredWord::new("overheats", Color::Bad),
+    ColoredWord::new("3 of 5", Color::Answer),
+    ColoredWord::new("2 of 5", Color::Warn),
+    ColoredWord::new("never committed", Color::Bad),
 ];

@@ -11,7 +11,7 @@ use crate::engine::machine::Action;
 use crate::engine::message::Note;
 use crate::engine::state::Role;
 use crate::scene::{TIMER, cue};
-use lesson::kit::words::counted;
+use lesson::kit::words::count_in_words;
 use lesson::live::duration;
 use lesson::telling::{Telling, ToldPart};
 use sim::Span;
@@ -65,7 +65,7 @@ fn candidate(run: &Run, story: &mut Telling, end: u32) -> Option<()> {
     let votes = steps(run, &|note| *note == Note::Votes { term: 1, candidate: last.node });
     let at = until(&votes, end).get(voters.majority() - 1).unwrap_or(last).at;
     let first_timeout = *steps(run, &|note| matches!(note, Note::Stands { .. })).first()?;
-    let part = story.part("candidate", at, "A candidate asks for votes").lasting();
+    let part = story.part("candidate", at, "A candidate asks for votes").keep_cues();
     part.focus(keys(&[all[0].node]));
     if has_random_timers(run) {
         part.cues(&[TIMER, cue::VOTING]).say("Each node has an election timer of random length.");
@@ -123,12 +123,12 @@ fn failed_election(run: &Run, story: &mut Telling, id: &'static str, number: u32
     } else if rivals.count() > 1 && has_random_timers(run) {
         part.say("By chance, their timers ran out close together.");
     }
-    let rounds = counted((win.term - number) as usize, "more term");
+    let rounds = count_in_words((win.term - number) as usize, "more term");
     part.say(format!("The nodes vote again, and need {rounds} to find a winner."));
 }
 
 fn elected(run: &Run, story: &mut Telling, win: &Win) {
-    let part = story.part("elected", win.at, "The votes are counted").lasting();
+    let part = story.part("elected", win.at, "The votes are counted").keep_cues();
     part.focus(keys(&[win.node]));
     let winner = name(win.node);
     let votes = majority(run, part);
@@ -169,7 +169,7 @@ pub(super) fn takeover<'t>(
 pub(super) fn failover(run: &Run, story: &mut Telling, crash: &Crash) -> Option<()> {
     let is_lost = |request: &Request| {
         matches!(request.ask, Action::Reading(..))
-            && request.op.at == run.settings.sensor(1)
+            && request.op.node == run.settings.sensor(1)
             && request.loss(run).is_some_and(|it| it.at > crash.at && it.node == crash.node)
     };
     let lost = requests(run).into_iter().find(is_lost);

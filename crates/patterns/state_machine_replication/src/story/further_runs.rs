@@ -38,7 +38,7 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
     let tries = Some(alert.tries(run, at)).filter(|tries| *tries > 1)?;
     let part = story.part(CONSISTENCY_FIRST, at, "Living with the limit").focus(&["sensor-1"]);
     part.button("Let the sensor reach the majority", SENSOR_WITH_MAJORITY);
-    let is_split = reached(run, alert.sent, alert.op.at) != run.settings.initial_voters();
+    let is_split = reached(run, alert.sent, alert.op.node) != run.settings.initial_voters();
     if is_split {
         part.say(
             "During a partition, only the majority can commit, so sensors retry until they reach \

@@ -10,9 +10,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::machine::Status;
 use crate::scene::cue;
 use crate::text::names;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::live::duration;
-use lesson::telling::{Question, Telling, ToldPart, label};
+use lesson::telling::{Question, Telling, ToldPart, intern_label};
 
 pub(super) fn tell(
     run: &Run,
@@ -49,7 +49,7 @@ fn heals<'t>(story: &'t mut Telling, partition: &Partition) -> &'t mut ToldPart 
 }
 
 fn fate_of(stuck: &Stuck) -> Question {
-    let text = label(format!(
+    let text = intern_label(format!(
         "The network heals. What happens to entry {}, the alert, on {}?",
         stuck.append.index,
         names::nodes(stuck.holders())
@@ -73,7 +73,7 @@ fn survives(run: &Run, part: &mut ToldPart, stuck: &Stuck, commit: Step) {
         stuck.append.index
     ));
     let reason = "The other side has committed nothing in its place, and the leader still has it.";
-    part.answers(fate_of(stuck), "It is committed", reason);
+    part.answer_question(fate_of(stuck), "It is committed", reason);
 }
 
 /// Tells the repair of the logs. `resent` is the entry in which the alert is committed instead.
@@ -97,7 +97,7 @@ fn overwritten(
     part.cues(&[cue::OVERWRITTEN]).say(format!(
         "{leader} {sends} its log to {}. {overwrite} entry {index}, the old alert. Raft \
          allows this because that entry was [[never committed]].",
-        listed(&nodes.iter().map(name).collect::<Vec<_>>())
+        english_list(&nodes.iter().map(name).collect::<Vec<_>>())
     ));
     if let Some(resent) = resent.filter(|_| nodes == stuck.holders()) {
         let reason = format!(
@@ -105,7 +105,7 @@ fn overwritten(
              The alert appears as entry {} only because the sensor sends it again.",
             resent.index
         );
-        part.answers(fate_of(stuck), "It is overwritten", reason);
+        part.answer_question(fate_of(stuck), "It is overwritten", reason);
     }
     if run.settings.is_enabled(Line::EntryBefore) {
         part.detail(format!(

@@ -33,7 +33,9 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         {
             "This leader’s heartbeats stop, and only an election can replace it."
         }
-        Disturbance::Crash(id) if run.before(event, |world| !world.slot(id).forcing.is_empty()) => {
+        Disturbance::Crash(id)
+            if run.with_world_before(event, |world| !world.slot(id).pending_fsyncs.is_empty()) =>
+        {
             "The node neither votes nor stores entries while it is down. Its unfinished disk \
              write may survive or be lost."
         }

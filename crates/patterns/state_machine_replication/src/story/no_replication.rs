@@ -10,7 +10,7 @@ use super::wording::{LOGS, MACHINE_AND_LOGS, all_nodes, doing, ending, key, keys
 use crate::engine::machine::Action;
 use crate::engine::voters::Voters;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Telling, ToldPart, labels};
+use lesson::telling::{Telling, ToldPart, intern_all};
 
 /// Tells chapter 2.
 pub(super) fn with_crash(run: &Run, story: &mut Telling) -> Option<()> {
@@ -112,7 +112,7 @@ pub(super) fn first_reading(run: &Run, story: &mut Telling, id: &'static str) ->
         "the machine keeps".to_string()
     };
     let part = story.part(id, last.at, "A sensor reports");
-    part.focus(labels(["sensor-1", &key(arrivals[0].node)])).say(format!(
+    part.focus(intern_all(["sensor-1", &key(arrivals[0].node)])).say(format!(
         "[[Sensor 1]] reports 71\u{a0}°C to {}. That is a normal temperature, so {result} \
          [[running]].",
         list(nodes_of(run, &arrivals))

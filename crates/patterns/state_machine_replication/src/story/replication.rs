@@ -13,8 +13,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::scene::cue;
 use crate::text;
-use lesson::kit::words::{capitalize, spelled};
-use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 /// Two requests that a leader appends within this time count as almost simultaneous.
@@ -32,7 +32,7 @@ pub(super) fn through_the_log(run: &Run, story: &mut Telling, crash: Option<Cras
     };
     let lasts = if raft.preserves_committed_entries() { ", and never changes again" } else { "" };
     let part = story.part("through-the-log", at, "Every input goes through the log");
-    part.focus(LOGS).lasting().say(format!(
+    part.focus(LOGS).keep_cues().say(format!(
         "[[Sensor 1]] reports 71\u{a0}°C. The leader logs it{copies}. An entry from the leader's \
          own term is committed once a majority stores it{lasts}."
     ));
@@ -86,8 +86,8 @@ pub(super) fn replicate_alert(
     let copy = until(&copies, commit.at).iter().find(|copy| copy.at > append.at)?;
     // With a single follower, no AppendEntries is left on its way once that one has the alert.
     let at = if reached(run, append.at, append.node).count() > 1 { copy.at } else { append.at };
-    let part = story.part("replicates", at, "The leader replicates the alert").lasting();
-    part.focus(labels(["machine", &key(append.node)])).say(format!(
+    let part = story.part("replicates", at, "The leader replicates the alert").keep_cues();
+    part.focus(intern_all(["machine", &key(append.node)])).say(format!(
         "{opening} The leader logs the alert as entry {} and sends it to each \
          follower in a message called [[AppendEntries]].",
         append.index
@@ -115,7 +115,7 @@ fn majority_commits<'t>(
 ) -> Option<&'t mut ToldPart> {
     let holders = holders(run, commit, append.index)?;
     let part = story.part("majority-commits", commit.at, "The copies are counted");
-    part.focus(MACHINE_AND_LOGS).lasting();
+    part.focus(MACHINE_AND_LOGS).keep_cues();
     let copies = share(run, part, holders.count());
     let itself = if holders.has(commit.node) { ", including itself," } else { "" };
     let waits_for_disk = run.settings.is_enabled(Line::DiskFirst);
@@ -131,7 +131,7 @@ fn majority_commits<'t>(
     } else {
         part.say("By luck, acting before the commit did no harm this time.");
     }
-    let reading = requests(run).into_iter().find(|it| it.op.at == run.settings.sensor(2));
+    let reading = requests(run).into_iter().find(|it| it.op.node == run.settings.sensor(2));
     let next = reading.and_then(|reading| reading.appends(run, commit.at).pop());
     if let Some(next) = next.filter(|it| it.at > append.at && run.span(append.at, it.at) < CLOSE) {
         part.detail(format!(
@@ -153,15 +153,15 @@ fn ask_for_copies(run: &Run, part: &mut ToldPart, crash: &Crash, asked: u32) {
     if running.has(crash.node) || run.settings.standby > 0 {
         return;
     }
-    let all = spelled(voters.count());
-    let majority = capitalize(&spelled(voters.majority()));
+    let all = number_in_words(voters.count());
+    let majority = capitalize(&number_in_words(voters.majority()));
     let answer = format!("{majority} nodes");
     let mut options = vec!["Only the leader".to_string(), answer.clone()];
     if running.count() > voters.majority() {
-        options.push(format!("All {} that run", spelled(running.count())));
+        options.push(format!("All {} that run", number_in_words(running.count())));
     }
     options.push(format!("All {all} nodes"));
-    let text = label(format!(
+    let text = intern_label(format!(
         "{} is down. How many nodes must store the alert before the leader acts on it?",
         text::node(crash.node)
     ));
@@ -169,7 +169,7 @@ fn ask_for_copies(run: &Run, part: &mut ToldPart, crash: &Crash, asked: u32) {
         "{majority} is a majority of {all}. It is enough because any two majorities share a node, \
          so every later election includes a node that has the alert."
     );
-    part.answers(Question { text, options: labels(options) }, &answer, reason);
+    part.answer_question(Question { text, options: intern_all(options) }, &answer, reason);
 }
 
 /// Tells an election by the event `end` that replaces a leader which has stopped or is cut off.
@@ -205,7 +205,7 @@ pub(super) fn same_state(
         0 => "without the alert".to_string(),
         _ if has_snapshot => "and gets a snapshot of the leader's state".to_string(),
         1 => "and gets the entry it missed".to_string(),
-        missed => format!("and gets the {} entries it missed", spelled(missed as usize)),
+        missed => format!("and gets the {} entries it missed", number_in_words(missed as usize)),
     };
     let restarts = format!("{} restarts {catches_up}.", name(crash.node));
     let voters = run.settings.initial_voters();

@@ -5,9 +5,9 @@ use crate::engine::voters::Voters;
 use crate::scene::term_color;
 use crate::text::{letter, names};
 use lesson::draw::Color;
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::live::duration;
-use lesson::telling::{ToldPart, labels};
+use lesson::telling::{ToldPart, intern_all};
 use sim::{NodeId, Span};
 
 pub(super) const LOGS: &[&str] = &["logs"];
@@ -20,7 +20,7 @@ pub(super) fn key(node: NodeId) -> String {
 }
 
 pub(super) fn keys(nodes: &[NodeId]) -> &'static [&'static str] {
-    labels(nodes.iter().copied().map(key))
+    intern_all(nodes.iter().copied().map(key))
 }
 
 /// Returns a node's name as a marked word.
@@ -51,7 +51,7 @@ pub(super) fn all_nodes(count: usize) -> String {
     match count {
         1 => "the only node".to_string(),
         2 => "both nodes".to_string(),
-        _ => format!("all {} nodes", spelled(count)),
+        _ => format!("all {} nodes", number_in_words(count)),
     }
 }
 

@@ -107,9 +107,9 @@ fn the_reply_to_a_recheck_decides_and_confirms_no_heartbeat_round() {
 #[test]
 fn the_third_copy_commits_despite_a_late_rejection() {
     let trace = run("delay=9.6ms");
-    assert!(trace.record(135).notes.iter().any(|note| note.fact == "commits"));
+    assert!(trace.record(135).notes.iter().any(|note| note.fact_id == "commits"));
     let shared = "f493-pt12CvvCZ__H81MBQruoKKShI2vMHpoIfRYiMV1t4GF-Ycl15oQ-djDIeR92U8sn91BJ";
-    assert!(matches!(compare(shared, &trace), DigestMatch::Earlier(_)));
+    assert!(matches!(compare(shared, &trace), DigestMatch::FromEarlierRelease(_)));
 }
 
 #[test]
@@ -193,6 +193,6 @@ fn only_a_late_rejection_changes_a_shared_run_with_a_recheck() {
 
     let late = "gf410-BBpdgrBetEJtljKHuy_jg9B5qm2yaTT2K_PfRUwZrZ3bg0QWgNCjRHMDvYQCYmhlzPxK";
     let trace = run(&format!("{RECHECKED}~966ms.delay.E-C.15.150ms"));
-    assert!(matches!(compare(late, &trace), DigestMatch::Earlier(_)));
+    assert!(matches!(compare(late, &trace), DigestMatch::FromEarlierRelease(_)));
     assert!(for_link(&trace).starts_with("hf"));
 }

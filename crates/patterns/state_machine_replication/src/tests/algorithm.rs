@@ -42,7 +42,7 @@ fn a_mistake_is_equivalent_to_disabling_its_line() {
 fn an_event_runs_several_lines_and_highlights_one() {
     let trace = run("");
     let first = |fact: &str| {
-        let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+        let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
         (0..=trace.last()).find(has_fact).unwrap_or_else(|| panic!("no node announces {fact}"))
     };
     let at = |fact: &str| rules::highlighted_lines(&trace, first(fact));
@@ -90,7 +90,7 @@ fn check_quorum_is_highlighted_only_when_the_leader_steps_down() {
     let trace = run("skip=all&do=350ms.split.C.A,B,D,E");
     let steps_down = |at: &u32| {
         let mut notes = trace.record(*at).notes.iter();
-        notes.any(|note| note.fact == "steps-down")
+        notes.any(|note| note.fact_id == "steps-down")
     };
     let is_highlighted =
         |at: &u32| rules::highlighted_lines(&trace, *at).0.contains(&"quorum-check");

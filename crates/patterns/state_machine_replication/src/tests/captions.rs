@@ -15,7 +15,7 @@ use crate::text::captions::caption;
 use crate::text::{command_caption, needs_no_repair};
 use lesson::Lesson;
 use sim::NodeId;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use std::collections::BTreeSet;
 use testing::wording::{common_suffix, difference};
 
@@ -107,7 +107,8 @@ fn survivors(now: &Now<'_>) -> (usize, usize, usize) {
         world.is_up(*id) && world.node(*id).server().is_some_and(|it| it.role != Role::Halted)
     };
     let up: Vec<NodeId> = voters.iter().filter(works).collect();
-    let linked = |a: NodeId, b: NodeId| a == b || world.reaches(a, b) && world.reaches(b, a);
+    let linked =
+        |a: NodeId, b: NodeId| a == b || world.is_link_intact(a, b) && world.is_link_intact(b, a);
     let reach = up.iter().map(|a| up.iter().filter(|b| linked(*a, **b)).count()).max();
     (up.len(), reach.unwrap_or(0), voters.majority())
 }
@@ -125,7 +126,7 @@ const MORE_PREMISES: &[(&str, Premise)] = &[
         let who = now.arrived().expect("an answer arrives").1;
         let lead = now.world.node(who).server().and_then(|server| server.lead());
         let until = lead.and_then(|lead| lead.lease.0.until).expect("a lease");
-        now.world.slot(who).clock.when(until) > now.step.time
+        now.world.slot(who).clock.past_or_future_true_time(until) > now.step.time
             && now.protocol.is_enabled(Line::QuorumCheck)
     }),
     (text::STAYS, |now| now.protocol.preserves_committed_entries()),
@@ -150,8 +151,8 @@ const FORBIDDEN: &[&str] =
 /// Returns the `off` parameter for nemesis run `number`, which switches off up to four random
 /// rules. Returns an empty string if no rule is off.
 fn rules_off(number: u64) -> String {
-    let mut rng = Random::stream(number, Tag::Test, [12, 0, 0]);
-    let rule = |_| ALL_RULES[below(&mut rng, ALL_RULES.len() as u64) as usize].line;
+    let mut rng = Random::stream(number, StreamPurpose::Test, [12, 0, 0]);
+    let rule = |_| ALL_RULES[uniform_below(&mut rng, ALL_RULES.len() as u64) as usize].line;
     let off: BTreeSet<&str> = (0..number % 5).map(rule).collect();
     if off.is_empty() { String::new() } else { format!("&off={}", Vec::from_iter(off).join("~")) }
 }

@@ -20,29 +20,29 @@ use crate::engine::machine::Action;
 use crate::engine::message::Command;
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::{Checker, Explored, NodeId};
+use sim::{Checker, NodeId, SearchOutcome};
 use testing::checker::coded_moves;
 
 const B: NodeId = NodeId(1);
 
-/// Returns a checker in which up to `timeouts` timers may fire.
-fn checker(query: &str, timeouts: u8, commands: Vec<(NodeId, Command)>) -> Checker<Raft> {
+/// Returns a checker in which up to `max_timer_firings` timers may fire.
+fn checker(query: &str, max_timer_firings: u8, commands: Vec<(NodeId, Command)>) -> Checker<Raft> {
     let base = "nodes=3&sensors=1&workload=idle&prevote=off&check_quorum=off&snapshot=off";
     let link = Link::parse(&format!("state-machine-replication?{base}&{query}"));
     let (values, complaints) = Raft::params().resolve(&link.params);
     assert_eq!(complaints, []);
-    Checker { timeouts, ..Checker::new(Raft::new(&values), commands) }
+    Checker { max_timer_firings, ..Checker::new(Raft::new(&values), commands) }
 }
 
 /// Asserts that every guarantee holds, in exactly `states` states.
 #[track_caller]
-fn proves(checker: &Checker<Raft>, states: u32) -> Explored<Raft> {
+fn proves(checker: &Checker<Raft>, states: u32) -> SearchOutcome<Raft> {
     proves_only(checker, &[], states)
 }
 
 /// Asserts that these guarantees hold in every state.
 #[track_caller]
-fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> Explored<Raft> {
+fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> SearchOutcome<Raft> {
     let states_max = effort::state_limit(checker.states_max);
     let explored = Checker { states_max, ..checker.clone() }.explore(guarantees);
     if let Some(violation) = &explored.violation {
@@ -59,7 +59,7 @@ fn proves_only(checker: &Checker<Raft>, guarantees: &[&str], states: u32) -> Exp
 #[test]
 fn two_elections_in_any_order() {
     let explored = proves(&checker("force=off", 2, Vec::new()), 255_463);
-    assert_eq!(explored.reached, [LED, COMMITTED]);
+    assert_eq!(explored.reached_guarantees, [LED, COMMITTED]);
 }
 
 #[test]
@@ -73,8 +73,8 @@ fn an_alert_in_any_order_of_messages() {
     let sensor = NodeId(3);
     let alert = vec![(sensor, Command::Ask(Action::Alert))];
     let explored = proves(&checker("force=off", 1, alert), 59_666);
-    assert!(!explored.reached.contains(&STOPPED), "without a heartbeat nobody is told");
-    assert_eq!(explored.reached, [LED, COMMITTED]);
+    assert!(!explored.reached_guarantees.contains(&STOPPED), "without a heartbeat nobody is told");
+    assert_eq!(explored.reached_guarantees, [LED, COMMITTED]);
 }
 
 #[test]
@@ -93,9 +93,9 @@ fn a_log_that_is_lost_and_a_node_that_is_repaired() {
 #[test]
 fn no_committed_entry_is_lost_from_figure_8b_on() {
     let check = Raft::checks().iter().find(|check| check.params.contains("old-terms"));
-    let opening = check.expect("a check of the mistake").bounds.opening;
+    let opening_moves = check.expect("a check of the mistake").bounds.opening_moves;
     let base_checker = checker("force=off&batch=1", 2, Vec::new());
-    proves_only(&Checker { opening, ..base_checker }, &[COMPLETE, SAME], 711_802);
+    proves_only(&Checker { opening_moves, ..base_checker }, &[COMPLETE, SAME], 711_802);
 }
 
 /// Guards against a vacuous model: the same search finds a counterexample when a rule is missing.

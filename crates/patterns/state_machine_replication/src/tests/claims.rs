@@ -25,14 +25,15 @@ fn experiment(id: &str) -> Observed {
 /// Returns the terms in the log of node `code` at the given time, in milliseconds.
 fn log(trace: &Trace, code: &str, ms: u64) -> String {
     let at = trace.event_at(sim::Time(ms * 1_000));
-    let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
+    let card =
+        trace.state_queries().card(at, trace.node_by_code(code).expect("a node of this code"));
     let terms = card.cells.iter().filter_map(|cell| cell.group);
     terms.map(|term| term.to_string()).collect::<Vec<_>>().join(" ")
 }
 
 /// Returns each server's status line at the end of the run, starting with A.
 fn machines(trace: &Trace) -> Vec<String> {
-    let cards = trace.stage().cards(trace.last());
+    let cards = trace.state_queries().cards(trace.last());
     let nodes = cards.iter().zip(&trace.cast).filter(|(_, info)| info.kind == "node");
     nodes.map(|(card, _)| card.line.clone()).collect()
 }
@@ -115,9 +116,9 @@ fn claim_1_without_replication_nodes_diverge() {
     let trace = run(link("apart"));
     assert_eq!(machines(&trace), [Status::ShutDown, Status::Running].map(words::machine));
     assert!(has_part(&trace, "apart"));
-    let bars = trace.state_intervals.iter().filter(|bar| bar.what.words == words::SHUT_DOWN);
+    let bars = trace.state_intervals.iter().filter(|bar| bar.state.words == words::SHUT_DOWN);
     let kept: Vec<&StateInterval> = bars.collect();
-    assert_eq!((kept.len(), kept[0].node), (1, trace.node("A").unwrap()));
+    assert_eq!((kept.len(), kept[0].node), (1, trace.node_by_code("A").unwrap()));
     assert!(promised(&trace, STOPPED).is_err());
     // A client that asks both nodes sees two different states, which violates linearizability.
     assert!(announces(&trace, "answered-otherwise"));
@@ -184,7 +185,8 @@ fn claim_5_a_restarted_node_replays_and_catches_up() {
 /// milliseconds.
 fn rows(trace: &Trace, code: &str, ms: u64) -> Vec<(String, String)> {
     let at = trace.event_at(sim::Time(ms * 1_000));
-    let card = trace.stage().card(at, trace.node(code).expect("a node of this code"));
+    let card =
+        trace.state_queries().card(at, trace.node_by_code(code).expect("a node of this code"));
     card.rows.into_iter().map(|row| (row.name, row.value)).collect()
 }
 
@@ -240,7 +242,7 @@ fn claim_8_a_duplicate_request_is_applied_once() {
     for trace in [again.trace, twice.trace] {
         assert_no_violations(&trace);
         assert_holds(&trace, ONCE);
-        let card = trace.stage().card(trace.last(), trace.node("A").unwrap());
+        let card = trace.state_queries().card(trace.last(), trace.node_by_code("A").unwrap());
         let alerts = card.rows.iter().find(|row| row.name == words::ALERTS).expect("a row");
         assert_eq!(alerts.value, "1");
     }
@@ -343,7 +345,7 @@ fn claim_14_subscribers_get_what_is_committed_in_order() {
     let down = experiment("subscribers");
     assert_no_violations(&down.trace);
     let taken = |code: &str| -> Vec<(u32, Item)> {
-        let who = down.trace.node(code).unwrap();
+        let who = down.trace.node_by_code(code).unwrap();
         let own_notes = down.notes.iter().filter(|(_, by, _)| *by == who);
         own_notes
             .filter_map(|(.., note)| match note {

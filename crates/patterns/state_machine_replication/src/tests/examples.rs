@@ -7,7 +7,7 @@ use crate::engine::rules::*;
 use crate::engine::state::{Node, Server};
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Random};
 
 #[test]
@@ -54,7 +54,7 @@ fn a_single_node_rejects_an_append_whose_previous_entry_it_lacks() {
     let mut node = raft.boot(a, Some(&Node::Server(Box::new(server))));
 
     // Node B leads term 3 and assumes an entry of term 1 at index 2, which A does not have.
-    let mut random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
+    let mut random = Random::Seeded(Random::stream(1, StreamPurpose::Test, [0; 3]));
     let mut io = Context::new(a, LocalTime(0), &mut random);
     let prev = Position::new(1, 2);
     let message = Message::Append { term: 3, prev, entries: vec![], commit: 0, round: 1 };
@@ -62,6 +62,6 @@ fn a_single_node_rejects_an_append_whose_previous_entry_it_lacks() {
 
     let hint = Position::new(1, 1);
     let message = Message::Rejected { term: 3, at: 2, hint, round: 1 };
-    assert!(io.finish().0.contains(&Effect::Send { to: b, message }));
+    assert!(io.into_effects_and_rolls().0.contains(&Effect::Send { to: b, message }));
     assert_eq!(node.server().map(|server| server.term), Some(3));
 }

@@ -141,7 +141,7 @@ fn an_early_crash_of_the_leader_leads_to_a_plain_election_whose_voters_are_named
 fn the_feed_names_only_the_nodes_whose_votes_have_arrived() {
     let mut game = Game::open(lesson(), "nodes=3");
     let crashed = game.wait(10.0).buttons().into_iter().find(|it| it.id == "crash");
-    let crashed = crashed.expect("a button").detail;
+    let crashed = crashed.expect("a button").subtext;
     let feed = game.press("crash").wait(60.0).feed();
     let result = feed[1].rsplit(" / ").next().expect("an outcome");
     for node in ["Node A", "Node B", "Node C"] {
@@ -154,7 +154,7 @@ fn a_leader_that_cannot_hear_blocks_the_election_unless_check_quorum_deposes_it(
     for (switch, is_deposed) in [("off", false), ("on", true)] {
         let mut game = Game::open(lesson(), &format!("check_quorum={switch}"));
         let crash = game.wait(10.0).buttons().into_iter().find(|it| it.id == "crash");
-        let crash = crash.expect("a button").detail;
+        let crash = crash.expect("a button").subtext;
         let names = ["A", "B", "C", "D", "E"];
         let (leader, others): (Vec<&str>, Vec<&str>) =
             names.iter().partition(|name| crash.contains(&format!("Node {name}")));

@@ -150,7 +150,7 @@ fn nothing_is_answered_before_it_is_on_disk() {
         let mut node = TestNode::new(&slow, 2, &[1]);
         node.receive(B, message);
         assert_eq!(node.sent_to(B), [], "{what}");
-        assert!(node.effects.iter().any(|effect| matches!(effect, Effect::Force(_))), "{what}");
+        assert!(node.effects.iter().any(|effect| matches!(effect, Effect::Fsync(_))), "{what}");
         node.finish_writes();
         assert_eq!(node.sent_to(B), [answer], "{what}");
     }

@@ -7,7 +7,7 @@ use crate::engine::log::Log;
 use crate::engine::message::{Message, Timer};
 use crate::engine::rules::{Answer, Round};
 use crate::engine::state::{Node, Server};
-use sim::random::{Random, Tag};
+use sim::random::{Random, StreamPurpose};
 use sim::{Context, Effect, Input, LocalTime, NodeId, Protocol, Span};
 
 /// A server under test, with the effects of its last step.
@@ -63,10 +63,10 @@ impl TestNode {
     }
 
     pub(super) fn step(&mut self, input: Input<Raft>) {
-        let mut random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
+        let mut random = Random::Seeded(Random::stream(1, StreamPurpose::Test, [0; 3]));
         let mut io = Context::new(self.me, self.now, &mut random);
         self.raft.step(&mut self.node, input, &mut io);
-        self.effects = io.finish().0;
+        self.effects = io.into_effects_and_rolls().0;
     }
 
     pub(super) fn receive(&mut self, from: NodeId, message: Message) -> &mut TestNode {
@@ -109,8 +109,10 @@ impl TestNode {
 
     /// Whether the last step set `timer`.
     pub(super) fn armed(&self, timer: Timer) -> bool {
-        let arms =
-            |effect: &Effect<Raft>| matches!(effect, Effect::Arm { timer: t, .. } if *t == timer);
+        let arms = |effect: &Effect<Raft>| match effect {
+            Effect::SetTimer { timer: set, .. } => *set == timer,
+            _ => false,
+        };
         self.effects.iter().any(arms)
     }
 }

@@ -19,7 +19,7 @@ use crate::text::cards::wording as words;
 use lesson::Lesson;
 use lesson::run::Trace;
 use lesson::run::limits::limits;
-use sim::random::{Tag, below};
+use sim::random::{StreamPurpose, uniform_below};
 use sim::simulation::Priority;
 use sim::{
     Effect, Fault, GuaranteeCheck, Input, Intervention, LocalTime, MessageFault, MessageName,
@@ -177,12 +177,12 @@ fn a_read_by_lease_costs_no_message_between_the_nodes() {
 #[test]
 fn a_lease_is_shown_until_it_expires() {
     let trace = run(&format!("{}~450ms.cut.A,B,D,E-C", link("read-lease")));
-    let c = trace.node("C").expect("a node of this code");
-    let bars = trace.state_intervals.iter().filter(|bar| bar.what.words == words::ANSWERS_ALONE);
+    let c = trace.node_by_code("C").expect("a node of this code");
+    let bars = trace.state_intervals.iter().filter(|bar| bar.state.words == words::ANSWERS_ALONE);
     let bars: Vec<_> = bars.filter(|bar| bar.node == c).collect();
     assert_eq!(bars.len(), 1, "every answer renews it");
     let end = bars[0].end(&trace).expect("it is over");
-    let card = trace.stage().card(trace.event_at(Time(460_000)), c);
+    let card = trace.state_queries().card(trace.event_at(Time(460_000)), c);
     let row = card.rows.iter().find(|row| row.name == words::LEASE).expect("a row");
     assert_eq!(row.value, words::until(LocalTime(end.0 as i64)));
     assert!((500_000..600_000).contains(&end.0), "{end}");
@@ -285,8 +285,8 @@ struct Scenario {
 /// writes and the operators read continuously. From time to time, one server and the operators are
 /// partitioned from the other servers and the sensor.
 fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
-    let mut rng = Random::stream(number, Tag::Test, [9, 0, 0]);
-    let mut roll = |sides: u64| below(&mut rng, sides);
+    let mut rng = Random::stream(number, StreamPurpose::Test, [9, 0, 0]);
+    let mut roll = |sides: u64| uniform_below(&mut rng, sides);
     let election = 60 + roll(90);
     let query = format!(
         "nodes={}&sensors=1&workload=steady&election={election}ms&election_most={}ms&force={}&\
@@ -343,7 +343,7 @@ fn play(number: u64, scenario: &Scenario) -> Result<u32, String> {
         }
     }
     for (number, (time, intervention)) in (0..).zip(interventions) {
-        simulation.post((time, Priority::Person), intervention, number, None);
+        simulation.schedule_intervention((time, Priority::User), intervention, number, None);
     }
     let is_checked = |one: &GuaranteeCheck<Raft>| [ALONE, LINEARIZABLE].contains(&one.name);
     let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();

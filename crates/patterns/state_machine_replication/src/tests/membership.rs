@@ -14,7 +14,7 @@ use crate::engine::voters::{Change, Voters};
 use lesson::link::Link;
 use lesson::run::limits::limits;
 use lesson::{CheckResult, Lesson, Tone};
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::simulation::Priority;
 use sim::{
     Fault, GuaranteeCheck, Input, Intervention, NodeId, Protocol, Random, Simulation, Span, Time,
@@ -193,7 +193,7 @@ fn a_removed_node_disturbs_only_without_prevote_and_check_quorum() {
     let first = trace
         .records
         .iter()
-        .find(|it| it.notes.iter().any(|it| it.fact == "steps-down" && it.node == C));
+        .find(|it| it.notes.iter().any(|it| it.fact_id == "steps-down" && it.node == C));
     let broken = first.expect("a leader that steps down").breaks.iter();
     assert!(broken.map(|at| trace.verdicts[*at as usize].name).eq([NOT_DEPOSED]));
     let (leaders, trace) = leaders_and_trace("undisturbed");
@@ -246,13 +246,13 @@ fn the_shortest_runs_are_experiments() {
         ("ask-first", "removed-stands"),
     ] {
         let rule = RULES.iter().find(|rule| rule.line == line).expect("a rule of this name");
-        let checked = crate::tests::lesson().check(&rule.check.expect("a check")).go(u32::MAX);
+        let checked = crate::tests::lesson().check(&rule.check.expect("a check")).advance(u32::MAX);
         let Some(CheckResult::Broken(shown)) = checked.found else {
             panic!("{line} breaks nothing")
         };
         let (found, _) = shown.run.expect("a run that goes this way");
         let shown = Link::parse(&format!("{}?{}", Raft::about().name, link(id)));
-        if !found.same_experiment(&shown) {
+        if !found.same_run(&shown) {
             mismatches.push(format!("{id}: {found}"));
         }
     }
@@ -275,7 +275,7 @@ fn the_removed_node_deposes_the_leader_in_the_shortest_run() {
 #[test]
 fn an_entry_that_changes_the_voters_stands_out_in_the_log() {
     let trace = run(link("leaves"));
-    let cells = trace.stage().card(trace.last(), C).cells;
+    let cells = trace.state_queries().card(trace.last(), C).cells;
     let marked = cells.iter().filter(|cell| cell.tone != Tone::Plain);
     assert_eq!(marked.map(|cell| cell.label.as_str()).collect::<Vec<&str>>(), ["2"]);
 }
@@ -336,7 +336,7 @@ fn random_intervention(raft: &Raft, rng: &mut Rng) -> Intervention<Raft> {
 /// Plays the random run with seed `number`. `off` is the id of a rule to disable, or "none".
 /// Returns the number of committed membership changes, or the first violation.
 fn play(number: u64, off: &str) -> Result<usize, String> {
-    let mut rng = Rng(Random::Seeded(Random::stream(number, Tag::Test, [4, 0, 0])));
+    let mut rng = Rng(Random::Seeded(Random::stream(number, StreamPurpose::Test, [4, 0, 0])));
     let query = format!("{}&off={off}", random_settings(&mut rng));
     let raft = raft(&query);
     let mut network = raft.network();
@@ -345,16 +345,22 @@ fn play(number: u64, off: &str) -> Result<usize, String> {
     let mut simulation = Simulation::new(&raft, network, number, limits(Span::ms(1_000)));
     for at in 0..10 + rng.below(25) {
         let time = Time(u64::from(100 + rng.below(2_400)) * 1_000);
-        simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
+        simulation.schedule_intervention(
+            (time, Priority::User),
+            random_intervention(&raft, &mut rng),
+            at,
+            None,
+        );
     }
-    let is_checked =
-        |one: &GuaranteeCheck<Raft>| one.when == When::Always && (one.promised)(&raft).is_ok();
+    let is_checked = |one: &GuaranteeCheck<Raft>| {
+        one.when == When::Always && (one.check_promised)(&raft).is_ok()
+    };
     let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();
     while let Ok(step) = simulation.step() {
         let world = simulation.world();
         for guarantee in &guarantee_checks {
             if let Err(why) = (guarantee.holds)(&raft, world)
-                && raft.excuse(world, guarantee.name).is_none()
+                && raft.broken_assumption(world, guarantee.name).is_none()
             {
                 let (name, at) = (guarantee.name, step.time);
                 return Err(format!("run {number} at {at}: {name}: {why}\n{query}"));
@@ -391,7 +397,7 @@ fn a_missing_rule_breaks_something_in_random_runs() {
 #[test]
 fn the_stage_says_which_nodes_are_not_among_the_voters() {
     let trace = run(link("replace"));
-    let badge = |event: u32, id: NodeId| trace.stage().card(event, id).badge;
+    let badge = |event: u32, id: NodeId| trace.state_queries().card(event, id).badge;
     assert_eq!([badge(0, A), badge(0, D)], ["term 0", "standby"]);
     assert!((0..trace.last()).any(|event| badge(event, D) == "joining"));
     assert_eq!(badge(trace.last(), D), badge(trace.last(), A));

@@ -65,7 +65,7 @@ fn has_part(trace: &Trace, id: &str) -> bool {
 
 /// Whether any node emitted a note whose id is `fact`.
 fn announces(trace: &Trace, fact: &str) -> bool {
-    trace.records.iter().flat_map(|record| &record.notes).any(|note| note.fact == fact)
+    trace.records.iter().flat_map(|record| &record.notes).any(|note| note.fact_id == fact)
 }
 
 /// A run with all of its notes.
@@ -81,7 +81,7 @@ impl Observed {
 
     /// Returns the times, in microseconds, of the matching notes from node `code`.
     fn times(&self, code: &str, predicate: impl Fn(&Note) -> bool) -> Vec<u64> {
-        let who = self.trace.node(code).expect("a node with this code");
+        let who = self.trace.node_by_code(code).expect("a node with this code");
         let matching = self.notes.iter().filter(|(_, by, note)| *by == who && predicate(note));
         matching.map(|(time, ..)| time.0).collect()
     }

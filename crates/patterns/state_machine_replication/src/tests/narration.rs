@@ -46,7 +46,7 @@ pub(super) const PREMISES: &[(&str, Premise)] = &[
         let (who, term) = elected(now);
         let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
         let came = now.envelopes.iter().filter(|envelope| {
-            let has_arrived = matches!(envelope.journey, DeliveryStatus::Arrived(_));
+            let has_arrived = matches!(envelope.status, DeliveryStatus::Arrived(_));
             has_arrived && envelope.name.to == who && envelope.message == vote
         });
         let others: BTreeSet<NodeId> = came.map(|envelope| envelope.name.from).collect();

@@ -14,8 +14,8 @@ use crate::story::adaptive::Now;
 use lesson::Lesson;
 use lesson::run::limits::limits;
 use rand_pcg::Pcg32;
-use sim::random::{Tag, below};
-use sim::simulation::{End, Priority};
+use sim::random::{StreamPurpose, uniform_below};
+use sim::simulation::{Priority, RunEndReason};
 use sim::{
     Fault, Intervention, MessageFault, MessageName, NodeId, Random, Simulation, Span, Time, World,
 };
@@ -32,13 +32,13 @@ pub(super) struct NemesisRun {
 }
 
 fn pick<T: Copy>(rng: &mut Pcg32, all: &[T]) -> T {
-    all[below(rng, all.len() as u64) as usize]
+    all[uniform_below(rng, all.len() as u64) as usize]
 }
 
 impl NemesisRun {
     /// Draws the settings of run `number`. `more` is appended to its query.
     pub(super) fn new(number: u64, more: &str) -> NemesisRun {
-        let mut rng = Random::stream(number, Tag::Test, [11, 0, 0]);
+        let mut rng = Random::stream(number, StreamPurpose::Test, [11, 0, 0]);
         let nodes = pick(&mut rng, &[1, 2, 3, 3, 3, 3, 3, 3, 4, 5]);
         let reads = pick(&mut rng, &["index", "lease"]);
         let query = format!(
@@ -62,7 +62,7 @@ impl NemesisRun {
 
     /// Plays the run and calls `on_step` for every step. Returns why the run ended and its final
     /// state.
-    pub(super) fn play(&self, mut on_step: impl FnMut(&Now<'_>)) -> (End, World<Raft>) {
+    pub(super) fn play(&self, mut on_step: impl FnMut(&Now<'_>)) -> (RunEndReason, World<Raft>) {
         let (raft, mut rng) = (&self.raft, self.rng.clone());
         let mut network = raft.network();
         network.loss_ppm = pick(&mut rng, &[0, 0, 0, 30_000]);
@@ -71,7 +71,7 @@ impl NemesisRun {
         let mut nemesis = Nemesis::new(raft, rng);
         loop {
             for (time, intervention) in nemesis.plan.drain(..) {
-                simulation.post((time, Priority::Person), intervention, 0, None);
+                simulation.schedule_intervention((time, Priority::User), intervention, 0, None);
             }
             let step = match simulation.step() {
                 Ok(step) => step,
@@ -130,13 +130,13 @@ impl<'r> Nemesis<'r> {
     }
 
     fn one_in(&mut self, cases: u64) -> bool {
-        below(&mut self.rng, cases) == 0
+        uniform_below(&mut self.rng, cases) == 0
     }
 
     /// Returns a random moment after `time` and before `self.end`. `tenths` is the longest wait, in
     /// tenths of an election timeout.
     fn soon_after(&mut self, time: Time, tenths: u64) -> Time {
-        let wait = Span(1 + below(&mut self.rng, self.raft.election.0 * tenths / 10));
+        let wait = Span(1 + uniform_below(&mut self.rng, self.raft.election.0 * tenths / 10));
         time.after(wait).min(Time(self.end.0 - 1))
     }
 
@@ -145,7 +145,7 @@ impl<'r> Nemesis<'r> {
     }
 
     fn any_node(&mut self) -> NodeId {
-        NodeId(below(&mut self.rng, self.raft.nodes.into()) as u16)
+        NodeId(uniform_below(&mut self.rng, self.raft.nodes.into()) as u16)
     }
 
     fn react(&mut self, now: &Now<'_>) {
@@ -206,7 +206,7 @@ impl<'r> Nemesis<'r> {
     }
 
     fn hold(&mut self, now: &Now<'_>) {
-        for envelope in now.step.sent.iter().map(|id| &now.envelopes[*id as usize]) {
+        for envelope in now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]) {
             let name = envelope.name;
             let is_rival = matches!(envelope.message, Message::Vote { .. })
                 && self.favorite.is_some_and(|id| id != name.from);
@@ -235,7 +235,7 @@ impl<'r> Nemesis<'r> {
     /// moment after which the next episode may start, which is usually the moment of the repair.
     fn episode(&mut self, time: Time, victim: NodeId) -> Time {
         let mut ends_at = self.soon_after(time, 60);
-        let (fault, repair) = match below(&mut self.rng, 16) {
+        let (fault, repair) = match uniform_below(&mut self.rng, 16) {
             0..=3 | 13 | 14 => {
                 self.favorite = (!self.one_in(4)).then_some(victim);
                 ends_at = self.soon_after(time, 1);
@@ -254,7 +254,7 @@ impl<'r> Nemesis<'r> {
             }
             10 | 11 => (Fault::Cut(vec![(victim, self.any_node())]), Fault::Heal),
             12 => {
-                let outsider = NodeId(self.raft.nodes + below(&mut self.rng, 4) as u16);
+                let outsider = NodeId(self.raft.nodes + uniform_below(&mut self.rng, 4) as u16);
                 (Fault::Crash(outsider), Fault::Restart(outsider))
             }
             _ => return self.reconfigure(time, victim),

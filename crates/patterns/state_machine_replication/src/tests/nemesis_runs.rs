@@ -13,7 +13,7 @@ use crate::story::adaptive::Now;
 use crate::text::Forgotten;
 use crate::text::captions::caption;
 use lesson::kit::faults::crashed;
-use sim::simulation::End;
+use sim::simulation::RunEndReason;
 use sim::{NodeId, Protocol, When, World};
 use std::collections::{BTreeMap, VecDeque};
 use testing::wording::common_suffix;
@@ -94,10 +94,10 @@ impl Confirmations {
         let server = |id: NodeId| now.world.node(id).server().expect("a node with a log");
         if let Some((from, to, Message::Append { term, .. } | Message::Install { term, .. })) =
             now.arrived()
-            && let Some(message_id) = now.step.envelope.filter(|_| *term == server(to).term)
+            && let Some(message_id) = now.step.envelope_index.filter(|_| *term == server(to).term)
         {
             let newest = self.newest.entry((from, to)).or_default();
-            *newest = now.envelopes[message_id as usize].sent_by.max(*newest);
+            *newest = now.envelopes[message_id as usize].sent_in_step.max(*newest);
         }
         let voters_change = now.notes().any(|(_, note)| matches!(note, Note::Counts { .. }));
         for (who, note) in now.notes() {
@@ -155,8 +155,8 @@ fn changes_are_accounted_for(now: &Now<'_>, queued: &mut [usize]) -> Result<(), 
 
 /// Checks that the run did not end while its leader had changes of the machine's status left to
 /// publish or replicate. The nemesis heals the network before the end, so the leader can finish.
-fn is_complete(raft: &Raft, end: End, world: &World<Raft>) -> Result<(), String> {
-    if !matches!(end, End::Settled | End::Waiting) {
+fn is_complete(raft: &Raft, end: RunEndReason, world: &World<Raft>) -> Result<(), String> {
+    if !matches!(end, RunEndReason::Settled | RunEndReason::MessagesHeld) {
         return Err(format!("the run ends with {end:?}"));
     }
     let history = world.history();
@@ -183,7 +183,7 @@ fn play(number: u64, more: &str, coverage: &mut Coverage) -> Result<(), String> 
     let mut guarantee_checks = raft.guarantee_checks();
     // `Freshness` replaces the linearizability search, which gives up on long histories.
     guarantee_checks.retain(|it| {
-        it.when == When::Always && (it.promised)(raft).is_ok() && it.name != LINEARIZABLE
+        it.when == When::Always && (it.check_promised)(raft).is_ok() && it.name != LINEARIZABLE
     });
     let (mut freshness, mut queued) = (Freshness::default(), vec![0; raft.nodes.into()]);
     let mut confirmations = Confirmations::default();

@@ -9,7 +9,7 @@ use crate::engine::machine::{Action, QUANTITIES};
 use crate::engine::message::Command;
 use lesson::Lesson;
 use lesson::run::limits::limits;
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::simulation::Priority;
 use sim::{
     Fault, GuaranteeCheck, Intervention, MessageFault, MessageName, NodeId, Protocol, Random,
@@ -21,7 +21,7 @@ struct Rng(Random);
 
 impl Rng {
     fn new(number: u64) -> Rng {
-        Rng(Random::Seeded(Random::stream(number, Tag::Test, [7, 0, 0])))
+        Rng(Random::Seeded(Random::stream(number, StreamPurpose::Test, [7, 0, 0])))
     }
 
     fn below(&mut self, sides: u32) -> u32 {
@@ -111,7 +111,12 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
     let mut simulation = Simulation::new(&raft, network, number, bounds);
     for at in 0..rng.between(5, 30) {
         let time = Time(u64::from(rng.between(100, 2_500)) * 1_000);
-        simulation.post((time, Priority::Person), random_intervention(&raft, &mut rng), at, None);
+        simulation.schedule_intervention(
+            (time, Priority::User),
+            random_intervention(&raft, &mut rng),
+            at,
+            None,
+        );
     }
     // Damage a disk in a quarter of the runs.
     if rng.below(4) == 0 {
@@ -124,11 +129,11 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
         ];
         for (at, intervention) in (1..).zip(interventions) {
             let time = Time(at * u64::from(rng.between(50, 500)) * 1_000);
-            simulation.post((time, Priority::Person), intervention, 100, None);
+            simulation.schedule_intervention((time, Priority::User), intervention, 100, None);
         }
     }
     let is_checked = |one: &GuaranteeCheck<Raft>| match broken {
-        None => one.when == When::Always && (one.promised)(&raft).is_ok(),
+        None => one.when == When::Always && (one.check_promised)(&raft).is_ok(),
         Some((_, name)) => one.name == name,
     };
     let guarantee_checks: Vec<_> = raft.guarantee_checks().into_iter().filter(is_checked).collect();
@@ -144,7 +149,7 @@ fn play(number: u64, broken: Option<(&str, &str)>) -> Result<(u32, usize), Strin
         for guarantee in &guarantee_checks {
             let world = simulation.world();
             if let Err(why) = (guarantee.holds)(&judged, world)
-                && raft.excuse(world, guarantee.name).is_none()
+                && raft.broken_assumption(world, guarantee.name).is_none()
             {
                 let (name, at) = (guarantee.name, step.time);
                 return Err(format!("run {number} at {at}: {name}: {why}\n{query}"));

@@ -13,7 +13,7 @@ use crate::text::Forgotten;
 use lesson::run::Trace;
 use lesson::run::digest::{DigestMatch, compare};
 use lesson::run::trace::VerdictStatus;
-use sim::simulation::End;
+use sim::simulation::RunEndReason;
 use sim::{NodeId, Span, Time};
 use testing::{assert_holds, assert_no_violations, metric, verdict_status};
 
@@ -53,7 +53,10 @@ fn a_rejected_heartbeat_of_an_earlier_term_confirms_no_read() {
 #[test]
 fn the_digest_of_the_stale_read_is_from_an_earlier_version() {
     let shared = "f437-B3QpdSxAHyBFfgnPYt7TTE3NK7Zfq08XhrsPWi2Na2CUizh7oPjbaPEWv1IGqv8pT_dl";
-    assert!(matches!(compare(shared, &play(LATE_HEARTBEAT).trace), DigestMatch::Earlier(_)));
+    assert!(matches!(
+        compare(shared, &play(LATE_HEARTBEAT).trace),
+        DigestMatch::FromEarlierRelease(_)
+    ));
     let other = run(&format!("{BASE_QUERY}&nodes=3&seed=2"));
     assert!(matches!(compare(shared, &other), DigestMatch::Differs(..)));
 }
@@ -106,7 +109,7 @@ fn a_run_does_not_wait_for_work_that_is_blocked() {
     for fault in ["crash.ES", "pause.DB", "cut.ES-C", "cut.ES-OP", "crash.A", "split.C,S1"] {
         let trace = play(&format!("do=400ms.{fault}~410ms.alert.S1")).trace;
         let usual = if fault.starts_with("split") { 7_000_000 } else { 1_500_000 };
-        assert_eq!(trace.end, End::Settled, "{fault}");
+        assert_eq!(trace.end_reason, RunEndReason::Settled, "{fault}");
         assert!(trace.record(trace.last()).time.0 < usual, "{fault}");
     }
 }
@@ -117,7 +120,7 @@ fn a_run_does_not_wait_for_work_that_is_blocked() {
 fn a_run_that_ended_early_only_grows() {
     let trace = play("nodes=2&do=400ms.crash.A~450ms.remove.B.A~1.4s.alert.S1").trace;
     let shared = "f59-vWFtqmCcukEslgq4RMgu55v0Q14vZqUW7rRJ5vIe-T9Ujeka5DMmKmdz2BqnJLE";
-    assert_eq!(compare(shared, &trace), DigestMatch::Yes);
+    assert_eq!(compare(shared, &trace), DigestMatch::Same);
 }
 
 #[test]

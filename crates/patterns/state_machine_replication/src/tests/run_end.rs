@@ -5,7 +5,7 @@ use crate::checks::guarantees::ELECTED;
 use lesson::Lesson;
 use lesson::run::digest::{DigestMatch, compare};
 use lesson::run::limits::limits;
-use sim::{End, Simulation, Span, Time};
+use sim::{RunEndReason, Simulation, Span, Time};
 use testing::{assert_holds, assert_violated};
 
 const NARROW_TIMEOUTS: &str = "workload=idle&election=150ms&election_most=160ms&prevote=off";
@@ -16,7 +16,7 @@ fn simulate(query: &str, seed: u64, settle: Span) -> (bool, Time) {
     let raft = raft(query);
     let mut simulation = Simulation::new(&raft, raft.network(), seed, limits(settle));
     let end = std::iter::repeat_with(|| simulation.step()).find_map(Result::err);
-    assert_eq!(end, Some(End::Settled));
+    assert_eq!(end, Some(RunEndReason::Settled));
     (!raft.lacks_leader(simulation.world()), simulation.now())
 }
 
@@ -25,7 +25,7 @@ fn a_run_continues_through_split_votes() {
     let trace = run(&format!("{NARROW_TIMEOUTS}&seed=5"));
     assert_holds(&trace, ELECTED);
     let old = "f196-MUV6Qrwm4XnOOAciE2x7I8eEJ45nPMfOier2SkQqc8rRWCMIBVH0JyqLDPt0JCwbSIzD";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(196));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(196));
 }
 
 #[test]

@@ -37,7 +37,7 @@ impl Script {
         let cast: Vec<NodeInfo> = raft.cast().into_iter().map(actor).collect();
         for (number, text) in (0..).zip(&self.link.interventions) {
             let (time, intervention) = parse(raft, &cast, text).expect("an intervention");
-            simulation.post((time, Priority::Person), intervention, number, None);
+            simulation.schedule_intervention((time, Priority::User), intervention, number, None);
         }
         Stepper { simulation }
     }

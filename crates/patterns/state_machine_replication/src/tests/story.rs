@@ -90,7 +90,8 @@ fn the_answer_to_an_alert_says_which_nodes_have_applied_it() {
     ] {
         let trace = run::<Raft>(query);
         let mut records = trace.records.iter();
-        let answer = records.find(|it| it.notes.iter().any(|note| note.fact == "alert-answered"));
+        let answer =
+            records.find(|it| it.notes.iter().any(|note| note.fact_id == "alert-answered"));
         let text = &answer.expect("it is answered").text;
         assert!(text.contains(expected), "{text}");
     }

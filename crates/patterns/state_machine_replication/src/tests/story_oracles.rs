@@ -4,8 +4,8 @@
 use crate::engine::message::Why;
 use lesson::Tone;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, EventNote, FaultIntervalKind};
-use sim::{Loss, NodeId};
+use lesson::run::trace::{EventNote, FaultIntervalKind, MessageOutcome};
+use sim::{LossReason, NodeId};
 use std::collections::{BTreeMap, BTreeSet};
 use testing::story_oracles::queries::{
     announced, downtimes, first_violation, number_after, of_kind,
@@ -51,7 +51,7 @@ const OPTIONAL_ORACLES: &[Oracle] = &[
     ("deposed", |trace| {
         let followed = |(at, who): &(u32, NodeId)| {
             let me = format!("follows {}", trace.cast[who.index()].code);
-            let cards = trace.stage().cards(*at);
+            let cards = trace.state_queries().cards(*at);
             let follow = cards.iter().filter(|card| card.line.ends_with(&me)).count();
             // Count only followers in the deposed leader's new term. The others still follow it
             // from an earlier term.
@@ -70,7 +70,7 @@ const OPTIONAL_ORACLES: &[Oracle] = &[
     ("complete", |trace| announced(trace, "log-is-complete").next()),
     ("takes-over", |trace| {
         let mut leader = None;
-        let elected = notes(trace).filter(|(_, note)| note.fact == "leads");
+        let elected = notes(trace).filter(|(_, note)| note.fact_id == "leads");
         let other = |note: &EventNote, last: Option<NodeId>| last.is_some_and(|it| it != note.node);
         let mut later = elected.filter(|(_, note)| other(note, leader.replace(note.node)));
         later.next().map(|(at, _)| at)
@@ -98,7 +98,7 @@ fn notes(trace: &Trace) -> impl Iterator<Item = (u32, &EventNote)> {
 /// If the note announces `fact`, returns the number after the first of `prefixes` that it contains.
 /// A note has its numbers only in its text, so this panics if a rewording has removed the prefixes.
 fn announced_number(note: &EventNote, fact: &str, prefixes: &[&str]) -> Option<u32> {
-    (note.fact == fact).then(|| {
+    (note.fact_id == fact).then(|| {
         let number = prefixes.iter().find_map(|prefix| number_after(&note.text, prefix));
         number.unwrap_or_else(|| panic!("no number follows {prefixes:?} in “{}”", note.text))
     })
@@ -106,7 +106,7 @@ fn announced_number(note: &EventNote, fact: &str, prefixes: &[&str]) -> Option<u
 
 /// Whether the note announces that a node steps down for the reason `why`.
 fn has_reason(note: &EventNote, why: Why) -> bool {
-    note.fact == "steps-down" && note.text.contains(&why.to_string())
+    note.fact_id == "steps-down" && note.text.contains(&why.to_string())
 }
 
 /// The prefixes of the last index in "entries 1–4" and in "entry 4".
@@ -128,7 +128,7 @@ fn nodes_up(trace: &Trace, at: u32) -> Vec<NodeId> {
     use lesson::run::trace::FaultIntervalKind::{Down, Paused};
     let is_unavailable = |id: &NodeId| {
         trace.fault_intervals.iter().any(|it| {
-            let is_active = it.from <= at && it.to.is_none_or(|to| at < to);
+            let is_active = it.start_event <= at && it.end_event.is_none_or(|to| at < to);
             is_active && matches!(it.kind, Down(node) | Paused(node) if node == *id)
         })
     };
@@ -151,13 +151,13 @@ fn first_crash(trace: &Trace, kind: Crash) -> Option<u32> {
     let was_in_state = |tone: Tone, node: NodeId, event: u32| {
         let mut bars = trace.state_intervals.iter().filter(|bar| bar.node == node);
         bars.any(|bar| {
-            let lasted = bar.from < event && bar.to.is_none_or(|to| to >= event);
-            lasted && bar.what.tone == tone
+            let lasted = bar.start_event < event && bar.end_event.is_none_or(|to| to >= event);
+            lasted && bar.state.tone == tone
         })
     };
     let led = |(node, from, _): &(NodeId, u32, Option<u32>)| {
         let works = |id: &NodeId| !was_in_state(HALTED, *id, *from);
-        let cards = trace.stage().cards(*from);
+        let cards = trace.state_queries().cards(*from);
         // A voter's badge shows its term, or nothing without replication.
         let votes = |id: &NodeId| {
             let badge = &cards[id.index()].badge;
@@ -184,7 +184,7 @@ fn find_shutdown(
     let snapshot = snapshots.iter().filter_map(|fact| announced(trace, fact).next()).min();
     (0..=snapshot.map_or(trace.last(), |first| first.saturating_sub(1))).find(|at| {
         for note in &trace.record(*at).notes {
-            match note.fact {
+            match note.fact_id {
                 "machine-stops" => drop(stopped.insert(note.node)),
                 "machine-runs" | "machine-slows" => drop(stopped.remove(&note.node)),
                 _ => {}
@@ -206,7 +206,7 @@ fn applied_by_all(trace: &Trace) -> Option<u32> {
     let crashes = downtimes(trace, &nodes(trace));
     (0..=trace.last()).find(|at| {
         for note in &trace.record(*at).notes {
-            let request = (note.fact == "applies").then_some(note.text.as_str());
+            let request = (note.fact_id == "applies").then_some(note.text.as_str());
             applied.entry(note.node).or_default().extend(request);
         }
         crashes.iter().filter(|(_, from, _)| from == at).for_each(|(id, ..)| {
@@ -241,7 +241,7 @@ fn without_winner(trace: &Trace) -> Option<u32> {
 fn under_a_later_leader(trace: &Trace) -> Option<u32> {
     let (mut first, mut taken) = (None, BTreeMap::new());
     notes(trace).find_map(|(at, note)| {
-        if matches!(note.fact, "leads" | "steps-down" | "restarts") {
+        if matches!(note.fact_id, "leads" | "steps-down" | "restarts") {
             taken.remove(&note.node);
         }
         if let Some(term) = announced_number(note, "leads", &[" leads term "])
@@ -264,9 +264,9 @@ fn deposed(trace: &Trace, predicate: fn(&EventNote) -> bool) -> Vec<(u32, NodeId
     let (mut leads, mut all) = (BTreeMap::new(), Vec::new());
     for (at, note) in notes(trace) {
         let node = note.node;
-        if note.fact == "leads" {
+        if note.fact_id == "leads" {
             leads.insert(node, at);
-        } else if note.fact == "steps-down" {
+        } else if note.fact_id == "steps-down" {
             let crashed = |since: u32| {
                 crashes.iter().any(|(id, from, _)| *id == node && (since..at).contains(from))
             };
@@ -283,7 +283,7 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
     let mut last: BTreeMap<NodeId, (u32, NodeId)> = BTreeMap::new();
     notes(trace).find_map(|(at, note)| {
         let node = note.node;
-        if matches!(note.fact, "leads" | "steps-down") {
+        if matches!(note.fact_id, "leads" | "steps-down") {
             last.remove(&node);
         }
         if commits(note).is_some_and(|to| last.get(&node).is_some_and(|(index, _)| *index <= to)) {
@@ -304,7 +304,7 @@ fn appends_second_request(trace: &Trace) -> Option<u32> {
 fn caught_up(trace: &Trace) -> Option<u32> {
     let missed = |id: NodeId, from: u32, to: u32| {
         trace.messages.iter().any(|message| {
-            let lost = matches!(message.ending, Ending::Lost(event, Loss::Down)
+            let lost = matches!(message.outcome, MessageOutcome::Lost(event, LossReason::Down)
                 if (from..to).contains(&event));
             lost && message.name.to == id
         })
@@ -322,7 +322,7 @@ fn caught_up(trace: &Trace) -> Option<u32> {
             leads.remove(id);
         }
         next_event = at + 1;
-        match note.fact {
+        match note.fact_id {
             "leads" => drop(leads.insert(node)),
             "steps-down" => drop(leads.remove(&node)),
             _ => {}
@@ -363,7 +363,7 @@ fn old_term_majority(trace: &Trace) -> Option<u32> {
         }
         for note in &record.notes {
             let node = note.node;
-            if note.fact == "steps-down" {
+            if note.fact_id == "steps-down" {
                 leads.remove(&node);
             }
             if let Some(term) = announced_number(note, "leads", &[" leads term "]) {
@@ -459,7 +459,7 @@ const ANNOUNCED: [&str; 9] =
 fn best_reach(trace: &Trace, at: u32) -> usize {
     let is_cut = |pair: (NodeId, NodeId)| {
         trace.fault_intervals.iter().any(|it| {
-            let lasts = it.from <= at && it.to.is_none_or(|to| at < to);
+            let lasts = it.start_event <= at && it.end_event.is_none_or(|to| at < to);
             lasts && matches!(&it.kind, FaultIntervalKind::Cut(pairs) if pairs.contains(&pair))
         })
     };

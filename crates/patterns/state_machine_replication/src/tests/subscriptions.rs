@@ -13,12 +13,12 @@ fn resubscribed(faults: &str) -> Trace {
 
 /// Returns the number of messages that the operators sent, and the number of events they consumed.
 fn sent_and_consumed(trace: &Trace) -> (usize, usize) {
-    let operators = trace.node("OP");
+    let operators = trace.node_by_code("OP");
     let sent = trace.messages.iter().filter(|message| Some(message.name.from) == operators);
     let own = trace.records.iter().filter(|record| record.node == operators);
     (
         sent.count(),
-        own.flat_map(|record| &record.notes).filter(|it| it.fact == "takes-event").count(),
+        own.flat_map(|record| &record.notes).filter(|it| it.fact_id == "takes-event").count(),
     )
 }
 
@@ -27,7 +27,7 @@ fn an_unacknowledged_subscription_is_repeated_after_a_restart() {
     let trace = resubscribed("0.drop.OP-ES.2~510ms.crash.OP~520ms.restart.OP");
     assert_eq!(sent_and_consumed(&trace), (4, 1));
     let old = "f152-T8CaKR_aRp4niE2y_hUEGmLzBqoZYK8BLU4FrTF4lMvXQ3mPbto61bP-akizkKUX8vcL";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(152));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(152));
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn a_late_unsubscribe_does_not_cancel_a_newer_subscription() {
     let trace = resubscribed("0.delay.OP-ES.1.300ms");
     assert_eq!(sent_and_consumed(&trace), (4, 1));
     let old = "f151-P_eTls1rol-k2_ptvrM-V7-zwQfh3JG3G71ym_M-H9VtujDLoq_dJ9DNNJgYNaqmyXmd";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(151));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(151));
 }
 
 #[test]
@@ -48,7 +48,7 @@ fn a_subscription_is_renewed_if_the_acknowledgments_are_reordered_too() {
     let trace = resubscribed("0.delay.OP-ES.1.110ms~0.delay.ES-OP.1.50ms");
     assert_eq!(sent_and_consumed(&trace), (4, 1));
     let old = "f152-7wwSUuIgpKb8FQnMU5UVe79OV22NYBwC4UbgjejtA6KfIZLkJlKExq1ZQTYoMVMQLR8G";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(152));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(152));
 }
 
 #[test]
@@ -60,5 +60,5 @@ fn events_stay_published_if_the_stream_crashes_while_sending_the_first() {
         assert!(!matches!(verdict.status, VerdictStatus::Broken(..)), "{}", verdict.name);
     }
     let old = "f205-K_p46tNLj38ye9HqdAts8cbiZzxpOHgj3ev2nSQERU5GKYaHdc3vplRvvfggJPEZAOmz";
-    assert_eq!(compare(old, &trace), DigestMatch::Yes);
+    assert_eq!(compare(old, &trace), DigestMatch::Same);
 }

@@ -27,7 +27,8 @@ fn the_guarantee_holds_exactly_if_an_operator_that_restarts_while_subscribing_ge
          520ms.restart.OP~1s.alert.S1"
     ));
     let mut notes = trace.records.iter().flat_map(|record| &record.notes);
-    let has_event = notes.any(|it| it.fact == "takes-event" && Some(it.node) == trace.node("OP"));
+    let has_event =
+        notes.any(|it| it.fact_id == "takes-event" && Some(it.node) == trace.node_by_code("OP"));
     assert_eq!(*verdict_status(&trace, TAKEN) == VerdictStatus::Held, has_event);
 }
 

@@ -11,7 +11,7 @@ use crate::engine::message::{ChangeStatus, Command, Item, Message, Note, Source,
 use crate::engine::rules::{Answer, Refusal, Round};
 use crate::engine::state::{Health, Subscription};
 use crate::engine::voters::Change;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use std::fmt;
 
 /// Requests that a node kept only in memory when it crashed.
@@ -32,7 +32,11 @@ impl fmt::Display for Forgotten<'_> {
             }
             Forgotten::Changes(changes) => {
                 let all: Vec<String> = changes.iter().map(Change::to_string).collect();
-                write!(f, "the queued changes to {}, which must be requested again", listed(&all))
+                write!(
+                    f,
+                    "the queued changes to {}, which must be requested again",
+                    english_list(&all)
+                )
             }
             Forgotten::Requests { open, queued: 0 } => write!(f, "its open request #{open}"),
             Forgotten::Requests { open, queued } => {

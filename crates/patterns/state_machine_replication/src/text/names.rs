@@ -9,7 +9,7 @@ use crate::engine::rules::{Answer, Round};
 use crate::engine::state::Subscription;
 use crate::engine::voters::{Change, Voters};
 use lesson::kit::names as cast;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
 
 /// Returns the short name of a request: "71 °C", "ALERT".
@@ -155,7 +155,7 @@ pub(crate) fn nodes(voters: Voters) -> String {
     let letters: Vec<String> = voters.iter().map(|id| letter(id).to_string()).collect();
     match letters.as_slice() {
         [one] => format!("Node {one}"),
-        all => format!("Nodes {}", listed(all)),
+        all => format!("Nodes {}", english_list(all)),
     }
 }
 

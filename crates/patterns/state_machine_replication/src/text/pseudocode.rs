@@ -150,12 +150,12 @@ pub(crate) fn algorithm(raft: &Raft) -> Algorithm {
     }
     let mut code = Pseudocode::parse(RAFT, &ALL_RULES, off);
     if raft.snapshot.is_some() {
-        code.add_after(Line::OnAppend, INSTALL);
+        code.add_after_handler(Line::OnAppend, INSTALL);
     } else {
         code.remove(Line::Snapshot);
     }
     if raft.uses_leases() {
-        code.add_after(Line::OwnTerm, LEASE);
+        code.add_after_handler(Line::OwnTerm, LEASE);
     } else {
         code.remove(Line::WaitAfterRestart);
     }

@@ -18,7 +18,7 @@ fn alerts(sequel: &Sequel) -> Result<(), String> {
     let raised = ["S1", "S2"].map(|sensor| raise(sequel, sensor));
     let fates = raised.map(|(fate, _)| fate);
     let blocked = fates.map(|fate| fate == NoEffect);
-    let is_true = match sequel.row.cell.as_str() {
+    let is_true = match sequel.row.cell_text.as_str() {
         "Get through" => fates == [Confirmed; 2],
         "Work, unconfirmed" => blocked == [false; 2] && fates.contains(&Unconfirmed),
         "Not from Sensor 1" => blocked == [true, false],

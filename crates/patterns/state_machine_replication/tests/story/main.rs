@@ -138,7 +138,8 @@ testing::story_tests!(SUBJECT);
 fn is_true(asked: &Asked, option: &str) -> bool {
     let trace = asked.trace;
     if asked.question.contains("What will Node B say") {
-        let stops = with_note(trace, "machine-stops", "").any(|it| it.node == trace.node("B"));
+        let stops =
+            with_note(trace, "machine-stops", "").any(|it| it.node == trace.node_by_code("B"));
         option == if stops { "It is shut down" } else { "It is running" }
     } else if asked.question.contains("How many nodes") {
         count_in(option) == copies_at_shutdown(trace)
@@ -152,11 +153,12 @@ fn is_true(asked: &Asked, option: &str) -> bool {
 fn has_problem(trace: &Trace, further_run: &str) -> bool {
     assert_eq!(further_run, "consistency-first");
     let mut later = trace.records.iter().skip_while(|it| !has_note(it, "sends-alert", ""));
-    later.any(|record| record.node == trace.node("S1") && has_note(record, "asks-again", ""))
+    later
+        .any(|record| record.node == trace.node_by_code("S1") && has_note(record, "asks-again", ""))
 }
 
 fn has_note(record: &Record, fact: &str, text: &str) -> bool {
-    record.notes.iter().any(|note| note.fact == fact && note.text.contains(text))
+    record.notes.iter().any(|note| note.fact_id == fact && note.text.contains(text))
 }
 
 fn with_note<'t>(trace: &'t Trace, fact: &str, text: &str) -> impl Iterator<Item = &'t Record> {
@@ -178,7 +180,8 @@ fn entry_in(text: &str) -> Option<u32> {
 fn applied_alert(trace: &Trace) -> Option<u32> {
     let stop = trace.records.iter().position(|it| has_note(it, "machine-stops", ""))?;
     let notes = trace.records[..=stop].iter().flat_map(|record| &record.notes);
-    let appends = notes.filter(|note| note.fact == "takes-request" && note.text.contains("ALERT"));
+    let appends =
+        notes.filter(|note| note.fact_id == "takes-request" && note.text.contains("ALERT"));
     // A leader may also have inherited the entry.
     let own = appends.clone().find(|note| Some(note.node) == trace.records[stop].node);
     entry_in(&own.or_else(|| appends.clone().next_back())?.text)
@@ -198,7 +201,7 @@ fn copies_at_shutdown(trace: &Trace) -> usize {
                 has_arrived && title.starts_with("Stored") && covers_alert(title);
         }
         stores[leader.index()] |=
-            record.notes.iter().any(|note| note.fact == "saves" && covers_alert(&note.text));
+            record.notes.iter().any(|note| note.fact_id == "saves" && covers_alert(&note.text));
     }
     stores.into_iter().filter(|stores| *stores).count()
 }
@@ -206,7 +209,7 @@ fn copies_at_shutdown(trace: &Trace) -> usize {
 fn fate_of_alert(asked: &Asked) -> &'static str {
     let trace = asked.trace;
     let (_, names) = asked.question.split_once("on Node").unwrap();
-    let mut holders = names.matches(char::is_uppercase).map(|code| trace.node(code));
+    let mut holders = names.matches(char::is_uppercase).map(|code| trace.node_by_code(code));
     if holders.all(|node| with_note(trace, "cuts", "").any(|it| it.node == node)) {
         "It is overwritten"
     } else if applied_alert(trace) == entry_in(asked.question) {
@@ -228,7 +231,8 @@ fn results(query: &str) -> Vec<String> {
 /// Runs chapter 3 or its further run with the script for these settings.
 fn scripted(further_run: Option<&'static str>, settings: &str) -> Trace {
     let values = guide::lesson().params().resolve(&Link::parse(&format!("x?{settings}")).params).0;
-    let scripts = guide::lesson().story().expect("a story").scripts((2, further_run), &values);
+    let scripts =
+        guide::lesson().story().expect("a story").scripts_for_settings((2, further_run), &values);
     run(&format!("latency=constant&{settings}&{}", scripts[0].as_ref().expect("a script")))
 }
 
@@ -313,7 +317,7 @@ fn a_row_names_the_result_of_a_fault_and_its_cause() {
     ] {
         let all = story.outcomes(&run(query));
         let outcome = all.iter().find(|it| it.row.as_ref().unwrap().key == key).expect(key);
-        assert_eq!(outcome.row.as_ref().unwrap().cell, cell, "{query}");
+        assert_eq!(outcome.row.as_ref().unwrap().cell_text, cell, "{query}");
         assert!(outcome.cause.contains(cause), "{query}: {}", outcome.cause);
     }
 }
@@ -329,7 +333,8 @@ fn repeated_requests_have_rows_with_distinct_titles() {
 #[test]
 fn the_leaders_crash_is_kept_only_while_a_majority_would_remain() {
     let story = guide::lesson().story().expect("a story");
-    let is_kept = |query| story.requests_of(&run(query)).iter().any(|it| it.1.contains(".crash.C"));
+    let is_kept =
+        |query| story.conditional_requests(&run(query)).iter().any(|it| it.1.contains(".crash.C"));
     assert!(is_kept("do=234.328ms.crash.B"));
     assert!(is_kept("do=0.crash.OP"));
     assert!(!is_kept("do=750ms.crash.A~750ms.crash.B"));

@@ -2,7 +2,7 @@
 //! participants. Also the defaults of **Compare settings** and **Many runs**.
 
 use crate::engine::algorithm;
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments. Each is a link that demonstrates one of the pattern's numbered claims (`claim`)
@@ -374,8 +374,11 @@ pub(crate) const TOPICS: &[Phrase] = &[
 ];
 
 /// Returns the defaults of **Compare settings** and **Many runs**.
-pub(crate) fn study() -> Study {
-    Study { compare: Some("protocol"), measure: "latency=exponential&concurrent=2" }
+pub(crate) fn study() -> StudyDefaults {
+    StudyDefaults {
+        compared_setting: Some("protocol"),
+        many_runs_query: "latency=exponential&concurrent=2",
+    }
 }
 
 const PARTICIPANTS: &[&str] = &["2", "3", "4", "5", "6"];
@@ -387,12 +390,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "What a transfer costs with more participants",
         watch: "The coordinator has to ask each participant, hear from it and tell it, and each \
                 forces two records to disk. A third phase adds one more round of all that.",
-        claim: 11,
-        base: "",
+        claim_number: 11,
+        base_query: "",
         over: "participants",
         values: PARTICIPANTS,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "no protocol", link: "protocol=none" },
             Setting { name: "basic", link: "protocol=basic" },
             Setting { name: "three-phase", link: "protocol=three-phase" },
@@ -405,12 +408,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         title: "How long a transfer takes with more participants",
         watch: "All participants are asked at once, and the slowest one decides. So the time grows \
                 slowly, but a third phase takes twice as long.",
-        claim: 11,
-        base: "",
+        claim_number: 11,
+        base_query: "",
         over: "participants",
         values: PARTICIPANTS,
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "two-phase", link: "protocol=basic" },
             Setting { name: "three-phase", link: "protocol=three-phase" },
         ],

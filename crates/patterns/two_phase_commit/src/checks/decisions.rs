@@ -110,8 +110,11 @@ pub(super) fn outcome(
 /// closing the transfer.
 fn is_done_unconfirmed(world: &Cluster, tx: Tx, tx_history: &TxHistory) -> bool {
     let banks = || tx_history.changes.keys().copied();
-    let is_in_contact =
-        |id| world.is_up(id) && world.reaches(id, COORDINATOR) && world.reaches(COORDINATOR, id);
+    let is_in_contact = |id| {
+        world.is_up(id)
+            && world.is_link_intact(id, COORDINATOR)
+            && world.is_link_intact(COORDINATOR, id)
+    };
     let coordinator = world.node(COORDINATOR).coordinator().filter(|_| world.is_up(COORDINATOR));
     let will_close = coordinator.is_some_and(|it| it.transactions.contains_key(&tx))
         && banks().all(is_in_contact);

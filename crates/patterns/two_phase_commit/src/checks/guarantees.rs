@@ -17,10 +17,10 @@ use crate::engine::participant::{Since, Stage};
 use crate::engine::record::{Decision, Task, Tx};
 use crate::text::tx_name;
 use crate::{TwoPhaseCommit, Variant};
-use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, final_guarantee, guarantee};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
-use sim::{GuaranteeCheck, NodeId, Scope, Status, World};
+use sim::{GuaranteeCheck, GuaranteeScope, NodeId, Status, World};
 
 pub(crate) use super::balances::total_money;
 
@@ -70,7 +70,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no two nodes have reached opposite decisions",
     )
     .ranked(1)
-    .checked(|id| voting_guarantee(id, agree).of_history().given(has_safe_protocol)),
+    .checked(|id| voting_guarantee(id, agree).of_history().promised_if(has_safe_protocol)),
     Guarantee::new(
         UNANIMITY,
         "A commit needs a yes from every node concerned (unanimity)",
@@ -108,7 +108,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no node has changed its vote or its decision",
     )
     .ranked(7)
-    .checked(|id| voting_guarantee(id, stable).of_history().given(has_safe_protocol)),
+    .checked(|id| voting_guarantee(id, stable).of_history().promised_if(has_safe_protocol)),
     Guarantee::new(
         TERMINATION,
         "Every node that votes and stays up learns a decision (termination)",
@@ -119,7 +119,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     .exported_as("In the end everybody that stayed up decides (termination)")
     .reported("a participant was left in doubt", "no participant that stayed up was left in doubt")
     .ranked(9)
-    .checked(|id| final_guarantee!(id, all_decide).given(never_blocked))
+    .checked(|id| final_guarantee!(id, all_decide).promised_if(never_blocked))
     .excused(excuse_pause),
     Guarantee::new(
         MONEY,
@@ -133,7 +133,9 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     .reported("money was lost or created", "no money has been lost or created")
     .ranked(2)
     .checked(|id| {
-        guarantee(id, Always, conserved).given(has_safe_protocol).within(all_is_in_accounts)
+        guarantee(id, Always, conserved)
+            .promised_if(has_safe_protocol)
+            .with_limit_check(all_is_in_accounts)
     }),
     Guarantee::new(
         OVERDRAFT,
@@ -187,7 +189,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no transfer has been closed half done",
     )
     .ranked(4)
-    .checked(|id| guarantee(id, Always, all_or_nothing).within(none_is_half_done)),
+    .checked(|id| guarantee(id, Always, all_or_nothing).with_limit_check(none_is_half_done)),
     Guarantee::new(
         ISOLATED,
         "Audits add up, and no transfer uses a step that is undone (isolation)",
@@ -200,7 +202,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
         "no audit has been wrong, and no undone step has been used",
     )
     .ranked(5)
-    .checked(|id| guarantee(id, Always, isolated).of_history().given(promises_isolation))
+    .checked(|id| guarantee(id, Always, isolated).of_history().promised_if(promises_isolation))
     .excused(excuse_failed_step),
     Guarantee::new(
         RESOLVED,
@@ -210,7 +212,7 @@ pub(crate) const GUARANTEES: Guarantees<TwoPhaseCommit> = guarantees![
     )
     .reported("a transfer was left unfinished", "no transfer was left half done")
     .ranked(10)
-    .checked(|id| final_guarantee!(id, resolved).given(saga_promises_completion)),
+    .checked(|id| final_guarantee!(id, resolved).promised_if(saga_promises_completion)),
 ];
 
 /// Returns the guarantees of the chosen protocol, in the order in which its runs list them.
@@ -239,7 +241,8 @@ pub(crate) fn all(lesson: &TwoPhaseCommit) -> Vec<GuaranteeCheck<TwoPhaseCommit>
         return GUARANTEES.checks_in_order(&ids);
     }
     // A conflicting decision may reach a disk during a crash, which adds nothing to the history.
-    let after_every_event = |guarantee| GuaranteeCheck { scope: Scope::World, ..guarantee };
+    let after_every_event =
+        |guarantee| GuaranteeCheck { scope: GuaranteeScope::World, ..guarantee };
     GUARANTEES.checks_in_order(&ids).into_iter().map(after_every_event).collect()
 }
 
@@ -248,7 +251,9 @@ fn voting_guarantee(
     id: &'static str,
     holds: fn(&TwoPhaseCommit, &World<TwoPhaseCommit>) -> CheckResult,
 ) -> GuaranteeCheck<TwoPhaseCommit> {
-    guarantee(id, Always, holds).given(has_votes).within(|lesson, _| has_votes(lesson))
+    guarantee(id, Always, holds)
+        .promised_if(has_votes)
+        .with_limit_check(|lesson, _| has_votes(lesson))
 }
 
 /// Excuses a saga's lack of isolation if it took a failed step to show. A saga never promises
@@ -403,7 +408,7 @@ fn all_is_in_accounts(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) ->
 }
 
 /// Checks that no transfer is left half done or unstarted, and no credit is left pending.
-fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
+fn resolved(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalGuaranteeResult {
     let name = |tx: Tx| tx_name(lesson, world, tx);
     let banks = bank_states(lesson, world);
     if let Some((tx, one, other)) = first_half_done(&banks, transfers(world)) {
@@ -489,7 +494,7 @@ fn blocked(world: &World<TwoPhaseCommit>, status: Status) -> Option<(NodeId, Tx)
 
 /// Checks termination. Only a participant that has been up since its vote can violate it. Any other
 /// participant in doubt leaves it open, unless that one is down and a running one has decided.
-fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalFinding {
+fn all_decide(lesson: &TwoPhaseCommit, world: &World<TwoPhaseCommit>) -> FinalGuaranteeResult {
     let name = |tx: Tx| tx_name(lesson, world, tx);
     let banks = bank_states(lesson, world);
     let running = || banks.iter().filter(|(id, _)| world.is_up(*id));

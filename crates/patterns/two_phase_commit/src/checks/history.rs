@@ -110,7 +110,7 @@ impl History {
     /// Renames the participants, for symmetry reduction.
     pub(crate) fn rename(&mut self, names: &Renaming) {
         self.transactions.values_mut().for_each(|tx_history| tx_history.rename(names));
-        self.reversals.iter_mut().for_each(|reversal| names.node(&mut reversal.who));
+        self.reversals.iter_mut().for_each(|reversal| names.rename_id(&mut reversal.who));
         self.unjustified_abort.iter_mut().for_each(|abort| abort.rename(names));
     }
 

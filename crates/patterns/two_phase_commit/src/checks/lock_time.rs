@@ -65,8 +65,8 @@ fn erasure(shot: &Shot<'_, TwoPhaseCommit>, tx: Tx, node: NodeId, locked: u32) -
     if own.any(|(.., note)| matches!(note, Note::Voted { .. } | Note::InDoubt { .. })) {
         return None;
     }
-    let mut later = shot.trace.fault_intervals.iter().filter(|it| it.from >= locked);
-    let crash = later.find(|it| it.kind == FaultIntervalKind::Down(node))?.from;
+    let mut later = shot.trace.fault_intervals.iter().filter(|it| it.start_event >= locked);
+    let crash = later.find(|it| it.kind == FaultIntervalKind::Down(node))?.start_event;
     (shot.trace.record(crash).time <= shot.now()).then_some(crash)
 }
 

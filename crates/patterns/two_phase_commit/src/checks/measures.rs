@@ -17,25 +17,29 @@ use crate::engine::participant::{Bank, Stage};
 use crate::engine::record::{Decision, Task, Tx};
 use crate::{Mistake, TwoPhaseCommit, Variant, text};
 use lesson::statement::Unit::{Count, Dollars, Millis};
-use lesson::statement::{Quantity, quantity};
-use lesson::{Latency, Metric, Run, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Latency, Metric, Run, TheoreticalMean};
 use sim::{Span, Time};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("committed", Count("transfer", "transfers"), "the bank committed {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("committed", Count("transfer", "transfers"), "the bank committed {}")
         .if_zero("no transfer has been committed yet"),
-    quantity("aborted", Count("transfer", "transfers"), "the bank aborted {}")
+    metric_statement("aborted", Count("transfer", "transfers"), "the bank aborted {}")
         .if_zero("no transfer has been aborted yet"),
-    quantity(
+    metric_statement(
         "undecided",
         Count("prepared change", "prepared changes"),
         "the run ends with {} still in doubt",
     )
     .if_zero("no participant is left in doubt at the end"),
-    quantity("longest_doubt_ms", Millis, "the longest time that a participant was in doubt is {}")
-        .if_zero("no participant has been in doubt yet"),
-    quantity("in_no_account", Dollars, "{} is missing from the accounts at the end")
+    metric_statement(
+        "longest_doubt_ms",
+        Millis,
+        "the longest time that a participant was in doubt is {}",
+    )
+    .if_zero("no participant has been in doubt yet"),
+    metric_statement("in_no_account", Dollars, "{} is missing from the accounts at the end")
         .if_zero("no money is missing from the accounts at the end"),
 ];
 
@@ -131,7 +135,7 @@ pub(crate) fn expected_max_round_trip(n: u32) -> f64 {
 /// Returns the predicted metrics of a transfer that commits without failures or retransmissions
 /// (Mohan, Lindsay and Obermarck 1986; Skeen 1981). The result is empty if the settings do not
 /// ensure such a transfer.
-pub(crate) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
+pub(crate) fn expected(lesson: &TwoPhaseCommit) -> Vec<TheoreticalMean> {
     let n = u32::from(lesson.participants);
     let trip = match lesson.latency {
         Latency::Constant => 2.0,
@@ -171,7 +175,7 @@ pub(crate) fn expected(lesson: &TwoPhaseCommit) -> Vec<Theory> {
     let backups = f64::from(lesson.coordinators) - 1.0;
     let (messages, forced) = (messages + 2.0 * backups, forced + backups);
     let commit = commit.filter(|_| !lesson.is_replicated());
-    let theory = |metric, mean, source| Theory { metric, mean, source };
+    let theory = |metric, mean, source| TheoreticalMean { metric, mean, source };
     let mut all = vec![
         theory("messages", messages, text::COUNT_FORMULA),
         theory("forced_writes", forced, text::COUNT_FORMULA),

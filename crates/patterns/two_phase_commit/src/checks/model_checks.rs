@@ -6,16 +6,20 @@
 //! checks would take too long in the browser, so they run as tests in `tests/runs/checker`.
 
 use super::guarantees::{AGREEMENT, ATOMIC, ISOLATED, LOCKED, MONEY, TERMINATION};
-use lesson::kit::tables::{breaks, holds};
+use lesson::kit::tables::{expect_holds, expect_violation};
 use lesson::{Bounds, DeliveryMode, Timers};
 use pieces::{ModelChecks, model_checks};
 
 /// Messages may be lost, duplicated or delayed without limit, and timers may fire at any moment.
-const UNRELIABLE: Bounds = Bounds { mail: DeliveryMode::Kept, timers: Timers::Any, ..Bounds::CALM };
+const UNRELIABLE: Bounds = Bounds {
+    delivery_mode: DeliveryMode::Redeliverable,
+    timers: Timers::Any,
+    ..Bounds::NO_FAULTS_OR_TIMERS
+};
 /// Like `UNRELIABLE`, and one node crashes and restarts.
 const UNRELIABLE_AND_CRASH: Bounds = Bounds { crashes: 1, restarts: 1, ..UNRELIABLE };
 /// Timers may fire at any moment, and messages arrive once.
-const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
+const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer, and an audit at any moment after the transfer was requested.
@@ -41,7 +45,7 @@ const CRASH_AFTER_PROPOSAL: &[&str] = &[
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "basic-agrees",
-        holds(
+        expect_holds(
             "Basic: all nodes agree, with a crash and a restart",
             "protocol=basic",
             TRANSFER,
@@ -52,7 +56,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "presumed-abort-agrees",
-        holds(
+        expect_holds(
             "Presumed abort: all nodes agree, with two crashes and restarts",
             "protocol=presumed-abort",
             TRANSFER,
@@ -63,7 +67,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "basic-keeps-money",
-        holds(
+        expect_holds(
             "Basic: no money is lost, with a crash and a restart",
             "protocol=basic",
             TRANSFER,
@@ -74,7 +78,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "cooperative-agrees",
-        holds(
+        expect_holds(
             "Cooperative: all nodes agree, whatever messages and timers do",
             "protocol=cooperative",
             TRANSFER,
@@ -85,18 +89,18 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "no-protocol",
-        breaks(
+        expect_violation(
             "Without a protocol, a crash loses money on its way",
             "protocol=none&latency=constant",
             TRANSFER,
-            Bounds { crashes: 1, ..Bounds::CALM },
+            Bounds { crashes: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             MONEY,
             3,
         )
     ),
     (
         "blocked",
-        breaks(
+        expect_violation(
             "Basic: the coordinator crashes, and a node stays in doubt",
             "protocol=basic&latency=constant",
             TRANSFER,
@@ -107,7 +111,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "three-phase-disagrees",
-        breaks(
+        expect_violation(
             "Three-phase: silence is taken for a crash, and the nodes disagree",
             "protocol=three-phase&latency=constant",
             TRANSFER,
@@ -118,7 +122,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "never-guess",
-        breaks(
+        expect_violation(
             "Broken rule: a node in doubt decides alone",
             "mistake=decide-alone&latency=constant",
             TRANSFER,
@@ -129,40 +133,44 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "lock-again",
-        breaks(
+        expect_violation(
             "Broken rule: a restart forgets what was prepared",
             "mistake=forget-prepared&latency=constant",
             TRANSFER,
-            Bounds { crashes: 1, restarts: 1, ..Bounds::CALM },
+            Bounds { crashes: 1, restarts: 1, ..Bounds::NO_FAULTS_OR_TIMERS },
             LOCKED,
             4,
         )
     ),
     (
         "copies-agree",
-        holds(
+        expect_holds(
             "3 coordinators: all nodes agree, with a crash",
             "coordinators=3",
             TRANSFER,
-            Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::CALM },
+            Bounds { crashes: 1, timers: Timers::AtMost(1), ..Bounds::NO_FAULTS_OR_TIMERS },
             AGREEMENT,
             21594,
         )
     ),
     (
         "takes-over",
-        holds(
+        expect_holds(
             "3 coordinators: one crashes, another takes over, and all agree",
             "coordinators=3",
             TRANSFER,
-            Bounds { opening: CRASH_AFTER_PROPOSAL, timers: Timers::AtMost(1), ..Bounds::CALM },
+            Bounds {
+                opening_moves: CRASH_AFTER_PROPOSAL,
+                timers: Timers::AtMost(1),
+                ..Bounds::NO_FAULTS_OR_TIMERS
+            },
             AGREEMENT,
             32160,
         )
     ),
     (
         "saga-atomic",
-        holds(
+        expect_holds(
             "Saga: all steps or none, with a crash and a restart",
             "protocol=saga",
             TRANSFER,
@@ -173,7 +181,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "saga-keeps-money",
-        holds(
+        expect_holds(
             "Saga: no money is lost, with a crash and a restart",
             "protocol=saga",
             TRANSFER,
@@ -184,11 +192,11 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "saga-seen",
-        breaks(
+        expect_violation(
             "Saga: an audit sees a transfer that is half done",
             "protocol=saga&latency=constant",
             TRANSFER_AND_AUDIT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             ISOLATED,
             11,
         )
@@ -197,7 +205,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     // interchangeable: states that differ only by swapping them are explored once.
     (
         "three-agree",
-        holds(
+        expect_holds(
             "3 participants: all nodes agree, with a crash and a restart",
             "protocol=basic&participants=3",
             &["share.C.N1.1000"],

@@ -45,18 +45,21 @@ fn rename_node(node: &mut Node, names: &Renaming) {
         Node::Coordinator(coordinator) => {
             for Transaction { yes, no, answered, why, .. } in coordinator.transactions.values_mut()
             {
-                names.keys(yes);
-                names.set(no);
-                names.set(answered);
+                names.rename_keys(yes);
+                names.rename_set(no);
+                names.rename_set(answered);
                 if let Why::Refused(id) | Why::Told(id) = why {
-                    names.node(id);
+                    names.rename_id(id);
                 }
             }
         }
         Node::Bank(bank) => {
-            bank.held.values_mut().for_each(|prepared_tx| names.set(&mut prepared_tx.uncertain));
+            bank.held
+                .values_mut()
+                .for_each(|prepared_tx| names.rename_set(&mut prepared_tx.uncertain));
             let asked = bank.asked.iter();
-            bank.asked = asked.filter_map(|(tx, id)| Some((*tx, names.member(*id)?))).collect();
+            bank.asked =
+                asked.filter_map(|(tx, id)| Some((*tx, names.renamed_member(*id)?))).collect();
         }
         Node::Backup(_) => unreachable!("a replicated coordinator has no symmetry"),
     }
@@ -64,22 +67,22 @@ fn rename_node(node: &mut Node, names: &Renaming) {
 
 impl TxHistory {
     pub(crate) fn rename(&mut self, names: &Renaming) {
-        names.keys(&mut self.votes);
-        names.keys(&mut self.decisions);
-        names.set(&mut self.failed);
-        names.keys(&mut self.doubt);
-        names.keys(&mut self.queued);
+        names.rename_keys(&mut self.votes);
+        names.rename_keys(&mut self.decisions);
+        names.rename_set(&mut self.failed);
+        names.rename_keys(&mut self.doubt);
+        names.rename_keys(&mut self.queued);
     }
 }
 
 impl UnjustifiedAbort {
     pub(crate) fn rename(&mut self, names: &Renaming) {
-        names.node(&mut self.who);
+        names.rename_id(&mut self.who);
         if let ReasonFlaw::NoRefusal(id)
         | ReasonFlaw::HasCommitted(id)
         | ReasonFlaw::HasNotAborted(id) = &mut self.lack
         {
-            names.node(id);
+            names.rename_id(id);
         }
     }
 }

@@ -84,7 +84,7 @@ pub(crate) fn carried(
 
 /// Returns the receiver and the content of every message in flight.
 fn in_flight(envelopes: Envelopes<'_>) -> Vec<(NodeId, &Message)> {
-    let undelivered = envelopes.iter().filter(|envelope| envelope.journey.is_in_flight());
+    let undelivered = envelopes.iter().filter(|envelope| envelope.status.is_in_flight());
     undelivered.map(|envelope| (envelope.name.to, &envelope.message)).collect()
 }
 

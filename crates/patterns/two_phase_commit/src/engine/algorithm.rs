@@ -6,8 +6,8 @@
 
 use crate::checks::guarantees::{AGREEMENT, ATOMIC, MONEY, OVERDRAFT, TERMINATION};
 use crate::{Mistake, TwoPhaseCommit, Variant};
-use lesson::algorithm::{Named, rule_options};
-use lesson::kit::tables::{CRASH, TWICE, shortest};
+use lesson::algorithm::{LineEnum, rule_options};
+use lesson::kit::tables::{ONE_CRASH, ONE_DUPLICATE, shortest_violation};
 use lesson::{Bounds, Rule, Timers, lines};
 use pieces::rule;
 use sim::{Context, Lines};
@@ -94,7 +94,7 @@ pub(crate) fn switched_off(lesson: &TwoPhaseCommit) -> Lines {
 impl TwoPhaseCommit {
     /// Whether this line of the algorithm is enabled.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Highlights `line` in the pseudocode if it is enabled. Typically called when a wait that the
@@ -126,7 +126,8 @@ impl TwoPhaseCommit {
 /// executed that line if it were enabled.
 pub(crate) fn first_skipped_line(lesson: &TwoPhaseCommit, reached: Lines) -> Option<Line> {
     let off = switched_off(lesson);
-    let is_skipped = |line: &Line| off.meets((*line).into()) && reached.meets((*line).into());
+    let is_skipped =
+        |line: &Line| off.intersects((*line).into()) && reached.intersects((*line).into());
     Line::ALL.iter().map(|(line, _)| *line).find(is_skipped)
 }
 
@@ -137,18 +138,18 @@ const TRANSFER: &[&str] = &["transfer.C.N1.N2.1000"];
 /// A transfer of more than the account holds.
 const OVERDRAWING_TRANSFER: &[&str] = &["transfer.C.N1.N2.3000"];
 /// Timers may fire at any moment.
-const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::CALM };
+const TIMEOUTS: Bounds = Bounds { timers: Timers::Any, ..Bounds::NO_FAULTS_OR_TIMERS };
 /// Timers may fire at any moment, and one node crashes and restarts.
-const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..CRASH };
+const TIMEOUTS_AND_CRASH: Bounds = Bounds { timers: Timers::Any, ..ONE_CRASH };
 
 /// Timers may fire at any moment, and one message is duplicated.
-const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: Timers::Any, ..TWICE };
+const TIMEOUTS_AND_DUPLICATE: Bounds = Bounds { timers: Timers::Any, ..ONE_DUPLICATE };
 
 /// Timers may fire at any moment, and one message is lost.
 const TIMEOUTS_AND_LOSS: Bounds = Bounds { drops: 1, ..TIMEOUTS };
 
 /// Up to two timers fire, at any moment.
-const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::CALM };
+const TWO_TIMEOUTS: Bounds = Bounds { timers: Timers::AtMost(2), ..Bounds::NO_FAULTS_OR_TIMERS };
 
 /// A run in which a saga's second step times out and the first is compensated.
 pub(crate) const SAGA_COMPENSATES: &str =
@@ -162,7 +163,13 @@ pub(crate) const SAGA_SPENDS_PENDING: &str = "protocol=saga&participants=3&laten
 /// parameter, so the order must never change.
 pub(crate) static RULES: [Rule; 23] = [
     Rule {
-        check: shortest("off=all-votes", OVERDRAWING_TRANSFER, Bounds::CALM, AGREEMENT, 7),
+        check: shortest_violation(
+            "off=all-votes",
+            OVERDRAWING_TRANSFER,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            AGREEMENT,
+            7,
+        ),
         ..rule(
             "all-votes",
             AGREEMENT,
@@ -172,7 +179,13 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("off=vote-timeout", OVERDRAWING_TRANSFER, Bounds::CALM, TERMINATION, 7),
+        check: shortest_violation(
+            "off=vote-timeout",
+            OVERDRAWING_TRANSFER,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            TERMINATION,
+            7,
+        ),
         ..rule(
             "vote-timeout",
             TERMINATION,
@@ -183,7 +196,7 @@ pub(crate) static RULES: [Rule; 23] = [
     },
     Rule {
         off: Some(("mistake", "send-early")),
-        check: shortest("off=commit-point", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
+        check: shortest_violation("off=commit-point", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
         ..rule(
             "commit-point",
             AGREEMENT,
@@ -209,7 +222,7 @@ pub(crate) static RULES: [Rule; 23] = [
         "latency=constant&do=30ms.crash.C~200ms.restart.C",
     ),
     Rule {
-        check: shortest("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
+        check: shortest_violation("off=read-log", TRANSFER, TIMEOUTS_AND_CRASH, AGREEMENT, 12),
         ..rule(
             "read-log",
             AGREEMENT,
@@ -219,7 +232,13 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("off=check-money", OVERDRAWING_TRANSFER, Bounds::CALM, OVERDRAFT, 9),
+        check: shortest_violation(
+            "off=check-money",
+            OVERDRAWING_TRANSFER,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            OVERDRAFT,
+            9,
+        ),
         ..rule(
             "check-money",
             OVERDRAFT,
@@ -240,7 +259,7 @@ pub(crate) static RULES: [Rule; 23] = [
     },
     Rule {
         off: Some(("mistake", "vote-early")),
-        check: shortest("off=log-then-vote", TRANSFER, CRASH, MONEY, 8),
+        check: shortest_violation("off=log-then-vote", TRANSFER, ONE_CRASH, MONEY, 8),
         ..rule(
             "log-then-vote",
             MONEY,
@@ -250,7 +269,7 @@ pub(crate) static RULES: [Rule; 23] = [
     },
     Rule {
         off: Some(("mistake", "decide-alone")),
-        check: shortest("off=never-guess", TRANSFER, TIMEOUTS, AGREEMENT, 9),
+        check: shortest_violation("off=never-guess", TRANSFER, TIMEOUTS, AGREEMENT, 9),
         ..rule(
             "never-guess",
             AGREEMENT,
@@ -275,7 +294,7 @@ pub(crate) static RULES: [Rule; 23] = [
         "protocol=three-phase&latency=constant&do=30ms.crash.C",
     ),
     Rule {
-        check: shortest("off=only-once", TRANSFER, TWICE, MONEY, 11),
+        check: shortest_violation("off=only-once", TRANSFER, ONE_DUPLICATE, MONEY, 11),
         ..rule(
             "only-once",
             MONEY,
@@ -294,7 +313,7 @@ pub(crate) static RULES: [Rule; 23] = [
     ),
     Rule {
         off: Some(("mistake", "forget-prepared")),
-        check: shortest("off=lock-again", TRANSFER, CRASH, MONEY, 11),
+        check: shortest_violation("off=lock-again", TRANSFER, ONE_CRASH, MONEY, 11),
         ..rule(
             "lock-again",
             MONEY,
@@ -304,7 +323,7 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("protocol=saga&off=log-then-step", TRANSFER, CRASH, MONEY, 3),
+        check: shortest_violation("protocol=saga&off=log-then-step", TRANSFER, ONE_CRASH, MONEY, 3),
         ..rule(
             "log-then-step",
             MONEY,
@@ -314,7 +333,13 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("protocol=saga&retry=1s&off=turn-back", TRANSFER, TIMEOUTS, ATOMIC, 4),
+        check: shortest_violation(
+            "protocol=saga&retry=1s&off=turn-back",
+            TRANSFER,
+            TIMEOUTS,
+            ATOMIC,
+            4,
+        ),
         ..rule(
             "turn-back",
             ATOMIC,
@@ -324,7 +349,13 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("protocol=saga&off=repeat-undo", TRANSFER, TIMEOUTS_AND_LOSS, MONEY, 6),
+        check: shortest_violation(
+            "protocol=saga&off=repeat-undo",
+            TRANSFER,
+            TIMEOUTS_AND_LOSS,
+            MONEY,
+            6,
+        ),
         ..rule(
             "repeat-undo",
             MONEY,
@@ -341,7 +372,7 @@ pub(crate) static RULES: [Rule; 23] = [
         SAGA_SPENDS_PENDING,
     ),
     Rule {
-        check: shortest("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
+        check: shortest_violation("protocol=saga&off=undo-done", TRANSFER, TIMEOUTS, MONEY, 5),
         ..rule(
             "undo-done",
             MONEY,
@@ -351,7 +382,13 @@ pub(crate) static RULES: [Rule; 23] = [
         )
     },
     Rule {
-        check: shortest("protocol=saga&off=undo-once", TRANSFER, TIMEOUTS_AND_DUPLICATE, MONEY, 7),
+        check: shortest_violation(
+            "protocol=saga&off=undo-once",
+            TRANSFER,
+            TIMEOUTS_AND_DUPLICATE,
+            MONEY,
+            7,
+        ),
         ..rule(
             "undo-once",
             MONEY,
@@ -369,7 +406,13 @@ pub(crate) static RULES: [Rule; 23] = [
          do=0.drop.C-N3.1~0.drop.C-N4.1~0.drop.C-N2.2~36ms.crash.C",
     ),
     Rule {
-        check: shortest("coordinators=3&off=ask-majority", TRANSFER, TWO_TIMEOUTS, AGREEMENT, 18),
+        check: shortest_violation(
+            "coordinators=3&off=ask-majority",
+            TRANSFER,
+            TWO_TIMEOUTS,
+            AGREEMENT,
+            18,
+        ),
         ..rule(
             "ask-majority",
             AGREEMENT,

@@ -34,8 +34,8 @@ fn takes_over_while_asked(now: &Moment<'_, TwoPhaseCommit>) -> bool {
 fn sends_early_in_three_phases(now: &Moment<'_, TwoPhaseCommit>) -> bool {
     let (lesson, line) = (now.protocol, Line::CommitPoint.into());
     (lesson.variant, lesson.mistake) == (Variant::ThreePhase, Mistake::SendEarly)
-        && !lesson.off.meets(line)
-        && now.step.applied.lines.meets(line)
+        && !lesson.off.intersects(line)
+        && now.step.applied.lines.intersects(line)
 }
 
 /// A Paxos promise must report the last proposal that the node accepted under a lower ballot. The

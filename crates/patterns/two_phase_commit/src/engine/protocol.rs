@@ -112,13 +112,13 @@ impl Protocol for TwoPhaseCommit {
         guarantees::all(self)
     }
 
-    fn excuse(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
+    fn broken_assumption(&self, world: &World<Self>, guarantee: &'static str) -> Option<String> {
         guarantees::GUARANTEES.excuse(self, world, guarantee)
     }
 
     /// Treats the messages and timers of retries as background traffic, which does not keep a run
     /// going. A node retries forever if its peer stays down.
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         match activity {
             PendingActivity::Timer(timer) => matches!(timer, Timer::Ask(_) | Timer::Resend(_)),
             PendingActivity::Message(message) => {

@@ -19,8 +19,8 @@ pub const PROFILE: Profile = Profile {
         ("saga", "protocol=saga"),
     ],
     path_rank: 70,
-    home: include_str!("home.txt"),
-    which: include_str!("which.txt"),
-    recap: include_str!("recap.txt"),
-    closing: include_str!("closing.txt"),
+    home_card: include_str!("home.txt"),
+    which_pattern_rows: include_str!("which.txt"),
+    recap_cards: include_str!("recap.txt"),
+    closing_page: include_str!("closing.txt"),
 };

@@ -59,7 +59,7 @@ pub(super) fn further_queue(ctx: &SceneContext<'_>, id: NodeId) -> Option<Vec<St
 /// Returns `None` if there is nothing to point out.
 pub(super) fn state(ctx: &SceneContext<'_>, id: NodeId) -> Option<(Vec<String>, Color, Sign)> {
     let plain = |labels: &[&str]| labels.iter().map(ToString::to_string).collect::<Vec<_>>();
-    if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
+    if let Some((word, color, sign)) = things::outage_label(ctx.shot.status(id)) {
         return Some((plain(&[word]), color, sign));
     }
     let bank = bank_state(ctx.lesson, ctx.shot.world, id);
@@ -116,7 +116,7 @@ pub(super) fn bank(ctx: &SceneContext<'_>, id: NodeId) -> Item {
 /// and the area of the base.
 fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rect, Rect) {
     let (frame, [roof, base]) = (ctx.layout.node(id), heights);
-    let outage = things::outage(ctx.shot.status(id));
+    let outage = things::outage_label(ctx.shot.status(id));
     let paint = |shape: Shape, fill: Color| match outage {
         Some((_, color, _)) => shape.tinted(color).dash(Dash::Dashed),
         None => shape.fill(fill),
@@ -126,8 +126,8 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
         140.0.. => (4.0, 7.0),
         _ => (1.0, 0.0),
     };
-    let hall = frame.part(eave, roof, frame.width - 2.0 * eave, frame.height - roof - base);
-    let base = frame.part(0.0, frame.height - base, frame.width, base);
+    let hall = frame.sub_rect(eave, roof, frame.width - 2.0 * eave, frame.height - roof - base);
+    let base = frame.sub_rect(0.0, frame.height - base, frame.width, base);
     let shoulder = if frame.width >= 300.0 { roof } else { roof * 0.45 };
     let gable = [
         frame.at(0.0, roof),
@@ -136,7 +136,8 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
         frame.at(frame.width, shoulder),
         frame.at(frame.width, roof),
     ];
-    let pillar = |x| paint(Shape::rect(hall.part(x, 0.0, column, hall.height), 0.0), Color::WALL);
+    let pillar =
+        |x| paint(Shape::rect(hall.sub_rect(x, 0.0, column, hall.height), 0.0), Color::WALL);
     let name = Shape::text(frame.at(frame.width / 2.0, roof - 6.0), node(id), 15.0).bold();
     let name_color = if ctx.shot.status(id) == Status::Down { Color::Bad } else { color(id) };
     let item = Item::new(format!("bank-{}", id.0), frame).shapes([
@@ -147,7 +148,7 @@ fn building(ctx: &SceneContext<'_>, id: NodeId, heights: [f64; 2]) -> (Item, Rec
         pillar(hall.width - column),
         paint(Shape::rect(base, 4.0), Color::WALL),
     ]);
-    (item, hall.part(column, 0.0, hall.width - 2.0 * column, hall.height), base)
+    (item, hall.sub_rect(column, 0.0, hall.width - 2.0 * column, hall.height), base)
 }
 
 fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
@@ -176,8 +177,12 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
         .children(change)
         .children(queue)
         .children(lock(ctx, (id, bank), hall.at(hall.width - 24.0, 30.0), 1.7))
-        .children(banknotes(ctx, bank, hall.part(12.0, 74.0, hall.width - 20.0, 22.0)))
-        .children(log::tail(ctx, id, base.part(10.0, 0.0, base.width - 18.0 - taken, base.height)))
+        .children(banknotes(ctx, bank, hall.sub_rect(12.0, 74.0, hall.width - 20.0, 22.0)))
+        .children(log::tail(
+            ctx,
+            id,
+            base.sub_rect(10.0, 0.0, base.width - 18.0 - taken, base.height),
+        ))
         .children(chip)
 }
 
@@ -220,7 +225,7 @@ fn banknotes(ctx: &SceneContext<'_>, bank: &Bank, row: Rect) -> Vec<Item> {
     let (current, if_committed) = (count(bank.balance), count(bank.balance + prepared));
     let step = (row.width / current.max(if_committed).max(1) as f64).min(36.0);
     let note = |index: i64| {
-        let frame = row.part(step * index as f64, 0.0, step - 3.0, row.height);
+        let frame = row.sub_rect(step * index as f64, 0.0, step - 3.0, row.height);
         let paper = Shape::rect(frame, 3.0).fill(Color::BANKNOTE).stroke(Color::Ink, 1.2);
         // A promised banknote is another item than the real one, which enters in its place.
         let key = format!("note-{index}{}", if index >= current { "-promised" } else { "" });
@@ -273,6 +278,6 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, bank: &Bank) -> Item {
     item.shapes([title, balance.fill(balance_color(bank))])
         .children(change)
         .children(lock(ctx, (id, bank), hall.at(max_width - 7.0, 10.0), 0.85))
-        .children(log::tail(ctx, id, base.part(margin, 3.0, base.width - 2.0 * margin, 26.0)))
+        .children(log::tail(ctx, id, base.sub_rect(margin, 3.0, base.width - 2.0 * margin, 26.0)))
         .children(state)
 }

@@ -32,19 +32,19 @@ pub(super) fn coordinator(ctx: &SceneContext<'_>) -> Item {
     let children = match ctx.layout.room {
         Room::Wide | Room::Presenting => {
             let gap = (frame.height - TITLE_HEIGHT - 52.0) / 3.0;
-            let row = frame.part(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
+            let row = frame.sub_rect(12.0, TITLE_HEIGHT + gap, frame.width - 24.0, 26.0);
             let mut children =
                 transaction.map_or_else(|| vec![status_text(ctx, row)], |it| answer_row(it, row));
-            let log_area = row.part(0.0, 26.0 + gap, row.width, 26.0);
+            let log_area = row.sub_rect(0.0, 26.0 + gap, row.width, 26.0);
             children.extend(log::tail_or_empty(ctx, COORDINATOR, log_area));
             children
         }
         Room::Narrow => {
-            let row = frame.part(8.0, TITLE_HEIGHT + 5.0, frame.width - 16.0, 26.0);
+            let row = frame.sub_rect(8.0, TITLE_HEIGHT + 5.0, frame.width - 16.0, 26.0);
             let mut children = transaction
                 .map_or_else(Vec::new, |transaction| answer_dots(transaction, row.at(0.0, 13.0)));
             let taken = children.last().map_or(0.0, |dot| dot.bounds.right() - row.x + 6.0);
-            let rest = row.part(taken, 0.0, row.width - taken, row.height);
+            let rest = row.sub_rect(taken, 0.0, row.width - taken, row.height);
             children.extend(log::tail_or_empty(ctx, COORDINATOR, rest));
             children
         }
@@ -247,7 +247,8 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
         Node::Backup(backup) => backup.leads.values().any(|proposer| proposer.ballot > 0),
         Node::Coordinator(_) | Node::Bank(_) => false,
     };
-    let (state, color) = match (things::outage(status), latest.and_then(|tx| log.decided(tx))) {
+    let (state, color) = match (things::outage_label(status), latest.and_then(|tx| log.decided(tx)))
+    {
         (Some((word, color, _)), _) => (word, color),
         _ if is_leading => ("leads", Color::Request),
         (_, Some(Decision::Commit)) => ("commit", Color::Request),
@@ -257,7 +258,7 @@ pub(super) fn backup(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let line = |down: f64| frame.at(frame.width / 2.0, TITLE_HEIGHT + down);
     let roles = ["Backup coordinator", "Backup"];
     let role = text::first_fitting(&roles, MIN_SIZE, frame.width - 8.0);
-    let log_area = frame.part(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
+    let log_area = frame.sub_rect(4.0, frame.height - 34.0, frame.width - 8.0, 26.0);
     things::server(&format!("backup-{}", id.0), frame, name, Color::Ink, status)
         .shape(Shape::label(line(18.0), role, MIN_SIZE))
         .child(Item::of_text("state", Shape::label(line(42.0), state, MIN_SIZE).fill(color)))

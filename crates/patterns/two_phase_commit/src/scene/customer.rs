@@ -27,7 +27,7 @@ pub(super) fn items(ctx: &SceneContext<'_>) -> Vec<Item> {
             let start = slot.at(slot.width + 8.0, slot.height / 2.0);
             let end = Point::new(ctx.layout.coordinator().x - 2.0, start.y);
             let line = Track::from(start).line_to(end);
-            items.push(line.idle("order"));
+            items.push(line.dotted_item("order"));
         }
     }
     items

@@ -115,7 +115,7 @@ impl Layout {
         let bend = (knee.y - start.y) * 0.7;
         let curve =
             Track::from(start).curve_to(start.offset(0.0, bend), knee.offset(0.0, -bend), knee);
-        curve.line_to(end).resting_before_end(30.0)
+        curve.line_to(end).pin_messages_before_end(30.0)
     }
 
     /// Returns a curve between two points. It bulges down if `direction` is 1, and up if it is −1.

@@ -23,7 +23,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, Tx, account, money, node};
 use layout::Layout;
 use lesson::Shot;
-use lesson::draw::{Color, Progress, Room, Scene};
+use lesson::draw::{Color, DeliveryProgress, Room, Scene};
 pub(super) use poster::poster;
 use sim::NodeId;
 
@@ -49,7 +49,7 @@ pub(super) fn draw(
     shot: &Shot<'_, TwoPhaseCommit>,
     room: Room,
 ) -> Option<Scene> {
-    let flights = shot.flights();
+    let flights = shot.visible_messages();
     let in_flight = flights.iter().filter(|(flight, _)| flight.is_in_transit());
     let in_flight: Vec<_> = in_flight.map(|(_, sent)| (sent.to, sent.message)).collect();
     let total = transit::total_with(lesson, shot.world, &in_flight);
@@ -78,9 +78,9 @@ pub(super) fn draw(
         let is_decision = matches!(sent.message, Message::Commit { .. } | Message::Abort { .. });
         let is_repeat = |successor| is_decision && sent.from != successor;
         let is_minor =
-            successor.is_some_and(|it| flight.progress == Progress::Lost || is_repeat(it));
-        let is_current =
-            sent.sent_by == shot.event || shot.trace.record(shot.event).message == Some(flight.id);
+            successor.is_some_and(|it| flight.progress == DeliveryProgress::Lost || is_repeat(it));
+        let is_current = sent.send_event == shot.event
+            || shot.trace.record(shot.event).message == Some(flight.id);
         if is_minor && !is_current {
             continue;
         }
@@ -126,9 +126,9 @@ impl SceneContext<'_> {
                 if self.shot.is_cut(from, to) {
                     scene.add_cut(&key, &self.layout.track(from, to));
                 } else if self.shot.has_cue(DEPENDS) {
-                    scene.add(self.layout.track(from, to).used(key, Color::Warn));
+                    scene.add(self.layout.track(from, to).solid_item(key, Color::Warn));
                 } else if from == COORDINATOR && self.successor().is_none() {
-                    scene.add(self.layout.track(from, to).idle(key));
+                    scene.add(self.layout.track(from, to).dotted_item(key));
                 }
             }
         }

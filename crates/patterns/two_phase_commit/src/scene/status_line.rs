@@ -14,7 +14,7 @@ pub(super) fn verdict(ctx: &SceneContext<'_>) -> (String, Color) {
     let banks = bank_states(ctx.lesson, ctx.shot.world);
     let blocked = banks.iter().filter(|(id, it)| it.held.keys().any(|tx| ctx.has_asked(*id, *tx)));
     let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count() as u64;
-    let outage = things::outage(ctx.shot.status(COORDINATOR));
+    let outage = things::outage_label(ctx.shot.status(COORDINATOR));
     let history = ctx.shot.world.history();
     let name = |tx| Names::Words(ctx.lesson, history).numbered(tx);
     let waits = lock_waits(&banks, history);

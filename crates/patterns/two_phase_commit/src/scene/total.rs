@@ -85,12 +85,12 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let size = if ctx.layout.room == Room::Narrow { 16.0 } else { 17.0 };
     let baseline = frame.height - size * 0.6 - if size > 16.0 { 7.0 } else { 0.0 };
     let label = Shape::text(frame.at(36.0, baseline), label, size).bold().fit(frame.width - 42.0);
-    let item = things::inset("total", frame, title, border)
+    let item = things::titled_panel("total", frame, title, border)
         .shapes([sign.shape(frame.at(20.0, baseline - 6.0), ink, 1.0), label.fill(ink)]);
     if ctx.layout.room == Room::Narrow {
         return item;
     }
-    item.children(bar(ctx, frame.part(12.0, 36.0, frame.width - 24.0, 24.0)))
+    item.children(bar(ctx, frame.sub_rect(12.0, 36.0, frame.width - 24.0, 24.0)))
 }
 
 /// Returns the bar's segments: one per account, then the money in transit, then the lost money.
@@ -126,7 +126,8 @@ fn bar(ctx: &SceneContext<'_>, frame: Rect) -> Vec<Item> {
     let whole: i64 = segments.iter().map(|segment| segment.amount).sum();
     let mut left = 0.0;
     let draw = |Segment { label, amount, color, dash }| {
-        let part = frame.part(left, 0.0, frame.width * amount as f64 / whole as f64, frame.height);
+        let part =
+            frame.sub_rect(left, 0.0, frame.width * amount as f64 / whole as f64, frame.height);
         left += part.width;
         let wordings = [label.as_str(), if label.len() > 1 { "$" } else { "" }, ""];
         let shown = text::first_fitting(&wordings, MIN_SIZE, part.width - 2.0);

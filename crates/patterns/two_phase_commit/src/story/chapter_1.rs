@@ -13,16 +13,16 @@ use crate::checks::balances::initial_total;
 use crate::engine::message::Note;
 use crate::engine::record::{Decision, money};
 use crate::{TwoPhaseCommit, Variant};
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::live::duration;
-use lesson::telling::{Plot, Telling, ToldPart, label};
+use lesson::telling::{Plot, Telling, ToldPart, intern_label};
 
 pub(super) const PROBLEM: Plot<TwoPhaseCommit> = Plot::new(
     "The problem",
     "protocol=none&latency=constant&do=20ms.crash.C.0~300ms.restart.C~400ms.audit.C",
     problem,
 )
-.scripts(&[chapter_scripts::problem]);
+.scripts_for_settings(&[chapter_scripts::problem]);
 
 const MEMORY_AND_DISK: &str = "A machine keeps notes in its memory or on its disk. A crash erases \
                                the memory, but the disk survives.";
@@ -39,8 +39,8 @@ fn problem(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn accounts(story: &mut Telling, lesson: &TwoPhaseCommit) {
-    let count = spelled(lesson.participants.into());
-    let title = label(format!("{} accounts, {count} nodes", size(lesson)));
+    let count = number_in_words(lesson.participants.into());
+    let title = intern_label(format!("{} accounts, {count} nodes", size(lesson)));
     let banks: Vec<_> = lesson.banks().collect();
     let part = story.part("two-accounts", 0, title).focus(focus_on(&banks));
     let rest = by_size(lesson, "and account B on [[Node 2]]", "account B on [[Node 2]], and so on");
@@ -239,7 +239,7 @@ fn wait_ends(story: &mut Telling, transfer: &Transfer, release: &Release) {
     }
     part.say(waiting::result(release.decision));
     if (release.by, release.decision) == (Source::Log, Decision::Commit) {
-        part.answers(
+        part.answer_question(
             after_restart(transfer, ["It stays in A", "It is lost"]),
             arrives(transfer),
             "COMMIT is on the coordinator’s disk, which survives the crash. Every node has \

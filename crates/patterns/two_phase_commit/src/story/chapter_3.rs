@@ -18,12 +18,12 @@ use crate::scene::step_card::{BLOCKED, LOCK_TIME};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::words::capitalize;
 use lesson::live::duration;
-use lesson::telling::{Plot, Question, Telling, label};
+use lesson::telling::{Plot, Question, Telling, intern_label};
 use sim::NodeId;
 
 pub(super) const LIMIT: Plot<TwoPhaseCommit> =
     Plot::new("Where it breaks", "latency=constant&do=30ms.crash.C~400ms.restart.C", limit)
-        .scripts(&[chapter_scripts::limit])
+        .scripts_for_settings(&[chapter_scripts::limit])
         .further(&[BACKUPS]);
 
 // The ids of the parts that every protocol has.
@@ -153,16 +153,16 @@ fn crash(
 
 fn what_may(voter: NodeId, options: &'static [&'static str]) -> Question {
     let text = format!("{} has voted yes and hears nothing more. What may it do?", node(voter));
-    Question { text: label(text), options }
+    Question { text: intern_label(text), options }
 }
 
 fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
     let lesson = transfer.settings;
     let in_doubt = &blocking.in_doubt[..];
     let accounts = capitalize(&accounts(lesson, in_doubt));
-    let title = label(format!("{accounts} {} locked", by_count(in_doubt, "stays", "stay")));
+    let title = intern_label(format!("{accounts} {} locked", by_count(in_doubt, "stays", "stay")));
     let part = story.part("blocking", blocking.at, title);
-    part.focus(focus_on(in_doubt)).cues(&[BLOCKED]).lasting().say(nodes(lesson, in_doubt));
+    part.focus(focus_on(in_doubt)).cues(&[BLOCKED]).keep_cues().say(nodes(lesson, in_doubt));
     if in_doubt.len() == 1 {
         part.say(
             "is [[in doubt]]. It has not heard the outcome, and a guess could make the total \
@@ -173,11 +173,13 @@ fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
             "are [[in doubt]]. If one committed alone and {} aborted, the total would be wrong.",
             by_size(lesson, "the other", "another")
         ));
-        part.say(if in_doubt.iter().any(|id| transfer.run.stoppage(*id, blocking.at).is_some()) {
-            "So the locks stay, even on a node that has stopped."
-        } else {
-            "So they keep their locks and wait for the coordinator."
-        });
+        part.say(
+            if in_doubt.iter().any(|id| transfer.run.crash_or_pause(*id, blocking.at).is_some()) {
+                "So the locks stay, even on a node that has stopped."
+            } else {
+                "So they keep their locks and wait for the coordinator."
+            },
+        );
     }
     let reason = if blocking.asker == PAYER && lesson.is_enabled(Line::AllVotes) {
         "Node\u{a0}1 sees only its own vote. It cannot commit, because Node\u{a0}2 may have voted \
@@ -187,7 +189,7 @@ fn blocked(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
          so it may not choose either."
     };
     let question = what_may(blocking.asker, &[KEEP_ASKING, COMMIT_ALONE, "Abort after a timeout"]);
-    part.say("This is called blocking.").answers(question, KEEP_ASKING, reason);
+    part.say("This is called blocking.").answer_question(question, KEEP_ASKING, reason);
 }
 
 fn wait_ends(story: &mut Telling, transfer: &Transfer, release: &Release) {
@@ -204,7 +206,7 @@ fn wait_ends(story: &mut Telling, transfer: &Transfer, release: &Release) {
     part.say(waiting::result(release.decision));
     let takeovers = transfer.noted(|note| matches!(note, Note::TakesOver { .. }));
     let (title, text) = if let Some((_, leader)) = takeovers.before(release.at).0.first() {
-        part.answers(
+        part.answer_question(
             what_may(*leader, &[ASK_AND_DECIDE, COMMIT_ALONE, "Only wait for the coordinator"]),
             ASK_AND_DECIDE,
             "No node commits before PRECOMMIT has been sent. If no node has received it, the \

@@ -11,7 +11,7 @@ use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<TwoPhaseCommit> =
@@ -19,7 +19,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         .nouns(&[("Coordinator", "the coordinator")])
         .settings(&[("amount", "Amount, $"), ("participants", "Nodes"), ("protocol", "Protocol")])
         .value_names(PROTOCOLS)
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[
             ("crash-after-votes", 0..5, "both nodes vote YES, as before"),
             ("abort", 12..20, "more questions are lost"),
@@ -27,7 +27,7 @@ pub(crate) static STORY: Story<TwoPhaseCommit> =
         ])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
-        .suggested(&["one-told", "three-coordinators", "saga-turns-back"]);
+        .suggested_experiments(&["one-told", "three-coordinators", "saga-turns-back"]);
 
 pub(super) const PROTOCOLS: &[(&str, &str)] = &[
     ("none", "None"),
@@ -38,20 +38,20 @@ pub(super) const PROTOCOLS: &[(&str, &str)] = &[
     ("saga", "Saga"),
 ];
 
-pub(super) const WORDS: &[Word] = &[
-    Word::new("customer", Color::Id(3)),
-    Word::node("coordinator", Color::Ink, "C"),
-    Word::node("Node 1", Color::Id(0), "N1"),
-    Word::node("Node 2", Color::Id(1), "N2"),
-    Word::new("prepare", Color::Request),
-    Word::new("PREPARED", Color::Ink),
-    Word::new("COMMIT", Color::Request),
-    Word::new("ABORT", Color::Warn),
-    Word::new("yes", Color::Answer),
-    Word::new("acknowledged", Color::Answer),
-    Word::new("in doubt", Color::Warn),
-    Word::new("crashed", Color::Bad),
-    Word::new("crashes", Color::Bad),
-    Word::new("$4,000", Color::Bad),
-    Word::new("$5,000", Color::Answer),
+pub(super) const WORDS: &[ColoredWord] = &[
+    ColoredWord::new("customer", Color::Id(3)),
+    ColoredWord::node("coordinator", Color::Ink, "C"),
+    ColoredWord::node("Node 1", Color::Id(0), "N1"),
+    ColoredWord::node("Node 2", Color::Id(1), "N2"),
+    ColoredWord::new("prepare", Color::Request),
+    ColoredWord::new("PREPARED", Color::Ink),
+    ColoredWord::new("COMMIT", Color::Request),
+    ColoredWord::new("ABORT", Color::Warn),
+    ColoredWord::new("yes", Color::Answer),
+    ColoredWord::new("acknowledged", Color::Answer),
+    ColoredWord::new("in doubt", Color::Warn),
+    ColoredWord::new("crashed", Color::Bad),
+    ColoredWord::new("crashes", Color::Bad),
+    ColoredWord::new("$4,000", Color::Bad),
+    ColoredWord::new("$5,000", Color::Answer),
 ];

@@ -54,7 +54,7 @@ fn backups_decide(story: &mut Telling, transfer: &Transfer, at: u32) {
         .part(REMEDIES, at, "How systems avoid the wait")
         .focus(focus_on(&transfer.banks))
         .cues(&[TAKEOVER])
-        .lasting()
+        .keep_cues()
         .say(
             "Databases add backups that can decide when the [[coordinator]] is down. Other \
              systems use a saga, which takes no locks: debit A, then credit B, and refund A if \
@@ -86,7 +86,7 @@ fn stuck(story: &mut Telling, transfer: &Transfer, blocking: &Blocking) {
         part.say(format!("With {protocol}, the nodes ask each other, but all are [[in doubt]]."));
     } else {
         // The card would cover the messages between the nodes.
-        part.cues(&[BLOCKED]).lasting();
+        part.cues(&[BLOCKED]).keep_cues();
     }
     part.focus(focus_on(in_doubt)).say(format!(
         "The [[coordinator]] never returns, so {} {} locked and the [[customer]] waits forever.",

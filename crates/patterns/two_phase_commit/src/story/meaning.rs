@@ -7,7 +7,7 @@ use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::account;
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::duration;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::Disturbance;
 use sim::{MessageFault, NodeId};
 
@@ -32,7 +32,8 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Crash(id) => {
             let mut sent =
                 run.trace.messages.iter().filter(|it| it.name.from == id && it.sent_by < event);
-            let is_underway = sent.any(|it| matches!(it.ending, Ending::Arrived(at) if at > event));
+            let is_underway =
+                sent.any(|it| matches!(it.outcome, MessageOutcome::Arrived(at) if at > event));
             let rest = if is_underway { ", but what it has sent can still arrive" } else { "" };
             format!("It loses everything that is not on its disk{rest}. {}", effect(id))
         }
@@ -42,7 +43,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
         Disturbance::Restart(_) => {
             "Its memory is gone, so it knows only what the log on its disk says.".to_string()
         }
-        Disturbance::Split(_) if run.stoppage(COORDINATOR, event).is_some() => {
+        Disturbance::Split(_) if run.crash_or_pause(COORDINATOR, event).is_some() => {
             "Every message across the cut is lost. Even once the coordinator runs again, it cannot \
              reach a node on the other side."
                 .to_string()

@@ -8,8 +8,8 @@ use crate::checks::lock_time::LockTime;
 use crate::engine::record::{account, money, node};
 use lesson::Choice;
 use lesson::draw::Color;
-use lesson::kit::words::{capitalize, spelled};
-use lesson::telling::{Question, ToldPart, label, labels};
+use lesson::kit::words::{capitalize, number_in_words};
+use lesson::telling::{Question, ToldPart, intern_all, intern_label};
 use sim::NodeId;
 
 /// The chapters' own amount. It is the only one that a title or a question may name, because their
@@ -34,13 +34,13 @@ pub(super) fn by_count(nodes: &[NodeId], one: &'static str, several: &'static st
 pub(super) fn all(lesson: &TwoPhaseCommit) -> String {
     match lesson.participants {
         2 => "both".to_string(),
-        count => format!("all {}", spelled(count.into())),
+        count => format!("all {}", number_in_words(count.into())),
     }
 }
 
 /// Returns the capitalized number of accounts, as in "Two".
 pub(super) fn size(lesson: &TwoPhaseCommit) -> String {
-    capitalize(&spelled(lesson.participants.into()))
+    capitalize(&number_in_words(lesson.participants.into()))
 }
 
 /// Returns a word for several of the bank's nodes or accounts: "both", "the other" or "three".
@@ -48,7 +48,7 @@ fn several(lesson: &TwoPhaseCommit, some: &[NodeId]) -> String {
     match usize::from(lesson.participants).saturating_sub(some.len()) {
         0 => all(lesson),
         1 if !some.contains(&PAYER) => "the other".to_string(),
-        _ => spelled(some.len()),
+        _ => number_in_words(some.len()),
     }
 }
 
@@ -74,7 +74,7 @@ pub(super) fn accounts(lesson: &TwoPhaseCommit, some: &[NodeId]) -> String {
 
 /// Returns the keys of these nodes in the scene.
 pub(super) fn focus_on(some: &[NodeId]) -> &'static [&'static str] {
-    labels(some.iter().map(|id| format!("bank-{}", id.0)))
+    intern_all(some.iter().map(|id| format!("bank-{}", id.0)))
 }
 
 /// Returns, for example, "Protocol set to Saga".
@@ -133,7 +133,10 @@ pub(super) fn right_total(part: &mut ToldPart, lesson: &TwoPhaseCommit) -> Strin
 pub(super) fn after_restart(transfer: &Transfer, others: [&'static str; 2]) -> Question {
     let subject = if transfer.settings.amount == USUAL_AMOUNT { "$1,000" } else { "money" };
     let text = format!("The coordinator is about to restart. What happens to the {subject}?");
-    Question { text: label(text), options: labels([arrives(transfer), others[0], others[1]]) }
+    Question {
+        text: intern_label(text),
+        options: intern_all([arrives(transfer), others[0], others[1]]),
+    }
 }
 
 /// Returns the answer that the money arrives.

@@ -66,7 +66,7 @@ pub(super) fn answer_lost(part: &mut ToldPart, transfer: &Transfer) {
     let reason = format!(
         "The coordinator kept the transfer only in its memory, and the crash erased that. {untold}"
     );
-    part.answers(question(transfer), STAYS_LOST, reason);
+    part.answer_question(question(transfer), STAYS_LOST, reason);
 }
 
 pub(super) fn saga_resumes(
@@ -94,7 +94,7 @@ pub(super) fn saga_resumes(
              debit. [[Node 1]] recognizes the repeat and takes nothing more.",
         )
         .say(sequel)
-        .answers(
+        .answer_question(
             question(transfer),
             arrives(transfer),
             "The plan is on the coordinator’s disk, which survives the crash. After the restart, \

@@ -24,7 +24,7 @@ use crate::engine::message::{Command, Timer};
 use crate::engine::record::Tx;
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::{Checker, DeliveryMode, Event, Explored, Fault, Move, NodeId};
+use sim::{Checker, DeliveryMode, Event, Fault, Move, NodeId, SearchOutcome};
 
 const C: NodeId = NodeId(0);
 
@@ -44,22 +44,30 @@ fn checker(query: &str) -> Checker<TwoPhaseCommit> {
 
 /// Allows `crashes` crashes and recoveries, and any loss, delay or duplication of messages.
 fn with_faults(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
-    Checker { mail: DeliveryMode::Kept, crashes, restarts: crashes, ..checker(query) }
+    Checker {
+        delivery_mode: DeliveryMode::Redeliverable,
+        crashes,
+        restarts: crashes,
+        ..checker(query)
+    }
 }
 
 /// Like `with_faults`, but no node crashes twice.
 fn with_one_crash_each(query: &str, crashes: u8) -> Checker<TwoPhaseCommit> {
-    Checker { crashes_each: 1, ..with_faults(query, crashes) }
+    Checker { max_crashes_per_node: 1, ..with_faults(query, crashes) }
 }
 
-fn counterexample(explored: &Explored<TwoPhaseCommit>, protocol: &TwoPhaseCommit) -> Vec<String> {
+fn counterexample(
+    explored: &SearchOutcome<TwoPhaseCommit>,
+    protocol: &TwoPhaseCommit,
+) -> Vec<String> {
     let violation = explored.violation.as_ref().expect("a violation");
     violation.path.iter().map(|step| step.describe(protocol)).collect()
 }
 
 /// Whether the counterexample has an event that satisfies `predicate`.
 fn has_event(
-    explored: &Explored<TwoPhaseCommit>,
+    explored: &SearchOutcome<TwoPhaseCommit>,
     predicate: fn(&Event<TwoPhaseCommit>) -> bool,
 ) -> bool {
     let path = &explored.violation.as_ref().expect("a violation").path;
@@ -164,7 +172,7 @@ fn a_saga_is_atomic_with_two_participants_and_two_crashes() {
 /// decision, up to the search depth. If it skips asking a majority, agreement is violated.
 #[test]
 fn another_coordinator_finds_out_what_was_decided() {
-    let replicated = |query: &str| Checker { timeouts: 2, ..checker(query) };
+    let replicated = |query: &str| Checker { max_timer_firings: 2, ..checker(query) };
     let crash = Checker { crashes: 1, ..replicated("coordinators=3") };
     finds_nothing(crash, &SAFE, 200_000, 12);
     let checker = replicated("coordinators=3&off=ask-majority");
@@ -217,7 +225,7 @@ fn every_mistake_is_found() {
         let path = counterexample(&explored, &checker.protocol);
         assert_eq!(path.len(), moves, "{mistake}: {path:#?}");
     }
-    let checker = Checker { timers: false, ..checker("mistake=no-locks&amount=1500") };
+    let checker = Checker { timers_enabled: false, ..checker("mistake=no-locks&amount=1500") };
     let commands = [checker.commands.clone(), checker.commands.clone()].concat();
     let checker = Checker { commands, ..checker };
     let explored = checker.explore(&[OVERDRAFT]);

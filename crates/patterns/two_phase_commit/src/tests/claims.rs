@@ -14,7 +14,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision::{Abort, Commit};
 use crate::text::cards::wording as words;
 use lesson::run::Trace;
-use sim::End;
+use sim::RunEndReason;
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric, promised};
 
 /// Returns the participants' final balances, as their badges show them.
@@ -47,7 +47,7 @@ fn claim_1_both_commit() {
     assert_metrics(&trace, &[("committed", 1.0), ("aborted", 0.0), ("money", 5_000.0)]);
     // Requested at 5 ms, the transfer commits 40 ms later, after one round trip and two fsyncs.
     assert_metrics(&trace, &[("commit_ms", 40.0), ("everywhere_ms", 50.0), ("in_doubt_ms", 60.0)]);
-    assert_eq!(trace.end, End::Quiet);
+    assert_eq!(trace.end_reason, RunEndReason::NothingPending);
     assert_no_violations(&trace);
 }
 
@@ -108,10 +108,10 @@ fn claim_5_in_doubt_and_blocked() {
     assert_eq!(assert_violated(&trace, TERMINATION), broken::termination(N1, TRANSFER));
     assert!(promised(&trace, TERMINATION).is_err());
     assert_metrics(&trace, &[("undecided", 2.0), ("committed", 0.0), ("aborted", 0.0)]);
-    assert_eq!(trace.end, End::Settled, "they go on asking for ever");
-    let asks = |note: &&lesson::run::trace::EventNote| note.fact == "asks-for-decision";
+    assert_eq!(trace.end_reason, RunEndReason::Settled, "they go on asking for ever");
+    let asks = |note: &&lesson::run::trace::EventNote| note.fact_id == "asks-for-decision";
     assert!(trace.records.iter().flat_map(|record| &record.notes).filter(asks).count() >= 10);
-    let cards = trace.stage().cards(trace.last());
+    let cards = trace.state_queries().cards(trace.last());
     let locked = cards[1].rows.iter().find(|row| row.name == words::LOCKED).expect("a row");
     assert_eq!(locked.value, words::locked(Some(T1), 1_000));
     assert_no_violations(&trace);
@@ -127,7 +127,7 @@ fn claim_6_the_log_decides() {
         let trace = run(link(id));
         assert_eq!(balances(&trace), balance, "{id}");
         assert_metrics(&trace, &[("undecided", 0.0), ("money", 5_000.0)]);
-        assert_eq!(trace.end, End::Quiet);
+        assert_eq!(trace.end_reason, RunEndReason::NothingPending);
         assert_no_violations(&trace);
     }
     // The crash is at 45 ms, with COMMIT durable and nothing sent: no node learns it before 400 ms.

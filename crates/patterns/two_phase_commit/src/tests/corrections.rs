@@ -31,7 +31,7 @@ fn a_promise_reports_a_proposal_even_after_a_higher_ballot_was_accepted() {
         applied(HIDDEN_PROPOSAL).into_iter().map(|(who, tx, decision, _)| (who, tx, decision));
     assert_eq!(done.collect::<Vec<_>>(), [N1, N2].map(|who| (who, T1, Decision::Commit)));
     let old = "f161-maG0axnVrDFuVbPMCbaNCtZa-Gaf6tAqL43rYLWLuu8pLr2KRw_k5jMAYUKqB-5kDdWQ";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(161));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(161));
 }
 
 #[test]
@@ -41,8 +41,8 @@ fn three_phase_commit_sends_early_when_the_setting_says_so() {
     assert_eq!(time_of(&early, "decides-commit") + 10_000, time_of(&correct, "decides-commit"));
     assert_eq!(early.digest(), with("off=commit-point").digest());
     let old = "f22-uCWJ333TBgXctZCi-UNr_9WEsp";
-    assert_eq!(compare(old, &correct), DigestMatch::Yes);
-    assert_eq!(compare(old, &early), DigestMatch::Earlier(22));
+    assert_eq!(compare(old, &correct), DigestMatch::Same);
+    assert_eq!(compare(old, &early), DigestMatch::FromEarlierRelease(22));
     assert!(matches!(compare(old, &with("off=commit-point")), DigestMatch::Differs(..)));
 }
 
@@ -51,5 +51,5 @@ fn a_run_waits_for_a_decision_that_is_still_in_flight() {
     let trace = run("latency=constant&do=0.delay.C-N1.2.9s~50ms.crash.C");
     assert_holds(&trace, TERMINATION);
     let old = "f40-ymgu3gi7YYxFguvUeSs3Y6Zja3ghNDKiIuwpmNUFhtMj";
-    assert_eq!(compare(old, &trace), DigestMatch::Earlier(40));
+    assert_eq!(compare(old, &trace), DigestMatch::FromEarlierRelease(40));
 }

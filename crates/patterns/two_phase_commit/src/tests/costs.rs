@@ -18,7 +18,7 @@ use crate::checks::guarantees::TERMINATION;
 use crate::checks::measures::expected_max_round_trip;
 use lesson::Costs;
 use lesson::run::Trace;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use testing::{assert_holds, assert_not_judged, mean, metric};
 
 fn costs(protocol: &str, participants: u64, more: &str) -> Costs {
@@ -153,8 +153,8 @@ fn the_slowest_of_several_round_trips() {
     // Let X and Y be two round-trip times, each with a triangular distribution and a mean of 2.
     // Their expected maximum is 2 + E|X − Y| / 2, and E|X − Y| = 7/15.
     assert!((expected_max_round_trip(2) - (2.0 + 7.0 / 30.0)).abs() < 1e-12);
-    let mut rng = Random::stream(0, Tag::Test, [0; 3]);
-    let mut leg = || 0.5 + below(&mut rng, 1 << 30) as f64 / f64::from(1 << 30);
+    let mut rng = Random::stream(0, StreamPurpose::Test, [0; 3]);
+    let mut leg = || 0.5 + uniform_below(&mut rng, 1 << 30) as f64 / f64::from(1 << 30);
     for n in [3_u32, 6] {
         let runs = 40_000;
         let mut trip = || leg() + leg();

@@ -26,14 +26,15 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
         .iter()
         .find(|interval| interval.kind == FaultIntervalKind::Down(node));
     let down = down.unwrap_or_else(|| panic!("{link}: no crash"));
-    let card = trace.stage().card(down.from, node);
+    let card = trace.state_queries().card(down.start_event, node);
     assert!(card.rows.iter().all(|row| row.keep == Durability::Durable), "{link}: {:?}", card.rows);
     assert!(
         card.cells.iter().all(|cell| cell.keep == Durability::Durable),
         "{link}: {:?}",
         card.cells
     );
-    let (before, survivors) = (log(&trace.stage().card(down.from - 1, node)), log(&card));
+    let (before, survivors) =
+        (log(&trace.state_queries().card(down.start_event - 1, node)), log(&card));
     let labels: Vec<&str> = survivors.iter().map(|(_, what, ..)| what.as_str()).collect();
     let row = card.rows.iter().find(|row| row.name == words::LOG).expect("just read");
     let expected = if labels.is_empty() { words::EMPTY.to_string() } else { labels.join(", ") };
@@ -56,8 +57,8 @@ fn check(trace: &Trace, node: NodeId, link: &str) -> usize {
         }
         finished += usize::from(kept && *keep == Durability::Volatile);
     }
-    if let Some(restart) = down.to {
-        let mut found = log(&trace.stage().card(restart, node));
+    if let Some(restart) = down.end_event {
+        let mut found = log(&trace.state_queries().card(restart, node));
         found.retain(|(_, _, keep, _)| *keep == Durability::Durable);
         assert_eq!(found, survivors, "{link}: what a restart finds");
     }
@@ -78,7 +79,7 @@ fn a_commit_that_was_never_forced_is_gone_at_the_crash() {
     assert!(lost > 0 && finished > 0, "{lost} lost, {finished} finished");
     let trace = run("do=37.919ms.crash.C");
     assert_eq!(check(&trace, NodeId(0), "the default seed"), 0);
-    let card = trace.stage().card(8, NodeId(0));
+    let card = trace.state_queries().card(8, NodeId(0));
     assert_eq!((card.badge.as_str(), card.line), ("", words::unfinished(0)));
 }
 

@@ -91,16 +91,16 @@ fn a_slow_disk_is_reported_and_drawn() {
         ]
     );
     let slow = |node: u16| {
-        let kind = FaultIntervalKind::Slow(NodeId(node));
+        let kind = FaultIntervalKind::SlowDisk(NodeId(node));
         let interval = trace.fault_intervals.iter().find(|interval| interval.kind == kind);
-        interval.map(|interval| interval.to.map(|end| trace.record(end).time.0))
+        interval.map(|interval| interval.end_event.map(|end| trace.record(end).time.0))
     };
     assert_eq!([slow(0), slow(1), slow(2)], [None, Some(Some(600_000)), Some(None)]);
     let duration = |us: u64| {
         let at = trace.records.partition_point(|record| record.time.0 <= us) as u32 - 1;
         trace
-            .stage()
-            .disks(at)
+            .state_queries()
+            .fsync_latencies(at)
             .iter()
             .map(|duration| duration.map(|span| span.0))
             .collect::<Vec<_>>()

@@ -146,7 +146,7 @@ fn the_wait_of_a_transfer_counts_from_its_order_through_a_crash_and_a_repair() {
     let feed = game.live().journal.feed_at(game.event(), game.now, usize::MAX);
     let order = &feed[2];
     assert!(
-        matches!(order.outcomes[..], [Outcome::Pending(_, since)] if since == order.time),
+        matches!(order.lines[..], [Outcome::Pending(_, since)] if since == order.time),
         "{order:?}"
     );
 }

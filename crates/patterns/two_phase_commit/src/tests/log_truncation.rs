@@ -28,7 +28,7 @@ fn flush_event(query: &str, records: &[&str]) -> Option<u32> {
 
 /// The records on the coordinator's card after event `at`.
 fn log(trace: &Trace, at: u32) -> Vec<String> {
-    let card = trace.stage().card(at, NodeId(0));
+    let card = trace.state_queries().card(at, NodeId(0));
     let row = card.rows.into_iter().find(|row| row.name == "log").expect("a log");
     row.cells.into_iter().map(|cell| format!("{} {}", cell.label, cell.value)).collect()
 }

@@ -12,7 +12,7 @@ use testing::{assert_holds, metric, moments};
 
 /// Returns the log cells of `node` after event `at`: text, durability and tone.
 fn log_cells(trace: &Trace, at: u32, node: usize) -> Vec<(String, Durability, Tone)> {
-    let cards = trace.stage().cards(at);
+    let cards = trace.state_queries().cards(at);
     let row = cards[node].rows.iter().find(|row| row.name == "log").expect("a log");
     row.cells.iter().map(|cell| (cell.value.clone(), cell.keep, cell.tone)).collect()
 }
@@ -62,11 +62,11 @@ fn a_crash_loses_exactly_the_volatile_cells() {
                 format!("latency=constant&concurrent=2&do={us}us.crash.{node}~1s.restart.{node}");
             let trace = run(&query);
             let node_index = ["C", "N1", "N2"].iter().position(|code| *code == node).expect("one");
-            let down = FaultIntervalKind::Down(trace.node(node).expect("a node"));
+            let down = FaultIntervalKind::Down(trace.node_by_code(node).expect("a node"));
             let outage = trace.fault_intervals.iter().find(|it| it.kind == down).expect("a crash");
-            let before = log_cells(&trace, outage.from - 1, node_index);
+            let before = log_cells(&trace, outage.start_event - 1, node_index);
             // A coordinator may write records at boot, so compare only those from before the crash.
-            let after = log_cells(&trace, outage.to.expect("a restart"), node_index);
+            let after = log_cells(&trace, outage.end_event.expect("a restart"), node_index);
             for (index, (what, keep, tone)) in before.iter().enumerate() {
                 let kept = after
                     .get(index)
@@ -122,7 +122,7 @@ fn the_decision_is_resent_if_end_is_lost() {
 #[test]
 fn in_doubt_is_a_bar_under_the_lane() {
     let trace = run(link("waits-in-doubt"));
-    let has = |label: &str| trace.state_intervals.iter().any(|bar| bar.what.words == label);
+    let has = |label: &str| trace.state_intervals.iter().any(|bar| bar.state.words == label);
     assert!(
         has("Transfer 1: in doubt") && has("Transfer 2 waits for the lock"),
         "{:?}",

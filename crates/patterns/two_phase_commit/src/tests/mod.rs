@@ -94,7 +94,7 @@ fn applied(query: &str) -> Vec<(NodeId, Tx, Decision, Why)> {
 /// Returns the time of the first event with a note whose id is `fact`, in microseconds.
 #[track_caller]
 fn time_of(trace: &Trace, fact: &str) -> u64 {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     let found = (0..=trace.last()).find(has_fact);
     trace.record(found.unwrap_or_else(|| panic!("no node announces {fact}"))).time.0
 }

@@ -7,14 +7,14 @@ use crate::checks::guarantees::{
     AGREEMENT, GROUNDED, LOCKED, LOGGED, MONEY, OVERDRAFT, STABILITY, TERMINATION, UNANIMITY,
 };
 use lesson::run::Trace;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use testing::{assert_holds, metric};
 
 /// Returns a random query with transfers in all directions, mid-step crashes, partitions, and lost
 /// and duplicated messages.
 pub(super) fn chaos_query(protocol: &str, number: u64) -> String {
-    let mut rng = Random::stream(0xba4c, Tag::Test, [number, 0, 0]);
-    let mut draw = |sides: u64| below(&mut rng, sides);
+    let mut rng = Random::stream(0xba4c, StreamPurpose::Test, [number, 0, 0]);
+    let mut draw = |sides: u64| uniform_below(&mut rng, sides);
     let nodes = 2 + draw(3);
     let mut interventions = Vec::new();
     for _ in 0..2 + draw(5) {

@@ -9,7 +9,7 @@ use crate::engine::record::{Changes, Decision, Task, Tx, signed};
 use crate::text::cards::wording as words;
 use lesson::run::trace::Trace;
 use lesson::{Durability, Lesson};
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::time::LocalTime;
 use sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use testing::{assert_no_violations, badges, metric, notes};
@@ -33,14 +33,14 @@ impl Harness {
 
     /// Feeds `input` to the node and returns the messages that it sends.
     fn step(&mut self, input: Input<TwoPhaseCommit>) -> Vec<Message> {
-        let mut random = Random::Seeded(Random::stream(0, Tag::Test, [0; 3]));
+        let mut random = Random::Seeded(Random::stream(0, StreamPurpose::Test, [0; 3]));
         let mut io = Context::new(self.me, LocalTime(0), &mut random);
         self.protocol.step(&mut self.node, input, &mut io);
         let mut sent = Vec::new();
-        for effect in io.finish().0 {
+        for effect in io.into_effects_and_rolls().0 {
             match effect {
                 Effect::Send { message, .. } => sent.push(message),
-                Effect::Force(token) => self.forcing.push(token),
+                Effect::Fsync(token) => self.forcing.push(token),
                 _ => {}
             }
         }
@@ -255,8 +255,8 @@ fn a_peer_does_not_abort_a_queued_transfer_early() {
 fn bar(trace: &Trace, label: &str) -> Option<(u64, Option<u64>)> {
     let time = |event: u32| trace.records[event as usize].time.0;
     let mut bars = trace.state_intervals.iter().filter(|bar| bar.node == N1);
-    let bar = bars.find(|bar| bar.what.words == label)?;
-    Some((time(bar.from), bar.to.map(time)))
+    let bar = bars.find(|bar| bar.state.words == label)?;
+    Some((time(bar.start_event), bar.end_event.map(time)))
 }
 
 /// Three-phase: a participant is in doubt only from its vote until PRECOMMIT arrives (Skeen 1981),
@@ -269,7 +269,7 @@ fn a_precommitted_node_is_not_in_doubt() {
     assert_eq!(metric(&trace, "in_doubt_ms"), Some(60.0));
     assert_eq!(metric(&trace, "longest_doubt_ms"), Some(30.0));
     let ready = trace.records.partition_point(|record| record.time.0 <= 70_000) as u32 - 1;
-    let card = &trace.stage().cards(ready)[1];
+    let card = &trace.state_queries().cards(ready)[1];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
     assert_eq!(row("T1").value, words::READY);
     assert_eq!(row(words::LOCKED).value, words::locked(Some(T1), 1_000));
@@ -310,14 +310,14 @@ fn a_card_says_which_rows_a_crash_would_lose() {
         (65_000, "locked", "no", durable),
     ] {
         let at = trace.records.partition_point(|record| record.time.0 <= us) as u32 - 1;
-        let card = &trace.stage().cards(at)[1];
+        let card = &trace.state_queries().cards(at)[1];
         let row = card.rows.iter().find(|row| row.name == name).expect("a row");
         assert_eq!((row.value.as_str(), row.keep), (value, keep), "{name} at {us} us");
     }
     // With `vote-early`, the node has voted but has no durable record of it.
     let trace = run("latency=constant&mistake=vote-early");
     let at = trace.records.partition_point(|record| record.time.0 <= 15_000) as u32 - 1;
-    let card = &trace.stage().cards(at)[1];
+    let card = &trace.state_queries().cards(at)[1];
     let row = card.rows.iter().find(|row| row.name == "T1").expect("a row");
     assert_eq!((row.value.as_str(), row.keep), ("voted yes, in doubt", volatile));
 }
@@ -336,7 +336,7 @@ fn a_card_shows_the_balance_and_its_change() {
         (55_000, money("$1,500", Some("committed".to_string()), false)),
     ] {
         let at = trace.records.partition_point(|record| record.time.0 <= us) as u32 - 1;
-        let cards = trace.stage().cards(at);
+        let cards = trace.state_queries().cards(at);
         assert_eq!(cards[1].picture, expected, "at {us} us");
         assert_eq!(cards[0].picture, None, "the coordinator has no account");
     }

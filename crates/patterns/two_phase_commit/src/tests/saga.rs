@@ -29,7 +29,7 @@ fn balances(trace: &Trace) -> Vec<String> {
 
 /// The value of this row on the card of `node` at the end.
 fn row(trace: &Trace, node: NodeId, name: &str) -> Option<String> {
-    let card = trace.stage().card(trace.last(), node);
+    let card = trace.state_queries().card(trace.last(), node);
     card.rows.into_iter().find(|row| row.name == name).map(|row| row.value)
 }
 
@@ -109,7 +109,7 @@ fn a_saga_that_stays_half_done_says_so() {
         let expected = wording::saga::in_transit(TRANSFER, 1_000, 0);
         let crash = part_text(&trace, "crash").expect("the coordinator crashes");
         assert!(crash.ends_with(&expected), "{query}: {crash}");
-        let shown = |at: u32| match trace.stage().card(at, N1).picture {
+        let shown = |at: u32| match trace.state_queries().card(at, N1).picture {
             Some(Picture::Money { change, .. }) => change,
             other => panic!("{other:?}"),
         };
@@ -153,7 +153,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
     );
     let part = trace.parts.iter().find(|part| part.name == "end").expect("listed");
     let audited = (0..=trace.last())
-        .find(|at| trace.record(*at).notes.iter().any(|note| note.fact == "adds-up"));
+        .find(|at| trace.record(*at).notes.iter().any(|note| note.fact_id == "adds-up"));
     assert!(part.at > audited, "{:?} and {audited:?}", part.at);
     for protocol in ["basic", "none", "saga"] {
         let audit = run(&format!("protocol={protocol}&skip=all&do=5ms.audit.C"));
@@ -161,7 +161,7 @@ fn only_the_end_of_a_transfer_is_narrated() {
         // The note's text starts with the sum, so that the sum stays visible in a narrow event
         // list.
         let mut notes = audit.records.iter().flat_map(|record| &record.notes);
-        let sum = notes.find(|note| note.fact == "adds-up").expect("a sum");
+        let sum = notes.find(|note| note.fact_id == "adds-up").expect("a sum");
         assert!(sum.text.ends_with("$5,000."), "{}", sum.text);
     }
 }

@@ -1,14 +1,15 @@
 //! Tests what the scene shows of an audit, an overdraft and a waiting transfer.
 
 use super::run;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Geometry, Room, Shape};
 
 /// Returns the successive texts of the narrow inset, after checking its layout in every room.
 fn insets(query: &str) -> Vec<String> {
     let (trace, mut all) = (run(&format!("latency=constant&{query}")), Vec::new());
     for (event, room) in (0..=trace.last()).flat_map(|event| Room::ALL.map(|room| (event, room))) {
-        let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+        let scene =
+            trace.state_queries().scene(&trace, event, room, &SceneOptions::default()).unwrap();
         let texts = scene.item("total").unwrap().texts();
         let texts: Vec<_> = texts.iter().map(|text| text.content.as_str()).collect();
         all.extend((room == Room::Narrow).then(|| texts.join(" ")));
@@ -52,7 +53,8 @@ fn only_an_overdrawn_balance_is_red() {
     };
     for room in Room::ALL {
         let red = [28, 29].map(|event| {
-            let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+            let scene =
+                trace.state_queries().scene(&trace, event, room, &SceneOptions::default()).unwrap();
             let shapes = scene.items.iter().flat_map(|item| &item.shapes);
             shapes.filter_map(red_amount).collect::<Vec<_>>()
         });
@@ -69,7 +71,8 @@ fn a_bank_in_doubt_also_shows_the_transfer_that_waits() {
         ));
         let event = trace.event_at(sim::Time(30_000));
         for room in Room::ALL {
-            let scene = trace.stage().scene(&trace, event, room, &Direction::default()).unwrap();
+            let scene =
+                trace.state_queries().scene(&trace, event, room, &SceneOptions::default()).unwrap();
             let texts = scene.item("bank-1").unwrap().texts();
             let shown = texts.iter().map(|it| it.content.as_str()).collect::<Vec<_>>().join("|");
             let label =

@@ -268,7 +268,7 @@ fn predictions_of_the_story_hold() {
                     _ => {}
                 }
             }
-            let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+            let sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
             let sent = sent.filter(|envelope| envelope.copy_of.is_none());
             seen.asked.extend(sent.filter_map(|envelope| match envelope.message {
                 Message::Ask { tx } => Some((at, tx)),

@@ -1,7 +1,7 @@
 //! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
 //! out, and the sources.
 
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 use lesson::{About, TradeOff};
 
 pub(crate) const ABOUT: About = About {
@@ -12,23 +12,23 @@ pub(crate) const ABOUT: About = About {
     omitted: OMITTED,
     trade_offs: TRADE_OFFS,
     sources: &[
-        cited("Gray", "Notes on data base operating systems", 1978),
-        cited("Lampson, Sturgis", "Crash recovery in a distributed data storage system", 1979),
-        cited("Skeen", "Nonblocking commit protocols", 1981),
-        cited(
+        citation("Gray", "Notes on data base operating systems", 1978),
+        citation("Lampson, Sturgis", "Crash recovery in a distributed data storage system", 1979),
+        citation("Skeen", "Nonblocking commit protocols", 1981),
+        citation(
             "Mohan, Lindsay, Obermarck",
             "Transaction management in the R* distributed database management system",
             1986,
         ),
-        cited(
+        citation(
             "Bernstein, Hadzilacos, Goodman",
             "Concurrency control and recovery in database systems",
             1987,
         ),
-        cited("Gray, Lamport", "Consensus on transaction commit", 2006),
-        cited("Garcia-Molina, Salem", "Sagas", 1987),
-        cited("Lamport", "The part-time parliament", 1998),
-        cited(
+        citation("Gray, Lamport", "Consensus on transaction commit", 2006),
+        citation("Garcia-Molina, Salem", "Sagas", 1987),
+        citation("Lamport", "The part-time parliament", 1998),
+        citation(
             "Frank, Zahle",
             "Semantic ACID properties in multidatabases using remote procedure calls and update \
              propagations",
@@ -52,17 +52,17 @@ Under presumed abort a node forces its no to disk, too, where Mohan, Lindsay and
 none: here the network may repeat a request after a crash.";
 
 const TRADE_OFFS: &[TradeOff] = &[
-    good(1, "All nodes carry out a transfer, or none does"),
-    good(2, "A single no stops it everywhere"),
-    good(3, "No money is lost between debit and credit"),
-    good(6, "After a crash at any moment, the logs decide"),
-    good(8, "Locks keep transfers from spending the same money"),
-    bad(5, "Nodes have to wait while the coordinator is down"),
-    bad(9, "Asking other nodes helps only if one of them knows"),
-    bad(10, "A protocol that never waits disagrees when the network splits"),
-    bad(11, "It takes two round trips and forced writes at every node"),
-    bad(12, "Other transfers queue behind an account in doubt"),
-    good(13, "A saga locks no account while it waits for another node"),
-    bad(14, "In a saga, others see money that is taken back later"),
-    good(15, "If 3 nodes keep the decision, a crash of one costs only a timeout"),
+    advantage(1, "All nodes carry out a transfer, or none does"),
+    advantage(2, "A single no stops it everywhere"),
+    advantage(3, "No money is lost between debit and credit"),
+    advantage(6, "After a crash at any moment, the logs decide"),
+    advantage(8, "Locks keep transfers from spending the same money"),
+    disadvantage(5, "Nodes have to wait while the coordinator is down"),
+    disadvantage(9, "Asking other nodes helps only if one of them knows"),
+    disadvantage(10, "A protocol that never waits disagrees when the network splits"),
+    disadvantage(11, "It takes two round trips and forced writes at every node"),
+    disadvantage(12, "Other transfers queue behind an account in doubt"),
+    advantage(13, "A saga locks no account while it waits for another node"),
+    disadvantage(14, "In a saga, others see money that is taken back later"),
+    advantage(15, "If 3 nodes keep the decision, a crash of one costs only a timeout"),
 ];

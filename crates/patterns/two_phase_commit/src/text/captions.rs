@@ -10,7 +10,7 @@ use crate::engine::message::{Message, Note, Timer, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Decision, Record, Tx};
 use lesson::Moment;
-use lesson::text::{capitalize, in_sentence};
+use lesson::text::{capitalize, quote_title_if_needed};
 use sim::{Event, NodeId, Outcome};
 
 pub(super) type Now<'m> = Moment<'m, TwoPhaseCommit>;
@@ -66,7 +66,7 @@ pub(super) fn label(now: &Now, message: &Message) -> String {
         (Message::Ack { .. }, _) => "an acknowledgment (ACK)".to_string(),
         (Message::Moved { .. }, _) if title.contains('$') => ["the balance ", &title].concat(),
         (Message::Accept { .. }, Some(decision)) => ["the proposal ACCEPT ", &decision].concat(),
-        _ => in_sentence(&title),
+        _ => quote_title_if_needed(&title),
     }
 }
 
@@ -113,7 +113,7 @@ fn timeout(now: &Now, who: NodeId, timer: Timer) -> String {
 fn fsync(now: &Now, who: NodeId, token: u64) -> Option<String> {
     let record = now.world.node(who).wal().made_durable_by(token)?.pop()?;
     let transaction = for_transaction(now, record.tx());
-    let is_silent = now.step.applied.effects.is_empty() && !now.is_interrupted();
+    let is_silent = now.step.applied.effects.is_empty() && !now.crashed_mid_step();
     let rest = if is_silent { ", where a crash cannot erase it" } else { &effect(now) };
     Some(match record {
         // The scene does not draw the record of a read.
@@ -126,7 +126,7 @@ fn fsync(now: &Now, who: NodeId, token: u64) -> Option<String> {
 
 /// Describes the loss of a message, or a fault of one that has been sent.
 fn mishap(now: &Now) -> Option<String> {
-    let (flight, fate) = pieces::mishap(now)?;
+    let (flight, fate) = pieces::disturbed_message(now)?;
     let message = full_label(now, &flight.message);
     Some(format!("{message} from {} to {} {fate}", node(flight.name.from), node(flight.name.to)))
 }

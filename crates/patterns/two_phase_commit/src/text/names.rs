@@ -7,7 +7,7 @@ use crate::checks::history::History;
 use crate::engine::message::Message;
 use crate::engine::record::{Record, Task, Tx, money};
 use lesson::kit::names::letter;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::{NodeId, World};
 use std::fmt;
 
@@ -207,7 +207,7 @@ pub(crate) fn node(id: NodeId) -> String {
 
 /// Returns a list of names, such as "Node 1 and Node 2".
 pub(crate) fn nodes(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
+    english_list(&ids.iter().map(|id| node(*id)).collect::<Vec<String>>())
 }
 
 /// Names the nodes `ids` in at most four words.

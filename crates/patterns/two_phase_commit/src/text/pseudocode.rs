@@ -37,8 +37,11 @@ fn presume_abort(code: &mut Pseudocode<Line>) {
 
 fn cooperate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     let ask = "    send it to the peers, too # +ask-peers";
-    code.add_after(Line::NeverGuess, &format!("{} # ask-peers\n{ask}", if_asked_before(lesson)));
-    code.add_after(Line::NeverGuess, &format!("{ANSWER_PEERS}\n  else: send InDoubt"));
+    code.add_after_handler(
+        Line::NeverGuess,
+        &format!("{} # ask-peers\n{ask}", if_asked_before(lesson)),
+    );
+    code.add_after_handler(Line::NeverGuess, &format!("{ANSWER_PEERS}\n  else: send InDoubt"));
 }
 
 fn add_third_phase(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
@@ -48,7 +51,7 @@ fn add_third_phase(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     code.replace_handler(Line::ReadLog, RECOVER_THREE_PHASE);
     code.replace_handler(Line::NeverGuess, TERMINATE);
     code.reword(Line::TakeOver, &silence);
-    code.add_after(Line::TakeOver, &format!("{ANSWER_PEERS}\n{state}"));
+    code.add_after_handler(Line::TakeOver, &format!("{ANSWER_PEERS}\n{state}"));
 }
 
 fn replicate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
@@ -60,7 +63,10 @@ fn replicate(code: &mut Pseudocode<Line>, lesson: &TwoPhaseCommit) {
     if lesson.variant != Variant::PresumedAbort {
         code.replace_handler(Line::ReadLog, RESEND_DECISIONS);
     }
-    code.add_after(Line::NeverGuess, &format!("{} # ~never-guess\n{ask}", if_asked_before(lesson)));
+    code.add_after_handler(
+        Line::NeverGuess,
+        &format!("{} # ~never-guess\n{ask}", if_asked_before(lesson)),
+    );
     code.append(BACKUP);
 }
 

@@ -26,7 +26,7 @@ fn sending(now: &Now) -> Option<String> {
 
 fn writing(now: &Now) -> Option<String> {
     now.step.applied.effects.iter().find_map(|(who, effect)| {
-        let Effect::Force(token) = effect else { return None };
+        let Effect::Fsync(token) = effect else { return None };
         let mut lines = now.world.node(*who).wal().lines();
         let (_, line, _) = lines.rfind(|(number, ..)| u64::from(*number) == *token)?;
         Some(format!("writes {} to its log", line.record.kind()))
@@ -39,7 +39,7 @@ pub(super) fn reaction(now: &Now, who: NodeId, message: &Message) -> String {
     let tx = names(now).message_label(message).0;
     let (action, reason) = match (sending(now), writing(now)) {
         (Some(sends), _) => (sends, reason_to_send(state, tx, message)),
-        _ if now.is_interrupted() => return String::new(),
+        _ if now.crashed_mid_step() => return String::new(),
         (None, Some(writes)) => (writes, reason_to_write(state, tx, message)),
         (None, None) => {
             return waiting(now, who, tx, message)

@@ -8,7 +8,7 @@ use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{AnyStory, Telling};
-use lesson::{Direction, Lesson};
+use lesson::{Lesson, SceneOptions};
 use sim::NodeId;
 use testing::stories::{Asked, CatalogEntry, Subject};
 use two_phase_commit::{TwoPhaseCommit, guide};
@@ -114,7 +114,7 @@ const B: NodeId = NodeId(2);
 /// Returns each announced fact, with its event and its node.
 fn facts(trace: &Trace) -> impl Iterator<Item = (u32, NodeId, &'static str)> + '_ {
     let records = (0..).zip(&trace.records);
-    records.flat_map(|(at, it)| it.notes.iter().map(move |note| (at, note.node, note.fact)))
+    records.flat_map(|(at, it)| it.notes.iter().map(move |note| (at, note.node, note.fact_id)))
 }
 
 /// Returns the first of `wanted` that `node` announces.
@@ -175,7 +175,7 @@ fn has_problem(trace: &Trace, further_run: &str) -> bool {
     let mut outages =
         trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(COORDINATOR));
     outages.any(|outage| {
-        (outage.from..outage.to.unwrap_or(trace.last())).any(|at| {
+        (outage.start_event..outage.end_event.unwrap_or(trace.last())).any(|at| {
             let text = &trace.record(at).text;
             text.contains("Commit or abort?") && text.contains("to the coordinator is lost")
         })
@@ -198,7 +198,8 @@ fn text_of(telling: &Telling, id: &str) -> String {
 
 #[test]
 fn backups_are_offered_only_after_a_wait_for_the_coordinator() {
-    let offers = |settings: &str| !told(3, &format!("{settings}&{LIMIT}")).offered.is_empty();
+    let offers =
+        |settings: &str| !told(3, &format!("{settings}&{LIMIT}")).offered_run_ids.is_empty();
     for settings in ["protocol=basic", "protocol=presumed-abort", "amount=3000"] {
         assert!(offers(settings), "{settings}");
     }
@@ -252,7 +253,8 @@ fn the_customer_tells_how_the_transfer_ends() {
     ] {
         let trace = guide::lesson().run(&Link::parse(&format!("two-phase-commit?{query}")));
         for room in Room::ALL {
-            let scene = trace.stage().scene(&trace, trace.last(), room, &Direction::default());
+            let scene =
+                trace.state_queries().scene(&trace, trace.last(), room, &SceneOptions::default());
             let scene = scene.expect("a scene");
             let texts = scene.item("speech").expect("a bubble").texts();
             let lines: Vec<_> = texts.iter().map(|text| text.content.as_str()).collect();

@@ -55,7 +55,7 @@ fn a_row_has_the_result_and_the_cause_of_its_run() {
         let outcomes = TwoPhaseCommit::story().expect("a story").outcomes(&trace);
         let mut rows = outcomes.into_iter().filter_map(|it| Some((it.row?, it.cause)));
         let (row, told) = rows.find(|(row, _)| row.subject == *subject).expect(query);
-        assert!(row.cell.starts_with(cell), "{query}: {}", row.cell);
+        assert!(row.cell_text.starts_with(cell), "{query}: {}", row.cell_text);
         assert!(told.contains(cause), "{query}: {told}");
     }
 }

@@ -1,7 +1,7 @@
 //! The experiments, the parameter sweep, and the defaults of **Compare settings** and **Many
 //! runs**. The sweep's values, plots and seeds are set here.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
@@ -207,12 +207,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[Sweep {
     watch: "An entry is 12 bytes, and what is 0 is not sent. With more servers a message carries \
             more entries. With fewer connections they fill more slowly, and the servers agree \
             later.",
-    claim: 9,
-    base: "users=8&gossip=200ms&latency=exponential",
+    claim_number: 9,
+    base_query: "users=8&gossip=200ms&latency=exponential",
     over: "servers",
     values: &["2", "3", "4", "5", "6"],
-    spacing: Spacing::Linear,
-    lines: &[
+    x_scale: AxisScale::Linear,
+    declared_series: &[
         Setting { name: "full", link: "topology=full" },
         Setting { name: "ring", link: "topology=ring" },
         Setting { name: "line", link: "topology=line" },
@@ -223,12 +223,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[Sweep {
 
 /// Returns the defaults for **Compare settings** and **Many runs**: the setting to compare, and the
 /// run to measure.
-pub(crate) fn study() -> Study {
+pub(crate) fn study() -> StudyDefaults {
     // These settings lose, delay and duplicate messages, so that the study measures the
     // convergence time on an unreliable network.
-    Study {
-        compare: Some("merge"),
-        measure: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&delay=50ms&\
-                      loss=20%&dup=10%",
+    StudyDefaults {
+        compared_setting: Some("merge"),
+        many_runs_query: "servers=4&users=5&topology=ring&gossip=200ms&latency=exponential&\
+                      delay=50ms&loss=20%&dup=10%",
     }
 }

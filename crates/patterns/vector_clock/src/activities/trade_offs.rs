@@ -7,8 +7,8 @@ use crate::checks::guarantees::{COMPLETE, NO_MORE};
 use crate::checks::history::expected_likes;
 use crate::settings::USERS;
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting, Source,
-    TradeOffs, Unit, breaks,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting, Source,
+    TradeOffs, Unit, first_breaks_at,
 };
 use lesson::run::Trace;
 use lesson::{Shot, Value, Values, pluralize};
@@ -17,14 +17,18 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("merge", merge, merge_picture),
         Setting::new("servers", servers, servers_picture),
-        Setting::new("users", users, users_picture).input(),
+        Setting::new("users", users, users_picture).as_condition(),
     ],
     happenings: &[
-        Happening { is_at: loses_a_like, happens: "a like is lost", absent: "no like is lost" },
-        Happening {
-            is_at: |trace, event| breaks(trace, event, NO_MORE),
-            happens: "a like is counted twice",
-            absent: "no like is counted twice",
+        BadEvent {
+            occurs_at: loses_a_like,
+            occurred_text: "a like is lost",
+            absent_text: "no like is lost",
+        },
+        BadEvent {
+            occurs_at: |trace, event| first_breaks_at(trace, event, NO_MORE),
+            occurred_text: "a like is counted twice",
+            absent_text: "no like is counted twice",
         },
     ],
 };
@@ -41,7 +45,7 @@ fn loses_a_like(trace: &Trace, event: u32) -> bool {
         let mut posts = shot.world.nodes().map(|(_, node)| &node.feed.post);
         posts.any(|post| post.clock.counts().covers(given) && post.likes.count() < expected)
     };
-    breaks(trace, event, COMPLETE) && trace.with_shot(event, shows_too_few) == Some(true)
+    first_breaks_at(trace, event, COMPLETE) && trace.with_shot(event, shows_too_few) == Some(true)
 }
 
 /// Returns the query that plays `rounds`. Each begins when the messages of the last have arrived.
@@ -134,16 +138,16 @@ fn tell_bytes(run: &Played<'_>) -> Outcome {
 
 fn merge(change: &Change<'_>) -> Effects {
     let (values, mut all) = (change.now, Vec::new());
-    if change.involves("merge", "last-writer-wins") {
+    if change.either_side_is("merge", "last-writer-wins") {
         let figure = Figure::metric("likes_lost", LIKES);
         let lost = Effect::new("lost", AT_ONCE, two_likes(values), figure, tell_count)
             .better("**No like is lost** when two users click at once on different servers.")
             .worse("When two users click at once on different servers, **one like is lost**.");
-        all.push(lost.answering(&["two-likes", "merge"]));
+        all.push(lost.spoiling_parts(&["two-likes", "merge"]));
     }
     let title = "Seven users like the post, and each server syncs once.";
     let size = Effect::new("size", title, full_round(values, 8), bytes(), tell_bytes);
-    if change.involves("merge", "add") {
+    if change.either_side_is("merge", "add") {
         // Adding totals miscounts, so its smaller messages are no gain.
         let shown = Figure::metric("likes_most", Unit::Number);
         let twice = Effect::new("twice", AT_ONCE, two_likes(values), shown, tell_count)
@@ -151,8 +155,8 @@ fn merge(change: &Change<'_>) -> Effects {
                 "Syncs **no longer count a like again**; before, 2 likes could show as {before}.",
             )
             .worse("Syncs **count the same like again**, so 2 likes can show as {now}.");
-        all.push(twice.answering(&["two-more", "merge", "again"]));
-    } else if change.involves("merge", "set-of-users") {
+        all.push(twice.spoiling_parts(&["two-more", "merge", "again"]));
+    } else if change.either_side_is("merge", "set-of-users") {
         let query = double_click(values);
         all.extend([
             Effect::new("double", DOUBLE_CLICK, query, likes_shown(), tell_double)
@@ -166,13 +170,13 @@ fn merge(change: &Change<'_>) -> Effects {
     } else {
         all.push(size.either("Syncing 7 likes takes **{now} bytes**, not {before}."));
     }
-    let kept = change.words("merge").map(|word| match word {
+    let kept = change.keywords("merge").map(|word| match word {
         "per-slot-max" => Some("the sum of the entries"),
         "set-of-users" => Some("a list of users’ names"),
         _ => None,
     });
     // Every rule keeps the vector, because a server merges only a copy that has something new.
-    let is_timed = change.involves("merge", "last-writer-wins");
+    let is_timed = change.either_side_is("merge", "last-writer-wins");
     let total = if is_timed { "one timestamped total" } else { "one total" };
     match kept {
         [Some(was), None] => Effects::of(all)
@@ -194,13 +198,13 @@ fn merge_picture(_: &Values) -> Picture {
         let wrong = |id, label, metric| {
             let figure = Figure::metric(metric, Unit::Number);
             let column = Column::new(id, label, two_likes(values), 1, figure);
-            column.failing(|likes| likes > 0.0, AT_ONCE, tell_count)
+            column.with_failure_demo(|likes| likes > 0.0, AT_ONCE, tell_count)
         };
         vec![
             wrong("lost", "Likes lost", "likes_lost"),
             wrong("twice", "Likes too many", "likes_twice"),
             Column::new("double", "A double click gives", double_click(values), 1, likes_shown())
-                .failing(|likes| likes > 1.0, DOUBLE_CLICK, tell_double),
+                .with_failure_demo(|likes| likes > 1.0, DOUBLE_CLICK, tell_double),
             Column::new("size", "Syncing 7 likes", full_round(values, 8), 1, Figure::bytes()),
         ]
     };
@@ -241,12 +245,12 @@ fn servers(change: &Change<'_>) -> Effects {
     );
     Effects::of([
         online
-            .per_side(sides.map(|values| crashes(values, down as u32)))
+            .queries_per_side(sides.map(|values| crashes(values, down as u32)))
             .better(format!(
                 "The post goes offline only after **{now} servers crash**, not {down}."
             ))
             .worse(format!("The post goes offline once **{now} servers crash**, not {before}.")),
-        sent.per_side(sides.map(|values| full_round(values, 2)))
+        sent.queries_per_side(sides.map(|values| full_round(values, 2)))
             .better(format!("**Shorter vectors**: {sizes}"))
             .worse(format!("**Longer vectors**: {sizes}")),
     ])
@@ -259,7 +263,7 @@ fn servers_picture(_: &Values) -> Picture {
         let label = "Messages when every server syncs once";
         vec![
             Column::new("online", "Crashed servers that the post survives", "", 1, figure)
-                .passes(series, |likes| likes > 0.0),
+                .leading_passes(series, |likes| likes > 0.0),
             Column::new("messages", label, full_round(values, 2), 1, messages()),
         ]
     };
@@ -268,7 +272,7 @@ fn servers_picture(_: &Values) -> Picture {
 
 fn users(change: &Change<'_>) -> Effects {
     let title = "Every user but the author likes the post, and each server syncs once.";
-    let effect = if change.involves("merge", "set-of-users") {
+    let effect = if change.either_side_is("merge", "set-of-users") {
         Effect::new("size", title, "", bytes(), tell_bytes)
             .either("With users’ names, syncing all likes takes **{now} bytes**, not {before}.")
     } else {
@@ -282,7 +286,7 @@ fn users(change: &Change<'_>) -> Effects {
         .better("**{now}** can like the post, not {before}; the vector does not get shorter.")
     };
     let queries = [change.before, change.now].map(|it| full_round(it, it.count("users")));
-    Effects::of([effect.per_side(queries)])
+    Effects::of([effect.queries_per_side(queries)])
 }
 
 fn users_picture(_: &Values) -> Picture {

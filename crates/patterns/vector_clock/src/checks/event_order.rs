@@ -7,7 +7,7 @@
 use super::violations::broken;
 use crate::VectorClocks;
 use crate::engine::message::{Comparison, Note};
-use lesson::kit::guarantees::Finding;
+use lesson::kit::guarantees::GuaranteeResult;
 use lesson::kit::history::DisplayOnly;
 use sim::{NodeId, VectorClock, World};
 use std::cmp::Ordering;
@@ -47,7 +47,7 @@ impl EventOrder {
     }
 }
 
-pub(super) fn check(_: &VectorClocks, world: &World<VectorClocks>) -> Finding {
+pub(super) fn check(_: &VectorClocks, world: &World<VectorClocks>) -> GuaranteeResult {
     let order = &world.history().event_order;
     if let Some((node, clock, cause)) = &order.unordered_arrival {
         return Err(broken::ordered(*node, clock, cause));

@@ -10,7 +10,7 @@ use crate::engine::likes::Likes;
 use crate::text::cards::has_lost_disk;
 use crate::text::named;
 use crate::{Delivery, Disk, Merge, VectorClocks};
-use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::{NodeId, World};
@@ -80,7 +80,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no server has shown more likes than users gave",
     )
     .ranked(2)
-    .checked(|id| guarantee(id, Always, no_overcount).given(merge_is_idempotent)),
+    .checked(|id| guarantee(id, Always, no_overcount).promised_if(merge_is_idempotent)),
     Guarantee::new(
         SAME,
         "Servers at the same version show the same likes",
@@ -93,7 +93,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no two servers have had the same vector but different likes",
     )
     .ranked(6)
-    .checked(|id| guarantee(id, Always, equal_versions_agree).given(merge_is_idempotent)),
+    .checked(|id| guarantee(id, Always, equal_versions_agree).promised_if(merge_is_idempotent)),
     Guarantee::new(
         COMPLETE,
         "A server that has heard of every like shows the right count",
@@ -107,7 +107,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no server that heard of every like has shown a wrong count",
     )
     .ranked(1)
-    .checked(|id| guarantee(id, Always, complete).given(merge_is_lossless)),
+    .checked(|id| guarantee(id, Always, complete).promised_if(merge_is_lossless)),
     // This check reads the servers' posts, but `of_history` runs it only when the history
     // changes. That suffices, because every step that changes a post emits a note.
     Guarantee::new(
@@ -123,7 +123,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
     )
     .ranked(9)
     .checked(|id| {
-        guarantee(id, Always, laws::check_merge_laws).of_history().given(merge_is_idempotent)
+        guarantee(id, Always, laws::check_merge_laws).of_history().promised_if(merge_is_idempotent)
     }),
     Guarantee::new(
         CAUSAL,
@@ -136,7 +136,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no reply has appeared before the comment it answers",
     )
     .ranked(3)
-    .checked(|id| guarantee(id, Always, causal_order).given(has_causal_delivery)),
+    .checked(|id| guarantee(id, Always, causal_order).promised_if(has_causal_delivery)),
     Guarantee::new(
         ORDERED,
         "An event's vector clock is larger than those of its causes",
@@ -160,7 +160,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "no like has led to equal copies on all servers"
     )
     .ranked(11)
-    .checked(|id| guarantee(id, Sometimes, agreement_reached).given(can_converge)),
+    .checked(|id| guarantee(id, Sometimes, agreement_reached).promised_if(can_converge)),
     Guarantee::new(
         CONVERGED,
         "Connected servers end up identical",
@@ -174,7 +174,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "connected servers ended up with the same copy of the post",
     )
     .ranked(5)
-    .checked(|id| final_guarantee!(id, converged).given(can_converge)),
+    .checked(|id| final_guarantee!(id, converged).promised_if(can_converge)),
     Guarantee::new(
         EXACT,
         "Every server ends up with the right number of likes",
@@ -188,7 +188,7 @@ pub(crate) const GUARANTEES: Guarantees<VectorClocks> = guarantees![
         "every server ended up with the right number of likes",
     )
     .ranked(4)
-    .checked(|id| final_guarantee!(id, exact).given(can_be_exact)),
+    .checked(|id| final_guarantee!(id, exact).promised_if(can_be_exact)),
 ];
 
 fn merge_is_idempotent(lesson: &VectorClocks) -> Result<(), String> {
@@ -321,7 +321,7 @@ fn agreement_reached(lesson: &VectorClocks, world: &World<VectorClocks>) -> Resu
 
 /// Groups the running servers by mutual reachability.
 fn groups(lesson: &VectorClocks, world: &World<VectorClocks>) -> Vec<Vec<NodeId>> {
-    world.groups(lesson.ids(), |id| lesson.neighbours(id))
+    world.connected_components(lesson.ids(), |id| lesson.neighbours(id))
 }
 
 /// Whether two copies of the post are the same for a reader. Under last write wins, a copy is a
@@ -335,7 +335,7 @@ pub(crate) fn is_same_post(one: &Post, other: &Post) -> bool {
     }
 }
 
-fn converged(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalFinding {
+fn converged(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalGuaranteeResult {
     let feed = |id: NodeId| -> &Feed { &world.node(id).feed };
     let differ = |a: NodeId, b: NodeId| {
         !is_same_post(&feed(a).post, &feed(b).post) || feed(a).thread != feed(b).thread
@@ -354,7 +354,7 @@ fn converged(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalFinding
     Ok(())
 }
 
-fn exact(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalFinding {
+fn exact(lesson: &VectorClocks, world: &World<VectorClocks>) -> FinalGuaranteeResult {
     all_connected(lesson, world).map_err(Unmet::NotJudged)?;
     let expected = expected_likes(lesson, world);
     match lesson.ids().find(|id| like_count(world, *id) != expected) {

@@ -5,23 +5,27 @@ use super::history::expected_likes;
 use crate::engine::message::Body;
 use crate::{VectorClocks, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{Quantity, quantity};
+use lesson::statement::{MetricStatement, metric_statement};
 use lesson::{Metric, Run};
 use sim::simulation::DeliveryStatus;
 use sim::sorted::sort_by_key;
 use sim::{SortedSet, Status, World};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("likes_lost", Count("like", "likes"), "a server is missing {} at the end")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement("likes_lost", Count("like", "likes"), "a server is missing {} at the end")
         .if_zero("no like has been lost yet")
         .if_unmeasured("no server is up at the end"),
-    quantity("likes_twice", Count("like", "likes"), "a server shows {} too many at the end")
-        .if_zero("no server ends with too many likes")
+    metric_statement(
+        "likes_twice",
+        Count("like", "likes"),
+        "a server shows {} too many at the end",
+    )
+    .if_zero("no server ends with too many likes")
+    .if_unmeasured("no server is up at the end"),
+    metric_statement("likes_least", Count("like", "likes"), "a server ends with {}")
         .if_unmeasured("no server is up at the end"),
-    quantity("likes_least", Count("like", "likes"), "a server ends with {}")
-        .if_unmeasured("no server is up at the end"),
-    quantity(
+    metric_statement(
         "likes_most",
         Count("like", "likes"),
         "the highest count on a server at the end is {}",
@@ -83,7 +87,7 @@ fn early_in_copies(run: &Run<'_, VectorClocks>) -> u64 {
     }
     let mut arrivals = Vec::new();
     for envelope in run.envelopes {
-        if let DeliveryStatus::Arrived(event) = envelope.journey {
+        if let DeliveryStatus::Arrived(event) = envelope.status {
             arrivals.push((event, envelope.name.to, &envelope.message.body));
         }
     }

@@ -3,10 +3,13 @@
 
 use super::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, NO_MORE, OWNER, SAME};
 use lesson::Bounds;
-use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
+use lesson::kit::tables::{
+    ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
+};
 use pieces::{ModelChecks, model_checks};
 
-const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
+const LOSS_AND_DUPLICATE: Bounds =
+    Bounds { drops: 1, duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const LIKES: &[&str] = &["like.S1.B", "like.S2.C", "sync.S1", "sync.S2", "sync.S1"];
 const THREE_SERVERS: &[&str] =
@@ -25,7 +28,7 @@ const REPLY: &[&str] = &["comment.S1.B.Where to", "comment.S2.C.To the lake", "s
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "complete",
-        holds(
+        expect_holds(
             "No like is missing, whatever is lost or arrives twice",
             "gossip=off",
             LIKES,
@@ -36,7 +39,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "complete-between",
-        holds(
+        expect_holds(
             "The same with an exchange between the likes",
             "gossip=off&users=4",
             SYNC_BETWEEN_LIKES,
@@ -47,7 +50,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "unlikes",
-        holds(
+        expect_holds(
             "A counter shows likes less unlikes, whatever is lost or arrives twice",
             "gossip=off",
             UNLIKE,
@@ -58,7 +61,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "unlikes-set",
-        holds(
+        expect_holds(
             "In a set, a like stays that no unlike knew of",
             "gossip=off&merge=set-of-users",
             UNLIKE,
@@ -69,51 +72,51 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "converged",
-        holds(
+        expect_holds(
             "After every exchange has arrived, both servers are identical",
             "gossip=off",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             CONVERGED,
             29
         )
     ),
     (
         "same-loss",
-        holds(
+        expect_holds(
             "Three servers: the same version means the same likes, with a loss",
             "servers=3&gossip=off",
             THREE_SERVERS,
-            LOSS,
+            ONE_LOST_MESSAGE,
             SAME,
             9_508
         )
     ),
     (
         "no-more-twice",
-        holds(
+        expect_holds(
             "Three servers: a message that arrives twice does not count twice",
             "servers=3&gossip=off",
             THREE_SERVERS,
-            TWICE,
+            ONE_DUPLICATE,
             NO_MORE,
             29_411
         )
     ),
     (
         "set-loss",
-        holds(
+        expect_holds(
             "Three servers with a set of users: no like is missing, with a loss",
             "servers=3&gossip=off&merge=set-of-users",
             THREE_SERVERS,
-            LOSS,
+            ONE_LOST_MESSAGE,
             COMPLETE,
             9_508,
         )
     ),
     (
         "causal",
-        holds(
+        expect_holds(
             "Causal delivery: no reply is shown first, in any order",
             "servers=3&gossip=off",
             REPLY,
@@ -124,88 +127,88 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "new-entry",
-        holds(
+        expect_holds(
             "After a lost disk, no server is ahead of an entry's owner",
             "disk=lost&gossip=off",
             LIKES,
-            CRASH,
+            ONE_CRASH,
             OWNER,
             396
         )
     ),
     (
         "add",
-        breaks(
+        expect_violation(
             "If the numbers are added, a like counts twice",
             "gossip=off&merge=add",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             NO_MORE,
             6
         )
     ),
     (
         "last-writer-wins",
-        breaks(
+        expect_violation(
             "If the last writer wins, a like is lost",
             "gossip=off&merge=last-writer-wins",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             COMPLETE,
             4,
         )
     ),
     (
         "not-causal",
-        breaks(
+        expect_violation(
             "Without causal delivery, a reply is shown first",
             "servers=3&gossip=off&causal=off",
             REPLY,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             CAUSAL,
             4
         )
     ),
     (
         "by-entry",
-        breaks(
+        expect_violation(
             "Broken rule: versions compared by their sums are never merged",
             "gossip=off&mistake=compare-by-sum",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             CONVERGED,
             8,
         )
     ),
     (
         "keep-larger",
-        breaks(
+        expect_violation(
             "Broken rule: a copy that arrives replaces the own one",
             "gossip=off&mistake=overwrite",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             GROWS,
             4
         )
     ),
     (
         "old-entry",
-        breaks(
+        expect_violation(
             "Broken rule: an old entry is used again",
             "disk=lost&gossip=off&mistake=reuse-slot",
             &["like.S1.B", "sync.S1"],
-            CRASH,
+            ONE_CRASH,
             OWNER,
             5,
         )
     ),
     (
         "own-entry",
-        breaks(
+        expect_violation(
             "Broken rule: two servers count in one entry",
             "gossip=off&mistake=shared-slot",
             LIKES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             COMPLETE,
             2
         )

@@ -5,7 +5,7 @@
 use crate::checks::guarantees::{CAUSAL, COMPLETE, CONVERGED, GROWS, ORDERED, OWNER, SAME};
 use crate::{Delivery, Mistake, VectorClocks};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{CRASH, shortest};
+use lesson::kit::tables::{ONE_CRASH, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -55,7 +55,7 @@ pub(crate) fn switched_off(lesson: &VectorClocks) -> Lines {
 impl VectorClocks {
     /// Whether the given line of the algorithm is enabled.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 }
 
@@ -85,7 +85,13 @@ pub(crate) static RULES: [Rule; 10] = [
     ),
     Rule {
         off: Some(("mistake", "shared-slot")),
-        check: shortest("gossip=off&off=own-entry", LIKES, Bounds::CALM, COMPLETE, 2),
+        check: shortest_violation(
+            "gossip=off&off=own-entry",
+            LIKES,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            COMPLETE,
+            2,
+        ),
         ..rule(
             "own-entry",
             COMPLETE,
@@ -113,7 +119,13 @@ pub(crate) static RULES: [Rule; 10] = [
     },
     Rule {
         off: Some(("mistake", "compare-by-sum")),
-        check: shortest("gossip=off&off=by-entry", LIKES, Bounds::CALM, CONVERGED, 8),
+        check: shortest_violation(
+            "gossip=off&off=by-entry",
+            LIKES,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            CONVERGED,
+            8,
+        ),
         ..rule(
             "by-entry",
             CONVERGED,
@@ -124,7 +136,13 @@ pub(crate) static RULES: [Rule; 10] = [
     },
     Rule {
         off: Some(("mistake", "overwrite")),
-        check: shortest("gossip=off&off=keep-larger", LIKES, Bounds::CALM, GROWS, 4),
+        check: shortest_violation(
+            "gossip=off&off=keep-larger",
+            LIKES,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            GROWS,
+            4,
+        ),
         ..rule(
             "keep-larger",
             GROWS,
@@ -142,10 +160,10 @@ pub(crate) static RULES: [Rule; 10] = [
     ),
     Rule {
         off: Some(("mistake", "reuse-slot")),
-        check: shortest(
+        check: shortest_violation(
             "disk=lost&gossip=off&off=new-entry",
             &["like.S1.B", "sync.S1"],
-            CRASH,
+            ONE_CRASH,
             OWNER,
             5,
         ),
@@ -160,7 +178,13 @@ pub(crate) static RULES: [Rule; 10] = [
     },
     Rule {
         off: Some(("causal", "off")),
-        check: shortest("servers=3&gossip=off&off=show-in-order", REPLY, Bounds::CALM, CAUSAL, 4),
+        check: shortest_violation(
+            "servers=3&gossip=off&off=show-in-order",
+            REPLY,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            CAUSAL,
+            4,
+        ),
         ..rule(
             "show-in-order",
             CAUSAL,

@@ -53,7 +53,7 @@ impl Post {
 
     /// Compares the version of `other` with this post's version, with the rules in `off` disabled.
     pub(crate) fn compare(&self, other: &Post, off: Lines) -> VersionOrder {
-        let relation = if off.meets(Line::ByEntry.into()) {
+        let relation = if off.intersects(Line::ByEntry.into()) {
             Some(other.clock.sum().cmp(&self.clock.sum()))
         } else {
             other.clock.relation(&self.clock)
@@ -73,7 +73,7 @@ impl Post {
         match order {
             VersionOrder::Same | VersionOrder::Older => {}
             VersionOrder::Newer | VersionOrder::Concurrent
-                if off.meets(Line::KeepLarger.into()) =>
+                if off.intersects(Line::KeepLarger.into()) =>
             {
                 *self = other.clone();
             }

@@ -115,7 +115,7 @@ impl Protocol for VectorClocks {
 
     pieces::forward! { guarantees: guarantees::GUARANTEES }
 
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(activity, PendingActivity::Timer(Timer::Gossip))
     }
 }

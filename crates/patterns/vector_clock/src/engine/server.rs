@@ -157,7 +157,7 @@ impl Server {
             0 => u32::from(self.boots) << 16 | self.changes,
             number => number,
         };
-        OpId { at: me, number }
+        OpId { node: me, number }
     }
 
     /// Sends `body`, stamped with the event clock.

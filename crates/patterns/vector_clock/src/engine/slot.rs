@@ -8,7 +8,7 @@
 //! server cannot know that number after losing its disk. It would pick a random name, or ask the
 //! other servers which names it has used.
 
-use sim::vector::{row, short_row};
+use sim::vector::{format_counters_short, row};
 use sim::{NodeId, OrderedClock, VectorClock};
 use std::cmp::Ordering;
 use std::fmt;
@@ -122,7 +122,7 @@ impl PostClock {
     pub(crate) fn short(&self) -> String {
         match self.slots().len() {
             0..4 => self.to_string(),
-            _ => self.format_entries(":", short_row),
+            _ => self.format_entries(":", format_counters_short),
         }
     }
 

@@ -86,7 +86,7 @@ impl Columns {
         let draw = |(slot, frame): (Slot, Rect)| {
             let (value, color) = (clock.counts().get(slot), color(slot.server));
             let (fill, ink) =
-                if is_filled(slot) { (color, Color::On) } else { (color.tint(), color) };
+                if is_filled(slot) { (color, Color::TextOnFill) } else { (color.tint(), color) };
             let size = (0.56 * height).round().max(15.0);
             let value = Shape::label(frame.center(), value.to_string(), size);
             Item::new(format!("{key}-{slot}"), frame).shapes([

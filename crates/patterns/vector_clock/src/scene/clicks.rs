@@ -66,7 +66,7 @@ impl<'s> SceneContext<'s> {
     /// Returns the time of `click` by its server's own clock.
     pub(super) fn timestamp(&self, click: &Click<'_>) -> LocalTime {
         let trace = self.shot.trace;
-        trace.clocks.after(click.server, click.event).local(trace.record(click.event).time)
+        trace.clocks.clock_after(click.server, click.event).local(trace.record(click.event).time)
     }
 
     /// Returns the server of the next like by `user`, who is number `index` of those who can like
@@ -119,7 +119,7 @@ pub(super) fn heart(
     let scale = (size - 2.0) / 15.2;
     let outline = Sign::Heart.shape(center.offset(0.0, -0.8 * scale), color, scale);
     let (outline, ink) = match dash {
-        Dash::Solid => (outline, Color::On),
+        Dash::Solid => (outline, Color::TextOnFill),
         _ => (outline.tinted(color).dash(dash), color),
     };
     let label = if text::width(label, MIN_SIZE) <= size - 6.0 { label } else { "" };

@@ -28,7 +28,7 @@ enum State {
 pub(super) fn are_the_subject(shot: &Shot<'_, VectorClocks>) -> bool {
     let has = |facts: &[&str]| {
         let mut notes = shot.trace.records.iter().flat_map(|record| &record.notes);
-        notes.any(|note| facts.contains(&note.fact))
+        notes.any(|note| facts.contains(&note.fact_id))
     };
     !shot.has_cue(lesson::live::CUE) && !has(&["likes", "unlikes"]) && has(&["comments", "replies"])
 }
@@ -86,9 +86,9 @@ fn list(ctx: &SceneContext<'_>, id: NodeId, area: Rect, anchor_y: f64) -> Option
     let (omitted, listed) = latest(&all, (area.height / pitch) as usize);
     let rows = (listed.len() + usize::from(omitted > 0)) as f64;
     let top = if area.bottom() <= anchor_y { area.height - rows * pitch } else { 0.0 };
-    let frame = area.part(0.0, top, area.width, rows * pitch);
+    let frame = area.sub_rect(0.0, top, area.width, rows * pitch);
     let mut row_frames =
-        (0..).map(|row| frame.part(0.0, f64::from(row) * pitch, frame.width, pitch - 2.0));
+        (0..).map(|row| frame.sub_rect(0.0, f64::from(row) * pitch, frame.width, pitch - 2.0));
     let mut item = Item::new(format!("comments-{}", id.0 + 1), frame);
     if omitted > 0 {
         item = item.children(row_frames.next().map(|row_frame| omitted_label(row_frame, omitted)));
@@ -113,13 +113,13 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let has = |wanted: State| all.iter().any(|(_, state)| *state == wanted);
     let border = if has(State::Early) { Color::Bad } else { Color::Edge };
     let title = format!("Comments at {}", slot::server(id));
-    let mut item = things::inset(INSET, frame, &title, border);
+    let mut item = things::titled_panel(INSET, frame, &title, border);
     let (margin, top, pitch, rows) = layout.pick((16.0, 42.0, 46.0, 5), (8.0, 30.0, 29.0, 4));
     let (size, status_width) = layout.pick((16.0, 104.0), (MIN_SIZE, 82.0));
     let width = frame.width - 2.0 * margin - status_width;
     let height = layout.pick(38.0, 26.0);
     let mut row_frames =
-        (0..).map(|row| frame.part(margin, top + f64::from(row) * pitch, width, height));
+        (0..).map(|row| frame.sub_rect(margin, top + f64::from(row) * pitch, width, height));
     let status = |key: &str, row_frame: Rect, (word, color, sign): (&str, Color, Sign)| {
         let sign = layout.is_wide().then_some(sign);
         let center = row_frame.at(width + 6.0 + things::chip_width(word, sign) / 2.0, height / 2.0);

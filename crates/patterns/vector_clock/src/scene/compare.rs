@@ -43,7 +43,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>, id: NodeId, comparison: &Comparison)
     let panel = ComparisonPanel::new(ctx, id, comparison);
     let is_wrong = ctx.accuracy(id) == Accuracy::Wrong;
     let border = if is_wrong { Color::Bad } else { Color::Edge };
-    things::inset(INSET, panel.frame, &panel.title(), border)
+    things::titled_panel(INSET, panel.frame, &panel.title(), border)
         .children(panel.clocks())
         .children(panel.verdict())
         .child(divider(panel.frame, ctx.layout.pick(176.0, 96.0)))
@@ -60,7 +60,7 @@ impl<'a, 's> ComparisonPanel<'a, 's> {
         } else {
             layout.pick((108.0, frame.width - 124.0), (76.0, 88.0))
         };
-        let area = frame.part(left, 0.0, width, 0.0);
+        let area = frame.sub_rect(left, 0.0, width, 0.0);
         let columns = Columns::new(&clocks, &[], area, layout.pick(44.0, 28.0));
         let tops = layout.pick([60.0, 127.0, 188.0], [30.0, 68.0, 110.0]).map(|top| frame.y + top);
         let row_height = layout.pick(36.0, 22.0);

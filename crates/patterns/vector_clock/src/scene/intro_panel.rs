@@ -41,7 +41,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let signs = [(0.33, "+"), (0.67, "=")].map(|(share, sign)| {
         Item::of_text(sign, Shape::label(at(share), sign, layout.pick(30.0, 20.0)))
     });
-    things::inset(INSET, frame, &title, Color::Edge)
+    things::titled_panel(INSET, frame, &title, Color::Edge)
         .children((0..).zip(likers).map(like))
         .child(divider(frame, layout.pick(126.0, 66.0)))
         .child(Item::of_text("merge", heading.fill(Color::Warn)))

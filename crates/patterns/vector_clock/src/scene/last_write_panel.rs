@@ -15,7 +15,7 @@ use crate::engine::message::{Command, Note};
 use crate::engine::slot;
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{Anchor, Color, Dash, Item, Rect, Shape, Sign, things};
-use lesson::telling::Order;
+use lesson::telling::PlannedCommand;
 use sim::{NodeId, Status};
 
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
@@ -24,7 +24,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         // Before the first click, show the post in the inset if the phones are too small to show
         // it.
         let post = phone::post(frame.at(10.0, 58.0), frame.at(frame.width - 112.0, 52.0));
-        let card = things::inset("post", frame, "The post", Color::Edge).shapes(post);
+        let card = things::titled_panel("post", frame, "The post", Color::Edge).shapes(post);
         return (!layout.is_spacious()).then_some(card);
     }
     let mut notes = ctx.shot.notes().iter();
@@ -36,10 +36,10 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         "What each server wrote"
     };
     let mut item =
-        things::inset(INSET, frame, title, if is_wrong { Color::Bad } else { Color::Edge });
+        things::titled_panel(INSET, frame, title, if is_wrong { Color::Bad } else { Color::Edge });
     let (top, pitch) = layout.pick((48.0, 58.0), (29.0, 32.0));
     for id in ctx.lesson.ids().take(2) {
-        let row = frame.part(0.0, top + pitch * f64::from(id.0), frame.width, pitch);
+        let row = frame.sub_rect(0.0, top + pitch * f64::from(id.0), frame.width, pitch);
         if let Some(click) = ctx.clicks.iter().rfind(|click| click.server == id) {
             item = item.children(write_row(ctx, click, row, merger));
         }
@@ -51,10 +51,11 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Option<Item> {
         Some(id) if is_wrong => ("Likes shown".to_string(), fit_number(ctx.count(id), 40.0)),
         Some(id) => (format!("{} keeps", slot::server(id)), fit_number(ctx.count(id), 40.0)),
     };
-    let misses_click = Order::<VectorClocks>::listed(ctx.shot.trace).iter().any(|order| {
-        let is_click = !matches!(order.command, Command::Sync | Command::Comment { .. });
-        is_click && order.intervention.no_effect.is_some()
-    });
+    let misses_click =
+        PlannedCommand::<VectorClocks>::all_as_listed(ctx.shot.trace).iter().any(|order| {
+            let is_click = !matches!(order.command, Command::Sync | Command::Comment { .. });
+            is_click && order.intervention.no_effect.is_some()
+        });
     let label = if misses_click { "Accepted" } else { "Likes given" };
     let given = (label.to_string(), fit_number(ctx.expected_count(), 40.0));
     let (label_y, value_y, size) = layout.pick((205.0, 240.0, 36.0), (109.0, 130.0, 21.0));

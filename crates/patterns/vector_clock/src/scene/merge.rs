@@ -141,11 +141,11 @@ impl<'s> ComparisonPanel<'_, 's> {
                 clicks.iter().copied().filter(|it| !is_among(it, others)).collect();
             let side = f64::from(side);
             let (start, area) = if layout.is_wide() {
-                let row = self.frame.part(16.0, 186.0 + 43.0 * side, 300.0, 38.0);
-                (row.at(0.0, 19.0), row.part(200.0, 0.0, 80.0, 38.0))
+                let row = self.frame.sub_rect(16.0, 186.0 + 43.0 * side, 300.0, 38.0);
+                (row.at(0.0, 19.0), row.sub_rect(200.0, 0.0, 80.0, 38.0))
             } else {
-                let row = self.frame.part(12.0 + 114.0 * side, 106.0, 100.0, 32.0);
-                (row.at(0.0, 16.0), row.part(60.0, 0.0, 36.0, 32.0))
+                let row = self.frame.sub_rect(12.0 + 114.0 * side, 106.0, 100.0, 32.0);
+                (row.at(0.0, 16.0), row.sub_rect(60.0, 0.0, 36.0, 32.0))
             };
             let label = caption(start, &name, layout.pick(14.0, MIN_SIZE)).fill(Color::Soft);
             items.push(Item::of_text(format!("only-{name}"), label));
@@ -251,7 +251,7 @@ impl<'s> ComparisonPanel<'_, 's> {
         let (layout, frame) = (&self.ctx.layout, self.frame);
         let (received, own) = (self.received(), self.own());
         let (indent, operator_width, largest) = layout.pick((16.0, 28.0, 46.0), (8.0, 17.0, 30.0));
-        let area = frame.part(
+        let area = frame.sub_rect(
             indent,
             layout.pick(188.0, 100.0),
             frame.width - layout.pick(126.0, 72.0),

@@ -7,14 +7,14 @@ use super::{SceneContext, color};
 use crate::engine::likes::Likes;
 use crate::engine::message::Body;
 use lesson::draw::text::{MIN_SIZE, first_fitting};
-use lesson::draw::{CapsuleContent, Color, Flight, Progress, Sign};
+use lesson::draw::{CapsuleContent, Color, DeliveryProgress, SceneMessage, Sign};
 
 /// Maximum width of a comment that is quoted in a message capsule.
 const QUOTE_WIDTH: f64 = 170.0;
 
 pub(super) fn capsule_content(
     ctx: &SceneContext<'_>,
-    flight: Flight,
+    flight: SceneMessage,
     body: &Body,
 ) -> CapsuleContent {
     match body {
@@ -37,7 +37,7 @@ pub(super) fn capsule_content(
             // With more than two servers, an ACK in flight gets no label, because the labels would
             // crowd out the state messages.
             let is_routine =
-                ctx.lesson.servers > 2 && matches!(flight.progress, Progress::Moving(_));
+                ctx.lesson.servers > 2 && matches!(flight.progress, DeliveryProgress::Moving(_));
             let label = if is_routine { "" } else { "ACK" };
             let explained = if ctx.lesson.servers == 2 { "ACK: got it" } else { label };
             CapsuleContent::new(explained, label).colored(Color::Soft)

@@ -107,12 +107,12 @@ pub(super) fn draw(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, room: R
     scene.items.extend(users::items(&ctx));
     scene.items.extend(ctx.inset());
     scene.items.extend(live_notes::items(&ctx, room));
-    for (flight, sent) in shot.flights() {
+    for (flight, sent) in shot.visible_messages() {
         // Hide a new ACK while the scene shows the state before the merge, because the ACK is sent
         // after the merge. Also hide it if the scene is small and crowded, because it would cover
         // the copy that has just arrived. Free play does not draw that copy.
         let is_new_ack =
-            flight.is_reply && sent.sent_by == shot.event && !shot.has_cue(lesson::live::CUE);
+            flight.is_reply && sent.send_event == shot.event && !shot.has_cue(lesson::live::CUE);
         let is_crowded = match room {
             Room::Wide => false,
             Room::Presenting => lesson.servers > 4,
@@ -247,7 +247,7 @@ impl<'s> SceneContext<'s> {
     }
 
     fn add_tracks(&self, scene: &mut Scene) {
-        let flights = self.shot.flights();
+        let flights = self.shot.visible_messages();
         // Drawing every connection of a large full mesh would be a tangle, so draw only those that
         // carry a message or are cut.
         let is_dense = self.lesson.topology == Topology::Full && self.lesson.servers > 4;
@@ -259,7 +259,7 @@ impl<'s> SceneContext<'s> {
                 if self.shot.is_cut(from, to) {
                     scene.add_cut(&key, &track);
                 } else if !is_dense || ends.any(|ends| ends == (from, to) || ends == (to, from)) {
-                    scene.add(track.idle(key));
+                    scene.add(track.dotted_item(key));
                 }
             }
         }

@@ -21,9 +21,9 @@ pub(super) fn items(ctx: &SceneContext<'_>, id: NodeId) -> Vec<Item> {
     let (link, latest_click) = (format!("link-{}", id.0 + 1), ctx.latest_click(id));
     let mut items = vec![phone];
     items.push(if latest_click.is_some() {
-        layout.link.used(link, color(id))
+        layout.link.solid_item(link, color(id))
     } else {
-        layout.link.idle(link)
+        layout.link.dotted_item(link)
     });
     if layout.link.length() > 2.0 * TAP_HEART_SIZE {
         // Place an invisible heart for the next click at the phone, so that its animation starts
@@ -49,11 +49,11 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let item = item
         .shapes([
             Shape::rect(frame, 20.0).fill(Color::METAL),
-            Shape::rect(frame.part(7.0, 8.0, 120.0, 198.0), 14.0).stroke(Color::Ink, 1.0),
+            Shape::rect(frame.sub_rect(7.0, 8.0, 120.0, 198.0), 14.0).stroke(Color::Ink, 1.0),
             Shape::path(frame.at(55.0, 17.0), "M0 0h24").stroke(Color::Edge, 4.0),
         ])
         .shapes(post(frame.at(16.0, 40.0), frame.at(16.0, 98.0)));
-    let row = frame.part(13.0, 159.0, 108.0, 38.0);
+    let row = frame.sub_rect(13.0, 159.0, 108.0, 38.0);
     if ctx.is_down(id) {
         let label = Shape::label(row.center(), "no connection", MIN_SIZE).fill(Color::Bad);
         return item.child(Item::of_text("offline", label));

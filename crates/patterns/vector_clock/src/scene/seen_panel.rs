@@ -16,7 +16,7 @@ const MIN_HEARTS_WIDTH: f64 = 70.0;
 pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let (frame, layout) = (ctx.layout.inset(), &ctx.layout);
     let (margin, left, top) = layout.pick((16.0, 92.0, 68.0), (10.0, 72.0, 52.0));
-    let area = frame.part(left, top, frame.width - left - margin, frame.height - top - margin);
+    let area = frame.sub_rect(left, top, frame.width - left - margin, frame.height - top - margin);
     let intact = || ctx.lesson.ids().filter(|id| !ctx.has_lost_disk(*id));
     let clocks: Vec<_> = intact().map(|id| &ctx.post(id).clock).collect();
     let own: Vec<Slot> = intact().map(|id| ctx.world.node(id).slot).collect();
@@ -26,9 +26,13 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let shows_rule = ctx.lesson.merge == Merge::Add && layout.is_spacious();
     let titles = ["Vector clocks: what each server has seen", "Each server’s vector clock"];
     let max_width = frame.width - if shows_rule { 160.0 } else { 24.0 };
-    let mut item =
-        things::inset(INSET, frame, first_fitting(&titles, MIN_SIZE, max_width), Color::Edge)
-            .children(columns.headers(prefix, area.y - layout.pick(16.0, 11.0)));
+    let mut item = things::titled_panel(
+        INSET,
+        frame,
+        first_fitting(&titles, MIN_SIZE, max_width),
+        Color::Edge,
+    )
+    .children(columns.headers(prefix, area.y - layout.pick(16.0, 11.0)));
     if shows_rule {
         const RULE: &str = "merge: add totals";
         let center = frame.at(frame.width - 12.0 - things::chip_width(RULE, None) / 2.0, 21.0);
@@ -38,7 +42,7 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
     let gap = if ctx.lesson.servers == 2 { layout.pick(12.0, 4.0) } else { layout.pick(4.0, 2.0) };
     let height = (area.height + gap) / rows - gap;
     for id in ctx.lesson.ids() {
-        let row = area.part(0.0, f64::from(id.0) * (height + gap), area.width, height);
+        let row = area.sub_rect(0.0, f64::from(id.0) * (height + gap), area.width, height);
         let start = row.at(margin - left, height / 2.0);
         let name = caption(start, slot::server(id), layout.pick(15.0, MIN_SIZE)).fill(color(id));
         item = item.child(Item::of_text(format!("row-{}", id.0), name));
@@ -68,7 +72,7 @@ fn cell(
     let (value, color) = (ctx.post(id).clock.counts().get(slot), color(slot.server));
     let size = (0.45 * frame.height).round().clamp(15.0, 30.0);
     let indent = if value < 10 { 0.9 * size + 0.06 * frame.width - 3.0 } else { 1.5 * size };
-    let heart_area = frame.part(indent, 0.0, frame.width - indent - 2.0, frame.height);
+    let heart_area = frame.sub_rect(indent, 0.0, frame.width - indent - 2.0, frame.height);
     let heart_area = Rect::around(
         heart_area.center(),
         heart_area.width,

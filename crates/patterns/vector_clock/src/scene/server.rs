@@ -21,8 +21,8 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     let (frame, status) = (ctx.layout.server_layout(id).server, ctx.shot.status(id));
     let key = format!("server-{}", id.0 + 1);
     let mut item = things::server(&key, frame, &slot::server(id), color(id), status).node(id);
-    let body = frame.part(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
-    let outage = things::outage(status).filter(|_| frame.width < TITLE_WITH_STATUS);
+    let body = frame.sub_rect(0.0, TITLE_HEIGHT, frame.width, frame.height - TITLE_HEIGHT);
+    let outage = things::outage_label(status).filter(|_| frame.width < TITLE_WITH_STATUS);
     if let Some((word, color, _)) = outage {
         let word = Shape::label(body.at(body.width / 2.0, 10.0), word, MIN_SIZE);
         item = item.child(Item::of_text("status", word.fill(color)));
@@ -33,7 +33,7 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
     }
     if ctx.is_about_comments {
         let top = if outage.is_some() { 20.0 } else { 2.0 };
-        let area = body.part(6.0, top, body.width - 12.0, body.height - top);
+        let area = body.sub_rect(6.0, top, body.width - 12.0, body.height - top);
         return item.children(comments::on_server(ctx, id, area));
     }
     if ctx.layout.is_spacious() || (!ctx.shows_clocks() && frame.width >= COUNT_WITH_TIME) {
@@ -52,7 +52,7 @@ pub(super) fn server(ctx: &SceneContext<'_>, id: NodeId) -> Item {
 }
 
 fn count(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> Item {
-    let frame = body.part(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
+    let frame = body.sub_rect(14.0, body.height / 2.0 - 20.0, 0.38 * body.width - 4.0, 40.0);
     let max_width = frame.width - 37.0;
     let value =
         caption(frame.at(37.0, 20.0), fit_number(ctx.count(id), max_width), 30.0).fit(max_width);
@@ -86,14 +86,14 @@ fn timestamp_line(written: LocalTime, area: Rect) -> Item {
 fn clock(ctx: &SceneContext<'_>, id: NodeId, body: Rect) -> (Vec<Item>, Vec<Item>) {
     let has_time_row = ctx.shows_timestamps() && body.height >= THREE_ROWS;
     let (area, name_y) = if ctx.layout.is_spacious() && has_time_row {
-        (body.part(114.0, 20.0, 116.0, 33.0), 11.0)
+        (body.sub_rect(114.0, 20.0, 116.0, 33.0), 11.0)
     } else if ctx.layout.is_spacious() {
-        (body.part(114.0, 28.0, 116.0, 36.0), 17.0)
+        (body.sub_rect(114.0, 28.0, 116.0, 36.0), 17.0)
     } else if has_time_row {
-        (body.part(6.0, 17.0, body.width - 12.0, body.height - 38.0), 9.0)
+        (body.sub_rect(6.0, 17.0, body.width - 12.0, body.height - 38.0), 9.0)
     } else {
         let margin = (body.height - 42.0) / 3.0;
-        (body.part(6.0, 17.0 + margin, body.width - 12.0, 24.0), 7.5 + margin)
+        (body.sub_rect(6.0, 17.0 + margin, body.width - 12.0, 24.0), 7.5 + margin)
     };
     let current = &ctx.post(id).clock;
     let before = ctx.shot.before.node(id).feed.post.clock.counts();

@@ -95,9 +95,9 @@ pub(super) fn presented_rows(column: u16, row: u16) -> ServerLayout {
 pub(super) fn narrow_columns(column: u16, row: u16) -> ServerLayout {
     let server =
         Rect::new(2.0 + 212.0 * f64::from(column), 1.0 + 107.0 * f64::from(row), 144.0, 77.0);
-    let phone = server.part(0.0, 79.0, 52.0, 24.0);
+    let phone = server.sub_rect(0.0, 79.0, 52.0, 24.0);
     ServerLayout {
-        comments: Some(server.part(54.0, 80.0, 90.0, 23.5)),
+        comments: Some(server.sub_rect(54.0, 80.0, 90.0, 23.5)),
         ..ServerLayout::new(server, phone, phone.at(26.0, 0.0), phone.at(26.0, -2.0))
     }
 }

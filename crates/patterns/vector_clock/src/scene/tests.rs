@@ -3,7 +3,7 @@
 use crate::VectorClocks;
 use crate::engine::message::Note;
 use crate::story::chapters::STORY;
-use lesson::Direction;
+use lesson::SceneOptions;
 use lesson::draw::{Color, Item, Room, Scene};
 use sim::{NodeId, VectorClock};
 use testing::{notes, run, scenes};
@@ -14,14 +14,15 @@ fn part(id: &str, room: Room) -> Scene {
     let chapters = STORY.storyboard().chapters;
     let mut parts = chapters.iter().flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = Direction { cues: [chapter.cues, part.cues].concat(), ..Direction::default() };
+    let direction =
+        SceneOptions { cues: [chapter.cues, part.cues].concat(), ..SceneOptions::default() };
     let (query, event) = scenes::moment(chapter, part);
     stage::scene(&run::<VectorClocks>(query), event, room, &direction).expect("a scene")
 }
 
 fn last(query: &str) -> Scene {
     let trace = run::<VectorClocks>(query);
-    stage::scene(&trace, trace.last(), Room::Wide, &Direction::default()).expect("a scene")
+    stage::scene(&trace, trace.last(), Room::Wide, &SceneOptions::default()).expect("a scene")
 }
 
 /// Finds the item `key` and returns the texts of its visible children whose keys start with
@@ -88,7 +89,7 @@ fn adding_counts_the_shared_like_twice_and_the_maximum_counts_it_once() {
     assert_eq!(texts(&added, "inset", "result"), ["4 likes"]);
     assert_eq!(texts(&safe, "inset", "like-"), ["D", "B", "C"]);
     assert_eq!(texts(&safe, "inset", "result"), ["3 likes"]);
-    let offered = STORY.storyboard().chapters[2].parts.last().expect("a part").runs[0].1;
+    let offered = STORY.storyboard().chapters[2].parts.last().expect("a part").run_buttons[0].1;
     assert_eq!(counts(&last(offered)), ["3", "3"]);
 }
 
@@ -129,7 +130,7 @@ fn a_reply_without_its_comment_waits_or_is_marked_as_early() {
         let trace = run::<VectorClocks>(&format!("causal={causal}&{script}"));
         let event = (0..=trace.last()).rfind(|it| trace.record(*it).node == Some(NodeId(2)));
         let scene =
-            stage::scene(&trace, event.expect("an event"), Room::Wide, &Direction::default());
+            stage::scene(&trace, event.expect("an event"), Room::Wide, &SceneOptions::default());
         assert_eq!(
             texts(&scene.expect("a scene"), "inset", "comment-"),
             [state, "C: To the lake!"]
@@ -142,7 +143,7 @@ fn every_number_of_servers_has_a_scene_in_every_room() {
     for servers in 2..=6 {
         let trace = run::<VectorClocks>(&format!("servers={servers}&users=8"));
         for room in Room::ALL {
-            let scene = stage::scene(&trace, 12, room, &Direction::default()).expect("a scene");
+            let scene = stage::scene(&trace, 12, room, &SceneOptions::default()).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
             assert_eq!(texts(&scene, "server-1", "entry").len(), servers, "{room:?}");
         }
@@ -158,7 +159,7 @@ fn the_last_write_has_its_timestamp_beside_every_vector() {
             record.node == Some(NodeId(1)) && record.message.is_some()
         };
         let event = (0..=trace.last()).find(is_arrival).expect("an arrival");
-        let scene = stage::scene(&trace, event, room, &Direction::default()).expect("a scene");
+        let scene = stage::scene(&trace, event, room, &SceneOptions::default()).expect("a scene");
         assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
         for (key, time) in [("server-1", "at 10 ms"), ("server-2", "at 12 ms")] {
             assert!(texts(&scene, key, "time").concat().ends_with(time), "{key} in {room:?}");
@@ -175,7 +176,7 @@ fn the_last_write_has_its_timestamp_beside_every_vector() {
 fn a_wrong_timestamp_is_shown_as_its_server_wrote_it() {
     let trace = run::<VectorClocks>("merge=last-writer-wins&do=1ms.clock.S1.3600s,100%");
     for room in Room::ALL {
-        let scene = stage::scene(&trace, 5, room, &Direction::default()).expect("a scene");
+        let scene = stage::scene(&trace, 5, room, &SceneOptions::default()).expect("a scene");
         assert_eq!(scene.layout_problems(), [""; 0], "{room:?}");
         assert!(texts(&scene, "inset", "time-0").concat().contains("3600"), "{room:?}");
     }
@@ -188,7 +189,7 @@ fn a_user_stays_in_the_scene_when_another_likes_on_the_same_server() {
         (Room::Wide, &["User B", "User E", "User C", "User D"][..]),
         (Room::Presenting, &["B, E", "User C", "User D"]),
     ] {
-        let scene = stage::scene(&trace, 6, room, &Direction::default()).expect("a scene");
+        let scene = stage::scene(&trace, 6, room, &SceneOptions::default()).expect("a scene");
         let users = scene.items.iter().filter(|item| item.key.starts_with("user-"));
         let names: Vec<&str> = users.flat_map(Item::texts).map(|it| it.content.as_str()).collect();
         assert_eq!(names, expected);
@@ -198,7 +199,7 @@ fn a_user_stays_in_the_scene_when_another_likes_on_the_same_server() {
 #[test]
 fn the_first_chapter_shows_no_vector_with_any_number_of_servers() {
     let chapter = &STORY.storyboard().chapters[0];
-    let direction = Direction { cues: chapter.cues.to_vec(), ..Direction::default() };
+    let direction = SceneOptions { cues: chapter.cues.to_vec(), ..SceneOptions::default() };
     for (servers, room) in (2..=6).flat_map(|servers| Room::ALL.map(|room| (servers, room))) {
         let trace = run::<VectorClocks>(&format!("servers={servers}&{}", chapter.query));
         let scene = stage::scene(&trace, trace.last(), room, &direction).expect("a scene");
@@ -215,7 +216,8 @@ fn servers_show_their_comments_in_place_of_likes_unless_the_run_has_a_like() {
     for (servers, room) in (2..=6).flat_map(|servers| Room::ALL.map(|room| (servers, room))) {
         let trace = run::<VectorClocks>(&format!("servers={servers}&{script}~{more}"));
         for event in 0..=trace.last().min(24) {
-            let scene = stage::scene(&trace, event, room, &Direction::default()).expect("a scene");
+            let scene =
+                stage::scene(&trace, event, room, &SceneOptions::default()).expect("a scene");
             assert_eq!(scene.layout_problems(), [""; 0], "{servers} servers in {room:?}");
             assert_eq!(texts(&scene, "server-1", "entry"), [""; 0]);
             assert!(!scene.summary.contains("like"));
@@ -235,7 +237,7 @@ fn a_reply_that_was_held_back_says_so_once_it_is_shown() {
          do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where?~30ms.comment.S2.C.Paris!",
     );
     for room in Room::ALL {
-        let scene = stage::scene(&trace, 7, room, &Direction::default()).expect("a scene");
+        let scene = stage::scene(&trace, 7, room, &SceneOptions::default()).expect("a scene");
         let rows = texts(&scene, "inset", "comment-");
         assert_eq!(rows, ["shown", "B: Where?", "waited", "C: Paris!"]);
     }

@@ -7,8 +7,8 @@ use super::phrases::{
 };
 use crate::Merge;
 use crate::engine::slot::{likes, server};
-use lesson::kit::words::{listed, spelled};
-use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use lesson::kit::words::{english_list, number_in_words};
+use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 pub(super) fn problem(facts: &Facts, story: &mut Telling) -> Option<()> {
@@ -34,11 +34,11 @@ pub(super) fn problem(facts: &Facts, story: &mut Telling) -> Option<()> {
 
 fn one_post(facts: &Facts, story: &mut Telling) {
     let servers: Vec<String> = facts.run.settings.ids().map(marked).collect();
-    let title = label(format!("One post, {} servers", spelled(servers.len())));
+    let title = intern_label(format!("One post, {} servers", number_in_words(servers.len())));
     story.part("two-servers", 0, title).focus(all_servers(facts)).say(format!(
         "User A posts an update. {} each keep a copy, so every user gets a fast answer from a \
          server nearby.",
-        listed(&servers),
+        english_list(&servers),
     ));
 }
 
@@ -46,7 +46,7 @@ fn likes_arrive(facts: &Facts, story: &mut Telling, last: &Like) {
     let number = opening_count(facts.likes.len());
     let title = match facts.likes.len() {
         1 => "A single like",
-        _ => label(format!("{number} likes at almost the same time")),
+        _ => intern_label(format!("{number} likes at almost the same time")),
     };
     let part = story.part("two-likes", last.event, title).focus(&["server-1", "server-2"]);
     let user = last.user;
@@ -108,11 +108,11 @@ fn answer(facts: &Facts, part: &mut ToldPart, last: &Like) {
     let question = Question {
         text: "The servers exchange counts and keep the one written last. What will the phones \
                show?",
-        options: labels([&format!("{wrong} on {phones}"), "A different count on each", &right]),
+        options: intern_all([&format!("{wrong} on {phones}"), "A different count on each", &right]),
     };
     if kept == facts.given() {
         let reason = format!("Only {writer} wrote a count, so its write is the last.");
-        part.answers(question, &right, reason);
+        part.answer_question(question, &right, reason);
         return;
     }
     let wrote = if 2 * kept == facts.given() && facts.is_pair() {
@@ -123,7 +123,7 @@ fn answer(facts: &Facts, part: &mut ToldPart, last: &Like) {
     let reason = format!(
         "{wrote} Keeping either write throws the other away, however accurate the timestamps are."
     );
-    part.answers(question, &right, reason);
+    part.answer_question(question, &right, reason);
 }
 
 fn after_exchange(facts: &Facts, story: &mut Telling, back: &Arrival, end: u32) {

@@ -12,8 +12,8 @@ use crate::engine::feed::VersionOrder;
 use crate::engine::message::Note;
 use crate::engine::slot::{code, likes, server};
 use crate::scene::cue::COMPARE;
-use lesson::kit::words::{capitalize, counted, listed};
-use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use lesson::kit::words::{capitalize, count_in_words, english_list};
+use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 
 pub(super) fn pattern(facts: &Facts, story: &mut Telling) -> Option<()> {
     counters(facts, story);
@@ -145,7 +145,7 @@ fn more_likes(facts: &Facts, story: &mut Telling, last: &Like) {
         "{subject} the post, on Server{} {}. That makes {}, but each server knows only those in \
          its own entry.",
         plural(numbers.len()),
-        listed(&numbers),
+        english_list(&numbers),
         likes(facts.given()),
     ));
 }
@@ -164,7 +164,7 @@ fn travels(facts: &Facts, story: &mut Telling, copy: &Arrival, event: u32) {
          none from {others}.",
         marked(copy.sender),
         copy.theirs.vector(),
-        counted(copy.theirs.known.len(), "like"),
+        count_in_words(copy.theirs.known.len(), "like"),
         code(copy.sender),
     ));
 }
@@ -179,7 +179,7 @@ fn compare(facts: &Facts, story: &mut Telling, copy: &Arrival) {
         copy.mine.vector(),
         copy.theirs.vector(),
     );
-    let question = Question { text: label(text), options: labels(options) };
+    let question = Question { text: intern_label(text), options: intern_all(options) };
     let part = story.part("compare", copy.event, "The two clocks are compared");
     part.focus(inset(facts, copy.receiver)).cues(&[COMPARE]).say(format!(
         "[[{receiver}]] compares the clocks entry by entry. Only [[{sender}]] has {} like{},",
@@ -200,7 +200,7 @@ fn compare(facts: &Facts, story: &mut Telling, copy: &Arrival) {
         (options[1], "the received clock is ahead in one entry and behind in none")
     };
     let reason = format!("A newer copy must not be behind in any entry. Here, {here}.");
-    part.answers(question, answer, reason).detail(
+    part.answer_question(question, answer, reason).detail(
         "This clock counts only changes to the post, so it is also called a version vector. A \
          classic vector clock counts every event, including each send and receive. A receiver of \
          such a clock keeps the larger number in each entry. It then adds one to its own entry, \
@@ -292,7 +292,7 @@ fn catch_up(facts: &Facts, story: &mut Telling, back: &Arrival) -> Option<()> {
         VersionOrder::Newer => format!(
             "The received clock has everything that its own has, plus {}. So that copy is \
              [[newer]], and {receiver} takes it.",
-            counted(theirs.known.without(mine.known).len(), "more like"),
+            count_in_words(theirs.known.without(mine.known).len(), "more like"),
         ),
     };
     story

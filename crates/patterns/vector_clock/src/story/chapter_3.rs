@@ -12,8 +12,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::feed::VersionOrder;
 use crate::engine::slot::{likes, server};
 use crate::scene::cue;
-use lesson::kit::words::spelled;
-use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use lesson::kit::words::number_in_words;
+use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 use sim::SortedSet;
 
 /// The id of the further run.
@@ -166,7 +166,8 @@ fn further_likes(facts: &Facts, story: &mut Telling, first: &Like, event: u32) {
         );
         return;
     };
-    part.title = label(format!("{} more like{}", opening_count(later.len()), plural(later.len())));
+    part.title =
+        intern_label(format!("{} more like{}", opening_count(later.len()), plural(later.len())));
     let users: Vec<&str> = later.iter().map(|like| like.user).collect();
     part.say(match &users[..] {
         [user] => format!(
@@ -193,7 +194,7 @@ fn further_likes(facts: &Facts, story: &mut Telling, first: &Like, event: u32) {
         part.say(format!("Server 2 still lacks the earlier like from [[User {}]].", first.user));
         return;
     }
-    part.say(format!("In all, {} people have liked the post.", spelled(facts.likes.len())));
+    part.say(format!("In all, {} people have liked the post.", number_in_words(facts.likes.len())));
 }
 
 fn tested_merge<'t>(
@@ -295,8 +296,8 @@ fn answer(facts: &Facts, part: &mut ToldPart, copy: &Arrival) {
         server(copy.receiver),
         server(copy.sender),
     );
-    let options = labels(changed.chain([mine.count]).map(option));
-    part.answers(Question { text: label(text), options }, &option(count), reason);
+    let options = intern_all(changed.chain([mine.count]).map(option));
+    part.answer_question(Question { text: intern_label(text), options }, &option(count), reason);
 }
 
 /// Tells how the merged copy spreads, and returns the event at which every server has it.

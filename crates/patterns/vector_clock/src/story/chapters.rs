@@ -12,7 +12,7 @@ use crate::scene::key_moments::{CHANGE_ORDER, KEY_MOMENTS};
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::{Further, Plot, Story, Telling};
 
 pub(crate) static STORY: Story<VectorClocks> =
@@ -28,11 +28,11 @@ pub(crate) static STORY: Story<VectorClocks> =
             ("topology=ring", "in a ring"),
             ("topology=line", "in a line"),
         ])
-        .words(WORDS)
+        .colored_words(WORDS)
         .fast_forwarding(&[("safe-merge", 0..6, "the same three likes, and the same syncs")])
         .key_moments(KEY_MOMENTS)
         .changing_in(CHANGE_ORDER)
-        .suggested(&["add", "split", "reply-waits"]);
+        .suggested_experiments(&["add", "split", "reply-waits"]);
 
 const PROBLEM: Plot<VectorClocks> = Plot::new(
     "The problem",
@@ -43,7 +43,7 @@ const PROBLEM: Plot<VectorClocks> = Plot::new(
 .cues(&[NO_CLOCKS])
 .hiding_settings(&["merge"])
 .hiding_mechanism()
-.scripts(&[chapter_scripts::problem]);
+.scripts_for_settings(&[chapter_scripts::problem]);
 
 const PATTERN: Plot<VectorClocks> =
     Plot::new("The pattern", "", |run, story| tell(run, story, chapter_2::pattern));
@@ -54,7 +54,7 @@ const LIMIT: Plot<VectorClocks> = Plot::new(
      do=10ms.like.S1.D~20ms.sync.S1~40ms.like.S1.B~42ms.like.S2.C~60ms.sync.S1",
     |run, story| tell(run, story, chapter_3::limit),
 )
-.scripts(&[chapter_scripts::limit])
+.scripts_for_settings(&[chapter_scripts::limit])
 .further(&[SAFE_MERGE]);
 
 const SAFE_MERGE: Further<VectorClocks> = Further::new(
@@ -68,21 +68,21 @@ const SAFE_MERGE: Further<VectorClocks> = Further::new(
 .opening_with("This is a new run, with the same likes and the safe merge.")
 .scripts(&[chapter_scripts::safe_merge]);
 
-const WORDS: &[Word] = &[
-    Word::node("Server 1", Color::Id(0), "S1"),
-    Word::node("Server 2", Color::Id(1), "S2"),
-    Word::node("S1", Color::Id(0), "S1"),
-    Word::node("S2", Color::Id(1), "S2"),
-    Word::new("User B", Color::Id(0)),
-    Word::new("User C", Color::Id(1)),
-    Word::new("User D", Color::Id(0)),
-    Word::new("overwritten", Color::Bad),
-    Word::new("concurrent", Color::Warn),
-    Word::new("newer", Color::Answer),
-    Word::new("equal", Color::Ink),
-    Word::new("2 likes", Color::Answer),
-    Word::new("3 likes", Color::Answer),
-    Word::new("counts it twice", Color::Bad),
+const WORDS: &[ColoredWord] = &[
+    ColoredWord::node("Server 1", Color::Id(0), "S1"),
+    ColoredWord::node("Server 2", Color::Id(1), "S2"),
+    ColoredWord::node("S1", Color::Id(0), "S1"),
+    ColoredWord::node("S2", Color::Id(1), "S2"),
+    ColoredWord::new("User B", Color::Id(0)),
+    ColoredWord::new("User C", Color::Id(1)),
+    ColoredWord::new("User D", Color::Id(0)),
+    ColoredWord::new("overwritten", Color::Bad),
+    ColoredWord::new("concurrent", Color::Warn),
+    ColoredWord::new("newer", Color::Answer),
+    ColoredWord::new("equal", Color::Ink),
+    ColoredWord::new("2 likes", Color::Answer),
+    ColoredWord::new("3 likes", Color::Answer),
+    ColoredWord::new("counts it twice", Color::Bad),
 ];
 
 /// Lets `chapter` write its parts, and colors the users and the counts that [`WORDS`] lacks.
@@ -98,7 +98,7 @@ fn tell(
         for (word, color) in [user, (likes(count), Color::Answer)] {
             let is_listed = WORDS.iter().any(|listed| listed.text == word);
             for part in story.parts.iter_mut().filter(|_| !is_listed) {
-                if part.pieces().any(|piece| piece == (word.as_str(), true)) {
+                if part.text_segments().any(|piece| piece == (word.as_str(), true)) {
                     part.word(&word, color);
                 }
             }

@@ -7,7 +7,7 @@ use crate::engine::message::{Comparison, CountedClick, MergeAction, Note};
 use crate::engine::slot::{PostClock, Slot};
 use crate::settings::USERS;
 use crate::{Disk, Merge, VectorClocks};
-use lesson::run::trace::{Ending, FaultIntervalKind};
+use lesson::run::trace::{FaultIntervalKind, MessageOutcome};
 use sim::{LocalTime, NodeId};
 
 pub(super) type Run<'r> = lesson::telling::Run<'r, VectorClocks>;
@@ -138,7 +138,7 @@ impl<'r> Facts<'r> {
         let (index, user) = USERS.iter().enumerate().find(|(_, name)| **name == click.user)?;
         let liker = Users(1 << index);
         let trace = self.run.trace;
-        let written = trace.clocks.after(server, event).local(trace.record(event).time);
+        let written = trace.clocks.clock_after(server, event).local(trace.record(event).time);
         // The chapters call the write with the greater timestamp the later one.
         let is_later = |last: &Like| (last.written, last.server) <= (written, server);
         let is_in_order =
@@ -243,14 +243,15 @@ impl<'r> Facts<'r> {
     pub(super) fn is_down(&self, server: NodeId, event: u32) -> bool {
         let mut downtimes = self.run.trace.fault_intervals.iter();
         downtimes.any(|it| {
-            let has_ended = it.to.is_some_and(|end| end <= event);
-            it.kind == FaultIntervalKind::Down(server) && it.from <= event && !has_ended
+            let has_ended = it.end_event.is_some_and(|end| end <= event);
+            it.kind == FaultIntervalKind::Down(server) && it.start_event <= event && !has_ended
         })
     }
 
     fn has_crash_by(&self, event: u32) -> bool {
         let mut fault_intervals = self.run.trace.fault_intervals.iter();
-        fault_intervals.any(|it| matches!(it.kind, FaultIntervalKind::Down(_)) && it.from <= event)
+        fault_intervals
+            .any(|it| matches!(it.kind, FaultIntervalKind::Down(_)) && it.start_event <= event)
     }
 
     /// Whether the receiver of `copy` sends an ACK that arrives.
@@ -258,6 +259,6 @@ impl<'r> Facts<'r> {
         let trace = self.run.trace;
         let sent = trace.record(copy.event).sent.iter();
         let mut acks = sent.filter_map(|id| trace.messages.get(*id as usize));
-        acks.any(|ack| matches!(ack.ending, Ending::Arrived(_)))
+        acks.any(|ack| matches!(ack.outcome, MessageOutcome::Arrived(_)))
     }
 }

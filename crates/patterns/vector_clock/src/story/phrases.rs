@@ -2,8 +2,8 @@
 
 use super::facts::{Arrival, Facts, Users};
 use crate::engine::slot::server;
-use lesson::kit::words::{capitalize, listed, spelled};
-use lesson::telling::labels;
+use lesson::kit::words::{capitalize, english_list, number_in_words};
+use lesson::telling::intern_all;
 use sim::{NodeId, SortedSet};
 
 type Focus = &'static [&'static str];
@@ -23,21 +23,21 @@ pub(super) fn plural(count: usize) -> &'static str {
 
 /// Spells out a count at the start of a sentence.
 pub(super) fn opening_count(count: usize) -> String {
-    capitalize(&spelled(count))
+    capitalize(&number_in_words(count))
 }
 
 /// Formats users as `[[User B]]` or `Users B and D`.
 pub(super) fn named(users: &[&str]) -> String {
     match users {
         [user] => format!("[[User {user}]]"),
-        _ => format!("Users {}", listed(users)),
+        _ => format!("Users {}", english_list(users)),
     }
 }
 
 /// Formats users as "B’s and D’s".
 pub(super) fn owned(users: Users) -> String {
     let owners: Vec<String> = users.names().iter().map(|user| format!("{user}’s")).collect();
-    listed(&owners)
+    english_list(&owners)
 }
 
 pub(super) fn likes_from(users: Users) -> String {
@@ -72,7 +72,7 @@ pub(super) fn tally(facts: &Facts, event: u32) -> String {
     };
     let people = if facts.given() == 1 { "person" } else { "people" };
     let number = opening_count(facts.likes.len());
-    format!("{number} {people} liked the post, {joint} {phones} {}.", listed(&shown))
+    format!("{number} {people} liked the post, {joint} {phones} {}.", english_list(&shown))
 }
 
 /// Returns the timestamp that survives the merge of `copy`.
@@ -94,15 +94,15 @@ pub(super) fn keeps_later(copy: &Arrival) -> String {
 }
 
 pub(super) fn one_server(id: NodeId) -> Focus {
-    labels([format!("server-{}", id.0 + 1)])
+    intern_all([format!("server-{}", id.0 + 1)])
 }
 
 pub(super) fn all_servers(facts: &Facts) -> Focus {
-    labels(facts.run.settings.ids().map(|id| format!("server-{}", id.0 + 1)))
+    intern_all(facts.run.settings.ids().map(|id| format!("server-{}", id.0 + 1)))
 }
 
 pub(super) fn all_phones(facts: &Facts) -> Focus {
-    labels(facts.run.settings.ids().map(|id| format!("phone-{}", id.0 + 1)))
+    intern_all(facts.run.settings.ids().map(|id| format!("phone-{}", id.0 + 1)))
 }
 
 /// Highlights the inset, or else the server that it is about.

@@ -11,7 +11,7 @@ use crate::engine::slot::Slot;
 use crate::text::cards::wording as words;
 use lesson::run::trace::RecordKind;
 use lesson::{Durability, Lesson};
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::{Event, Fault, NodeId, OrderedClock, Protocol, Random, Time, World};
 use testing::{assert_holds, assert_no_violations, assert_violated, badges, metric};
 
@@ -23,7 +23,7 @@ fn durable_state_survives_a_crash() {
         let down = run(&format!("merge={merge}&gossip=off&{story}"));
         let up = run(&format!("merge={merge}&gossip=off&{story}~40ms.restart.S1"));
         let disk = |trace: &lesson::run::Trace, event: u32| {
-            let card = trace.stage().cards(event).remove(0);
+            let card = trace.state_queries().cards(event).remove(0);
             let rows = card.rows.into_iter().filter(|row| row.keep == Durability::Durable);
             let rows = rows.filter(|row| row.name != words::CLOCK);
             rows.map(|row| (row.name, row.value)).collect::<Vec<_>>()
@@ -47,16 +47,16 @@ fn durable_state_survives_a_crash() {
 fn a_lost_disk_is_seen_on_the_card() {
     let story = "disk=lost&gossip=off&skip=all&do=10ms.like.S1.B~30ms.crash.S1";
     let trace = run(story);
-    let before = &trace.stage().cards(1)[0];
+    let before = &trace.state_queries().cards(1)[0];
     for name in [words::LIKES, words::VERSION, words::LIKED_HERE] {
         let row = before.rows.iter().find(|row| row.name == name).expect(name);
         assert_eq!(row.keep, Durability::Volatile, "{name}");
     }
-    let down = &trace.stage().cards(trace.last())[0];
+    let down = &trace.state_queries().cards(trace.last())[0];
     assert_eq!((down.badge.as_str(), down.line.as_str()), ("lost", words::DISK_LOST));
     assert!(down.cells.is_empty() && down.rows.iter().all(|row| row.name != words::LIKES));
     let back = run(&format!("{story}~40ms.restart.S1"));
-    let card = &back.stage().cards(back.last())[0];
+    let card = &back.state_queries().cards(back.last())[0];
     let clock = card.rows.iter().find(|row| row.name == words::VERSION).expect("a row");
     let own = clock.cells.last().expect("cells");
     assert_eq!((own.label.as_str(), own.value.as_str()), ("S1#2", "0"));
@@ -68,7 +68,7 @@ fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
     let story = "servers=3&skip=all&do=0.delay.S1-S3.1.80ms~10ms.comment.S1.B.Where to?~\
                  30ms.comment.S2.C.To the lake!~50ms.crash.S3";
     let waits = |trace: &lesson::run::Trace, event: u32| {
-        let card = &trace.stage().cards(event)[2];
+        let card = &trace.state_queries().cards(event)[2];
         let row = card.rows.iter().find(|row| row.name == "waiting S2.1");
         row.map(|row| (row.value.clone(), row.keep))
     };
@@ -78,7 +78,7 @@ fn held_back_comments_are_lost_in_a_crash_and_restored_by_gossip() {
     let needs = "user C's “To the lake!”, needs S1.1".to_string();
     assert_eq!(waits(&trace, crash - 1), Some((needs, Durability::Volatile)));
     assert_eq!(waits(&trace, crash), None);
-    let cards = trace.stage().cards(trace.last());
+    let cards = trace.state_queries().cards(trace.last());
     let comments = cards[2].rows.iter().filter(|row| row.name.starts_with("comment ")).count();
     assert_eq!(comments, 2, "gossip brings both");
     assert_no_violations(&trace);
@@ -102,7 +102,7 @@ fn an_inflated_count_for_a_retired_slot_is_a_violation() {
     let (s1, s2) = (NodeId(0), NodeId(1));
     let check_owner = |claimed: u64| {
         let mut world = World::new(&protocol);
-        let mut random = Random::Seeded(Random::stream(0, Tag::Test, [0; 3]));
+        let mut random = Random::Seeded(Random::stream(0, StreamPurpose::Test, [0; 3]));
         let mut feed = Feed::new(2, protocol.merge);
         (0..claimed).for_each(|_| {
             feed.post.clock.tick(Slot::first(s1));

@@ -124,6 +124,6 @@ fn the_first_like_leaves_within_two_seconds() {
         let mut game = Game::open(lesson(), "");
         // The page shows the change before it lets a message leave.
         let now = game.wait(seconds).press(button).wait(1.7).now;
-        assert!(game.trace.messages[0].sent <= now, "{}", game.link);
+        assert!(game.trace.messages[0].sent_at <= now, "{}", game.link);
     }
 }

@@ -50,12 +50,12 @@ fn assert_reached(trace: &Trace, guarantee: &str) {
 
 /// Returns the like count that each server shows at the end.
 fn shown(trace: &Trace) -> Vec<String> {
-    trace.stage().cards(trace.last()).into_iter().map(|card| card.line).collect()
+    trace.state_queries().cards(trace.last()).into_iter().map(|card| card.line).collect()
 }
 
 /// Returns the indexes of the events that emit a note named `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).filter(has_fact).collect()
 }
 
@@ -93,7 +93,7 @@ fn claim_2_after_a_sync_both_servers_show_both_likes() {
     let trace = run(link("one-sync"));
     assert_eq!(badges(&trace), ["[1, 1]", "[1, 1]"]);
     assert_eq!(shown(&trace), ["2 likes", "2 likes"]);
-    let before = trace.stage().cards(events(&trace, "sends")[0]);
+    let before = trace.state_queries().cards(events(&trace, "sends")[0]);
     assert_eq!((before[0].badge.as_str(), before[0].line.as_str()), ("[1, 0]", "1 like"));
     assert_eq!((before[1].badge.as_str(), before[1].line.as_str()), ("[0, 1]", "1 like"));
     for seed in 0..50 {
@@ -174,7 +174,7 @@ fn claim_5_both_sides_of_a_split_go_on() {
     let query = link("split");
     let trace = run(query);
     let healed = trace.event_at(sim::Time(600_000));
-    let before = trace.stage().cards(healed - 1);
+    let before = trace.state_queries().cards(healed - 1);
     let badges_before: Vec<&str> = before.iter().map(|card| card.badge.as_str()).collect();
     let (left, right) = ("1·1·0·0", "0·0·2·1");
     assert_eq!(badges_before, [left, left, right, right], "each side agrees with itself");
@@ -209,7 +209,7 @@ fn claim_6_a_reply_waits_for_what_it_answers() {
     assert_holds(&waits, CAUSAL);
     assert_eq!(metric(&waits, "comments_waited"), Some(1.0));
     for trace in [&early, &waits] {
-        let cards = trace.stage().cards(trace.last());
+        let cards = trace.state_queries().cards(trace.last());
         let comments = |at: usize| {
             cards[at].rows.iter().filter(|row| row.name.starts_with("comment ")).count()
         };

@@ -31,7 +31,7 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     let at = |event: u32| -> Vec<(String, String)> {
-        let cards = trace.stage().cards(event);
+        let cards = trace.state_queries().cards(event);
         cards.iter().map(|card| (card.badge.clone(), card.line.clone())).collect()
     };
     let pair = |badge: &str, line: &str| (badge.to_string(), line.to_string());
@@ -193,7 +193,7 @@ fn merge_rules_see_the_same_events_for_a_seed() {
 #[test]
 fn the_card_shows_the_likes_and_both_vectors() {
     let trace = run("merge=set-of-users");
-    let card = &trace.stage().cards(trace.last())[0];
+    let card = &trace.state_queries().cards(trace.last())[0];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
     assert_eq!(row(words::POST).value, words::THE_POST);
     assert_eq!(row(words::LIKES).value, "2");

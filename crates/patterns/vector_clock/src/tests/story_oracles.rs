@@ -58,7 +58,7 @@ fn versions(trace: &Trace, at: u32) -> Vec<Version> {
             |cell: lesson::Cell| (cell.label, cell.value.parse().expect("an entry is a number"));
         cells.map(entry).filter(|(_, count)| *count > 0).collect()
     };
-    trace.stage().cards(at).into_iter().map(one).collect()
+    trace.state_queries().cards(at).into_iter().map(one).collect()
 }
 
 fn covers(one: &Version, other: &Version) -> bool {
@@ -79,7 +79,7 @@ fn acknowledged(trace: &Trace, at: u32) -> Version {
     let mut acked = Version::new();
     let counts = |event: &u32| {
         let mut notes = trace.record(*event).notes.iter();
-        notes.any(|note| matches!(note.fact, "likes" | "unlikes"))
+        notes.any(|note| matches!(note.fact_id, "likes" | "unlikes"))
     };
     for event in (0..=at).filter(counts) {
         let node = trace.record(event).node.expect("a server counts").index();

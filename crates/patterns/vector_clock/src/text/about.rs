@@ -1,7 +1,7 @@
 //! Holds the pattern's title and the text of **About**. That text explains the idea and its
 //! trade-offs, says what the model leaves out, and cites the sources.
 
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 use lesson::{About, TradeOff};
 
 const TITLE: &str = "Vector clocks";
@@ -18,15 +18,15 @@ a new random name, or asks the others. A counter does not know who likes the pos
 every click, so it can fall below 0.";
 
 const TRADE_OFFS: &[TradeOff] = &[
-    good(1, "Concurrent changes are detected, not guessed"),
-    good(2, "All servers come to the same likes without a coordinator"),
-    good(5, "A server accepts likes while it is cut off"),
-    good(7, "Messages may arrive in any order, and more than once"),
-    good(6, "A reply waits for the comment it answers"),
-    bad(4, "The merge has to fit the data: a sum counts likes twice"),
-    bad(3, "With wall clocks instead, likes are lost"),
-    bad(8, "A server that forgets its entry must never use it again"),
-    bad(9, "The vectors grow with the number of servers"),
+    advantage(1, "Concurrent changes are detected, not guessed"),
+    advantage(2, "All servers come to the same likes without a coordinator"),
+    advantage(5, "A server accepts likes while it is cut off"),
+    advantage(7, "Messages may arrive in any order, and more than once"),
+    advantage(6, "A reply waits for the comment it answers"),
+    disadvantage(4, "The merge has to fit the data: a sum counts likes twice"),
+    disadvantage(3, "With wall clocks instead, likes are lost"),
+    disadvantage(8, "A server that forgets its entry must never use it again"),
+    disadvantage(9, "The vectors grow with the number of servers"),
 ];
 
 pub(crate) const ABOUT: About = About {
@@ -37,16 +37,28 @@ pub(crate) const ABOUT: About = About {
     omitted: OMITTED,
     trade_offs: TRADE_OFFS,
     sources: &[
-        cited("Lamport", "Time, clocks, and the ordering of events in a distributed system", 1978),
-        cited(
+        citation(
+            "Lamport",
+            "Time, clocks, and the ordering of events in a distributed system",
+            1978,
+        ),
+        citation(
             "Fidge",
             "Timestamps in message-passing systems that preserve the partial ordering",
             1988,
         ),
-        cited("Mattern", "Virtual time and global states of distributed systems", 1989),
-        cited("Birman, Schiper, Stephenson", "Lightweight causal and atomic group multicast", 1991),
-        cited("Shapiro, Preguiça, Baquero, Zawirski", "Conflict-free replicated data types", 2011),
-        cited("Bieniusa and others", "An optimized conflict-free replicated set", 2012),
-        cited("Almeida, Shoker, Baquero", "Delta state replicated data types", 2018),
+        citation("Mattern", "Virtual time and global states of distributed systems", 1989),
+        citation(
+            "Birman, Schiper, Stephenson",
+            "Lightweight causal and atomic group multicast",
+            1991,
+        ),
+        citation(
+            "Shapiro, Preguiça, Baquero, Zawirski",
+            "Conflict-free replicated data types",
+            2011,
+        ),
+        citation("Bieniusa and others", "An optimized conflict-free replicated set", 2012),
+        citation("Almeida, Shoker, Baquero", "Delta state replicated data types", 2018),
     ],
 };

@@ -66,7 +66,7 @@ fn timestamps(now: &Now, node: NodeId, received: &Feed) -> Option<String> {
         &format!("but keeps its own later one, from {}", own.written)
     } else if own != theirs {
         "but keeps its own"
-    } else if !now.step.applied.lines.meets(Line::IfNews.into()) {
+    } else if !now.step.applied.lines.intersects(Line::IfNews.into()) {
         "which it already has"
     } else if now.protocol.is_enabled(Line::KeepLarger) {
         "and takes it as the latest write"
@@ -88,7 +88,7 @@ fn message_name(now: &Now, body: &Body) -> &'static str {
 
 /// Describes the loss of a message, or a fault that hits one in flight.
 fn mishap(now: &Now) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     let name = message_name(now, &envelope.message.body);
     Some(format!(
         "The {name} from {} to {} {fate}",

@@ -7,7 +7,7 @@ use crate::engine::feed::{Comment, Feed};
 use crate::engine::likes::{Likes, Register};
 use crate::engine::slot::{Slot, likes, server};
 use crate::{Merge, VectorClocks};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
 
 /// Formats the contents of a copy of the post, such as "2 likes" or "1 like, 3 comments".
@@ -27,7 +27,7 @@ pub(crate) fn with_comments(likes: String, comments: u32) -> String {
 pub(crate) fn servers(ids: &[NodeId]) -> String {
     match ids {
         [] => "nobody".to_string(),
-        _ => listed(&ids.iter().map(|id| server(*id)).collect::<Vec<String>>()),
+        _ => english_list(&ids.iter().map(|id| server(*id)).collect::<Vec<String>>()),
     }
 }
 
@@ -45,7 +45,7 @@ pub(crate) fn dotted(dot: Dot<Slot>) -> String {
 pub(crate) fn missing_comments(dots: &[Dot<Slot>]) -> String {
     let one = |dot: &Dot<Slot>| format!("comment {} from {}", dot.count, server(dot.who.server));
     let all: Vec<String> = dots.iter().map(one).collect();
-    listed(&all)
+    english_list(&all)
 }
 
 /// Whether these are the settings of chapter 1, which has not introduced the clocks yet.

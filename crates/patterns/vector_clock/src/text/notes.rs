@@ -20,7 +20,7 @@ pub(crate) fn note_sentence(
 ) -> String {
     match note {
         // Only the first half of a double click is outdated by the end of its step.
-        Note::Liked(click) if click.clock != world.node(click.op.at).feed.post.clock => {
+        Note::Liked(click) if click.clock != world.node(click.op.node).feed.post.clock => {
             "Both clicks arrive.".to_string()
         }
         _ if !hides_clocks(settings) => note.to_string(),
@@ -39,10 +39,10 @@ pub(crate) fn note_sentence(
 }
 
 fn timed_click(world: &World<VectorClocks>, click: &CountedClick) -> String {
-    let name = server(click.op.at);
+    let name = server(click.op.node);
     let count = likes(click.count);
     let dot = (click.slot, click.clock.counts().get(click.slot));
-    match last_write(&world.node(click.op.at).feed).filter(|it| (it.by, it.ordinal) == dot) {
+    match last_write(&world.node(click.op.node).feed).filter(|it| (it.by, it.ordinal) == dot) {
         Some(write) => format!("{name} counts {count} and notes the time, {}.", write.written),
         None => format!("{name} stays at {count}, because the timestamp of that count wins."),
     }
@@ -92,9 +92,9 @@ impl fmt::Display for Note {
 }
 
 fn counting(verb: &str, CountedClick { op, slot, clock, count, .. }: &CountedClick) -> String {
-    let whose = if slot.server == op.at { "its own" } else { "the shared" };
+    let whose = if slot.server == op.node { "its own" } else { "the shared" };
     let shown = likes(*count) + &with_clock(clock);
-    format!("{} {verb} {whose} entry, {slot}, and shows {shown}.", server(op.at))
+    format!("{} {verb} {whose} entry, {slot}, and shows {shown}.", server(op.node))
 }
 
 fn sending(noun: &str, to: &[NodeId], contents: &str) -> String {

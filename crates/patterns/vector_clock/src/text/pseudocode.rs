@@ -170,7 +170,7 @@ pub(crate) fn listing(lesson: &VectorClocks) -> Algorithm {
         code.replace(Line::ShowInOrder, FORWARD_COMMENT);
     }
     if lesson.disk == Disk::Lost {
-        code.add_after(Line::AckThisState, ON_RESTART);
+        code.add_after_handler(Line::AckThisState, ON_RESTART);
     }
     let asides = [Line::MergeClock, Line::CountEvents, Line::SendClock, Line::ShowLikes]
         .into_iter()

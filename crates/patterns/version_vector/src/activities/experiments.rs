@@ -2,7 +2,7 @@
 //! defaults of **Compare settings** and **Many runs**. A sweep plots metrics over the values of one
 //! setting.
 
-use lesson::{Phrase, Plot, Setting, Spacing, Study, Sweep, phrase};
+use lesson::{AxisScale, Phrase, Plot, Setting, StudyDefaults, Sweep, phrase};
 use pieces::{Experiment, Experiments, experiments};
 
 /// The experiments: links that demonstrate the pattern's numbered claims, in claim order, followed
@@ -257,12 +257,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "Every warehouse records three movements. A vector has an entry of 12 bytes for \
                 each warehouse that has written, and every sync carries it. A time of writing \
                 stays as small as it is.",
-        claim: 9,
-        base: "workload=busy&sync=200ms",
+        claim_number: 9,
+        base_query: "workload=busy&sync=200ms",
         over: "warehouses",
         values: &["2", "3", "4", "5", "6", "7"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "dotted", link: "scheme=dotted" },
             Setting { name: "version vector", link: "scheme=version-vector" },
             Setting { name: "last writer wins", link: "scheme=last-writer-wins" },
@@ -276,12 +276,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "Five warehouses, and vectors of 2 to 5 entries. What is dropped is forgotten, so \
                 versions that were replaced come back as conflicts. Their vectors make the record \
                 larger, not smaller.",
-        claim: 9,
-        base: "workload=busy&sync=200ms&warehouses=5",
+        claim_number: 9,
+        base_query: "workload=busy&sync=200ms&warehouses=5",
         over: "prune",
         values: &["2", "3", "4", "5", "off"],
-        spacing: Spacing::Linear,
-        lines: &[
+        x_scale: AxisScale::Linear,
+        declared_series: &[
             Setting { name: "dotted", link: "scheme=dotted" },
             Setting { name: "version vector", link: "scheme=version-vector" },
         ],
@@ -298,12 +298,12 @@ pub(crate) const SWEEPS: &[Sweep] = &[
         watch: "Each sync sends the whole record to one other warehouse. With more warehouses \
                 there are more syncs, and each is larger. With fewer syncs it takes longer until \
                 all agree.",
-        claim: 10,
-        base: "workload=busy&scheme=dotted",
+        claim_number: 10,
+        base_query: "workload=busy&scheme=dotted",
         over: "sync",
         values: &["100ms", "200ms", "500ms", "1s", "2s"],
-        spacing: Spacing::Log,
-        lines: &[
+        x_scale: AxisScale::Log,
+        declared_series: &[
             Setting { name: "3 warehouses", link: "warehouses=3" },
             Setting { name: "4 warehouses", link: "warehouses=4" },
             Setting { name: "5 warehouses", link: "warehouses=5" },
@@ -314,7 +314,7 @@ pub(crate) const SWEEPS: &[Sweep] = &[
 ];
 
 /// Returns the study: the setting to compare, and the settings under which to measure.
-pub(crate) fn study() -> Study {
+pub(crate) fn study() -> StudyDefaults {
     // In the busy workload every warehouse writes, so the vectors grow to their full size.
-    Study { compare: Some("scheme"), measure: "workload=busy&sync=200ms" }
+    StudyDefaults { compared_setting: Some("scheme"), many_runs_query: "workload=busy&sync=200ms" }
 }

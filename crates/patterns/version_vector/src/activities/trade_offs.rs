@@ -5,8 +5,8 @@
 use crate::checks::guarantees::KEEPS;
 use lesson::kit::names::letter;
 use lesson::kit::trade_offs::{
-    Change, Column, Effect, Effects, Figure, Happening, Outcome, Picture, Played, Setting,
-    TradeOffs, Unit, breaks, has_fact,
+    BadEvent, Change, Column, Effect, Effects, Figure, Outcome, Picture, Played, Setting,
+    TradeOffs, Unit, first_breaks_at, has_fact,
 };
 use lesson::{Value, Values, pluralize};
 
@@ -15,19 +15,19 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("scheme", scheme, scheme_picture),
         Setting::new("resolve", resolve, resolve_picture),
         Setting::new("warehouses", warehouses, warehouses_picture),
-        Setting::new("opening", opening, opening_picture).input(),
-        Setting::new("clerks", clerks, clerks_picture).input(),
+        Setting::new("opening", opening, opening_picture).as_condition(),
+        Setting::new("clerks", clerks, clerks_picture).as_condition(),
     ],
     happenings: &[
-        Happening {
-            is_at: |trace, event| breaks(trace, event, KEEPS),
-            happens: "a write is lost",
-            absent: "no write is lost",
+        BadEvent {
+            occurs_at: |trace, event| first_breaks_at(trace, event, KEEPS),
+            occurred_text: "a write is lost",
+            absent_text: "no write is lost",
         },
-        Happening {
-            is_at: |trace, event| has_fact(trace, event, "rejects"),
-            happens: "a shipment is rejected",
-            absent: "no shipment is rejected",
+        BadEvent {
+            occurs_at: |trace, event| has_fact(trace, event, "rejects"),
+            occurred_text: "a shipment is rejected",
+            absent_text: "no shipment is rejected",
         },
     ],
 };
@@ -129,17 +129,17 @@ fn tell_versions(run: &Played<'_>) -> Outcome {
 
 fn scheme(change: &Change<'_>) -> Effects {
     let versions = || Figure::metric("versions_most", Unit::Number);
-    if change.involves("scheme", "last-writer-wins") {
+    if change.either_side_is("scheme", "last-writer-wins") {
         let (title, query) = movements(change.now, [40, 10], "");
         return Effects::of([
             Effect::new("lost", &title, &query, lost(), tell_lost)
                 .better("When two warehouses write at once, **both writes are kept**.")
                 .worse("When two warehouses write at once, **one write is silently lost**.")
-                .answering(CONFLICT_QUESTIONS),
+                .spoiling_parts(CONFLICT_QUESTIONS),
             Effect::new("versions", title, query, versions(), tell_versions)
                 .better("A record holds **only one version**, so no conflict needs resolving.")
                 .worse("Warehouses must **keep conflicting versions** and resolve them.")
-                .answering(CONFLICT_QUESTIONS),
+                .spoiling_parts(CONFLICT_QUESTIONS),
         ]);
     }
     let query = clerk_writes(change.now, 2, "read.A");
@@ -147,35 +147,33 @@ fn scheme(change: &Change<'_>) -> Effects {
         Effect::new("clerks", TWO_CLERKS, &query, lost(), tell_lost)
             .better("When two clerks write through the same warehouse, **both writes are kept**.")
             .worse("When two clerks write through the same warehouse, **one write can be lost**.")
-            .answering(&["two-clerks"]),
+            .spoiling_parts(&["two-clerks"]),
         Effect::new("versions", TWO_CLERKS, query, versions(), tell_versions)
             .better("Clerks at one warehouse leave **only one version** to store and send.")
             .worse("The warehouse must **keep both clerks’ versions** and resolve them.")
-            .answering(&["two-clerks"]),
+            .spoiling_parts(&["two-clerks"]),
     ])
 }
 
 fn scheme_picture(_: &Values) -> Picture {
-    let columns = |values: &Values| {
-        let (title, apart) = movements(values, [40, 10], "");
-        let together = clerk_writes(values, 2, "sync.A");
-        let versions = Figure::metric("versions_most", Unit::Number);
-        let bytes = Figure::metric("sync_bytes", Unit::Count("byte", "bytes"));
-        vec![
-            Column::new("lost", "Lost by two warehouses", &apart, 1, lost()).failing(
-                |lost| lost > 0.0,
-                title,
-                tell_lost,
-            ),
-            Column::new("versions", "Versions they keep", apart, 1, versions),
-            Column::new("clerks", "Lost by two clerks", &together, 1, lost()).failing(
-                |lost| lost > 0.0,
-                TWO_CLERKS,
-                tell_lost,
-            ),
-            Column::new("bytes", "Their sync takes", together, 1, bytes),
-        ]
-    };
+    let columns =
+        |values: &Values| {
+            let (title, apart) = movements(values, [40, 10], "");
+            let together = clerk_writes(values, 2, "sync.A");
+            let versions = Figure::metric("versions_most", Unit::Number);
+            let bytes = Figure::metric("sync_bytes", Unit::Count("byte", "bytes"));
+            vec![
+                Column::new("lost", "Lost by two warehouses", &apart, 1, lost()).with_failure_demo(
+                    |lost| lost > 0.0,
+                    title,
+                    tell_lost,
+                ),
+                Column::new("versions", "Versions they keep", apart, 1, versions),
+                Column::new("clerks", "Lost by two clerks", &together, 1, lost())
+                    .with_failure_demo(|lost| lost > 0.0, TWO_CLERKS, tell_lost),
+                Column::new("bytes", "Their sync takes", together, 1, bytes),
+            ]
+        };
     let assumes = "two writes that do not know of each other, and then a sync. Both clerks write \
                    through Warehouse A.";
     Picture::new(columns, assumes)
@@ -184,10 +182,10 @@ fn scheme_picture(_: &Values) -> Picture {
 fn resolve(change: &Change<'_>) -> Effects {
     let values = change.now;
     let effect = |id, (title, query): (String, String), figure| {
-        Effect::new(id, title, query, figure, tell_stock).answering(CONFLICT_QUESTIONS)
+        Effect::new(id, title, query, figure, tell_stock).spoiling_parts(CONFLICT_QUESTIONS)
     };
     let shipment = movements(values, [40, 10], "");
-    Effects::of(if change.involves("resolve", "keep-siblings") {
+    Effects::of(if change.either_side_is("resolve", "keep-siblings") {
         let lowest = Figure::metric("stock_least", ITEMS);
         let spread = |trace: &_| {
             let read = |name| Figure::metric(name, ITEMS).read(trace);
@@ -203,7 +201,7 @@ fn resolve(change: &Change<'_>) -> Effects {
                 )
                 .worse("After a conflict, staff see **two stock figures** until a person decides."),
         ]
-    } else if change.involves("resolve", "merge-movements") {
+    } else if change.either_side_is("resolve", "merge-movements") {
         [
             effect("movements", shipment, error())
                 .better("In a conflict, **every delivery and shipment counts**.")
@@ -237,7 +235,11 @@ fn resolve_picture(_: &Values) -> Picture {
             |items| movements(values, items, if is_asked { "sync.A merge.A sync.A" } else { "" });
         let wrong = |id, label, (title, query): (String, String)| {
             let figure = Figure::metric("stock_off", Unit::Count("item off", "items off"));
-            Column::new(id, label, query, 1, figure).failing(|off| off > 0.0, title, tell_stock)
+            Column::new(id, label, query, 1, figure).with_failure_demo(
+                |off| off > 0.0,
+                title,
+                tell_stock,
+            )
         };
         let decisions = Figure::facts("merges-versions", Unit::Number);
         vec![
@@ -269,7 +271,7 @@ fn warehouses(change: &Change<'_>) -> Effects {
     let messages = Effect::new("messages", title, crashes(change.now, 0), sent, |run| {
         Outcome::new(run.end(), run.text(), format!("The sync takes {}.", run.text()))
     });
-    let messages = if change.involves("scheme", "last-writer-wins") {
+    let messages = if change.either_side_is("scheme", "last-writer-wins") {
         messages.either("Syncing a delivery to all warehouses takes **{now}**, not {before}.")
     } else {
         let sizes = format!("{now} entries, not {before}. A sync takes {{now}}, not {{before}}.");
@@ -295,7 +297,7 @@ fn warehouses_picture(_: &Values) -> Picture {
             ["stock_most", "sync_messages"].map(|it| Figure::metric(it, Unit::Number));
         vec![
             Column::new("online", "Crashed warehouses that the record survives", "", 1, stock)
-                .passes(series.collect(), |_| true),
+                .leading_passes(series.collect(), |_| true),
             Column::new("messages", "Messages to sync a delivery", crashes(values, 0), 1, sent),
         ]
     };
@@ -333,7 +335,7 @@ fn opening(change: &Change<'_>) -> Effects {
             "At the start, two warehouses can ship {all} in all **without overselling**."
         ))
         .worse(format!("At the start, two warehouses that ship {all} in all **now oversell**."))
-        .answering(&["first-sale"])])
+        .spoiling_parts(&["first-sale"])])
 }
 
 fn opening_picture(_: &Values) -> Picture {
@@ -344,15 +346,12 @@ fn opening_picture(_: &Values) -> Picture {
         let label = "Runs with a stock below zero";
         vec![
             Column::new("shipped", "Shipments accepted", &query, 1, shipped),
-            Column::new("oversold", label, query, 1, Figure::broken("not_oversold")).failing(
-                |broken| broken > 0.0,
-                title,
-                tell_left,
-            ),
+            Column::new("oversold", label, query, 1, Figure::broken("not_oversold"))
+                .with_failure_demo(|broken| broken > 0.0, title, tell_left),
         ]
     };
     Picture::new(columns, "that A and B each try to ship 300 items before they sync.")
-        .values("0 100 200 300 400 500 600 800 1000")
+        .setting_values("0 100 200 300 400 500 600 800 1000")
 }
 
 fn clerks(change: &Change<'_>) -> Effects {
@@ -370,8 +369,9 @@ fn clerks(change: &Change<'_>) -> Effects {
     let all =
         [("lost", lost(), some_lost), ("kept", Figure::metric("movements", WRITES), none_lost)];
     Effects::of(all.map(|(id, figure, text)| {
-        let effect = Effect::new(id, CLERKS, "", figure, tell_lost).per_side(queries.clone());
-        effect.either(text).answering(&["two-clerks"])
+        let effect =
+            Effect::new(id, CLERKS, "", figure, tell_lost).queries_per_side(queries.clone());
+        effect.either(text).spoiling_parts(&["two-clerks"])
     }))
 }
 
@@ -381,7 +381,7 @@ fn clerks_picture(_: &Values) -> Picture {
         let [all, lost] = ["movements", "writes_lost"].map(|it| Figure::metric(it, Unit::Number));
         vec![
             Column::new("writes", "Writes confirmed", &query, 1, all),
-            Column::new("lost", "Writes lost", query, 1, lost).failing(
+            Column::new("lost", "Writes lost", query, 1, lost).with_failure_demo(
                 |lost| lost > 0.0,
                 CLERKS,
                 tell_lost,

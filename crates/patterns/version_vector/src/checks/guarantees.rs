@@ -13,7 +13,7 @@ use crate::engine::message::ShownStock;
 use crate::engine::record::Record;
 use crate::engine::warehouse::Warehouse;
 use crate::{CausalContext, Resolve, Scheme, VersionVectors};
-use lesson::kit::guarantees::{FinalFinding, Unmet, final_guarantee, guarantee, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, final_guarantee, guarantee, require};
 use pieces::{Guarantee, Guarantees, guarantees};
 use sim::When::{Always, Sometimes};
 use sim::{NodeId, World};
@@ -59,7 +59,9 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "no write has been replaced unread",
     )
     .ranked(2)
-    .checked(|id| guarantee(id, Always, no_lost_update).of_history().given(prevents_lost_updates)),
+    .checked(|id| guarantee(id, Always, no_lost_update)
+        .of_history()
+        .promised_if(prevents_lost_updates)),
     Guarantee::new(
         TRUE_CONFLICTS,
         "Every conflict is a real one",
@@ -68,7 +70,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     .exported_as("No version stands beside one whose writer had read it")
     .reported("a warehouse reported a false conflict", "no warehouse has reported a false conflict")
     .ranked(5)
-    .checked(|id| guarantee(id, Always, no_false_conflict).of_history().given(not_pruned)),
+    .checked(|id| guarantee(id, Always, no_false_conflict).of_history().promised_if(not_pruned)),
     Guarantee::new(
         GROWS,
         "No entry of a record's version vector ever decreases",
@@ -82,8 +84,8 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     .ranked(8)
     .checked(|id| guarantee(id, Always, never_decreases)
         .of_history()
-        .given(not_pruned)
-        .within(has_vectors)),
+        .promised_if(not_pruned)
+        .with_limit_check(has_vectors)),
     Guarantee::new(
         LAWS,
         "Records may be synced in any order, and more than once",
@@ -96,7 +98,9 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "no sync has depended on order or repetition",
     )
     .ranked(9)
-    .checked(|id| guarantee(id, Always, laws::check_sync_laws).of_history().given(not_pruned)),
+    .checked(|id| guarantee(id, Always, laws::check_sync_laws)
+        .of_history()
+        .promised_if(not_pruned)),
     Guarantee::new(
         SAME,
         "Warehouses with the same versions show the same stock",
@@ -124,8 +128,8 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     .ranked(4)
     .checked(|id| {
         guarantee(id, Always, stock_matches_movements)
-            .given(counts_every_movement)
-            .within(nothing_discarded)
+            .promised_if(counts_every_movement)
+            .with_limit_check(nothing_discarded)
     })
     .excused(excuse_any_count),
     Guarantee::new(
@@ -136,7 +140,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
     )
     .reported("the stock fell below zero", "no stock has fallen below zero")
     .ranked(1)
-    .checked(|id| guarantee(id, Always, not_oversold).given(never_promised)),
+    .checked(|id| guarantee(id, Always, not_oversold).promised_if(never_promised)),
     Guarantee::new(
         MET,
         "At some point all warehouses hold the same record",
@@ -148,7 +152,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "no write has led to equal records at all warehouses",
     )
     .ranked(10)
-    .checked(|id| guarantee(id, Sometimes, agreement_reached).given(has_periodic_sync)),
+    .checked(|id| guarantee(id, Sometimes, agreement_reached).promised_if(has_periodic_sync)),
     Guarantee::new(
         CONVERGED,
         "Connected warehouses end up with the same record",
@@ -161,7 +165,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "connected warehouses ended up with the same record",
     )
     .ranked(6)
-    .checked(|id| final_guarantee!(id, converged).given(has_periodic_sync)),
+    .checked(|id| final_guarantee!(id, converged).promised_if(has_periodic_sync)),
     Guarantee::new(
         STOCK,
         "The final stock is opening + receipts − shipments",
@@ -175,7 +179,7 @@ pub(crate) const GUARANTEES: Guarantees<VersionVectors> = guarantees![
         "every warehouse ended up with the right stock",
     )
     .ranked(3)
-    .checked(|id| final_guarantee!(id, final_stock_is_correct).given(can_end_correct))
+    .checked(|id| final_guarantee!(id, final_stock_is_correct).promised_if(can_end_correct))
     .excused(excuse_last_count),
 ];
 
@@ -401,10 +405,10 @@ fn agreement_reached(lesson: &VersionVectors, world: &World<VersionVectors>) -> 
 }
 
 pub(crate) fn groups(lesson: &VersionVectors, world: &World<VersionVectors>) -> Vec<Vec<NodeId>> {
-    world.groups(lesson.ids(), |id| lesson.others(id).collect())
+    world.connected_components(lesson.ids(), |id| lesson.others(id).collect())
 }
 
-fn converged(lesson: &VersionVectors, world: &World<VersionVectors>) -> FinalFinding {
+fn converged(lesson: &VersionVectors, world: &World<VersionVectors>) -> FinalGuaranteeResult {
     let groups = groups(lesson, world);
     for group in &groups {
         let record =
@@ -423,7 +427,10 @@ fn converged(lesson: &VersionVectors, world: &World<VersionVectors>) -> FinalFin
     Ok(())
 }
 
-fn final_stock_is_correct(lesson: &VersionVectors, world: &World<VersionVectors>) -> FinalFinding {
+fn final_stock_is_correct(
+    lesson: &VersionVectors,
+    world: &World<VersionVectors>,
+) -> FinalGuaranteeResult {
     can_judge_final_stock(lesson, world).map_err(Unmet::NotJudged)?;
     let expected = world.history().expected_stock(lesson.opening);
     for (id, warehouse) in all_warehouses(lesson, world) {

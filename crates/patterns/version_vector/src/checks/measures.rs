@@ -5,15 +5,19 @@ use super::guarantees::all_warehouses;
 use crate::engine::message::{Message, ShownStock};
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors, Workload, text};
 use lesson::statement::Unit::Count;
-use lesson::statement::{Quantity, quantity};
-use lesson::{Metric, Run, Theory};
+use lesson::statement::{MetricStatement, metric_statement};
+use lesson::{Metric, Run, TheoreticalMean};
 use sim::{NodeId, Status, World};
 
 /// The sentences that report metrics in a run's verdict and in the goals of exercises.
-pub(crate) const QUANTITIES: &[Quantity] = &[
-    quantity("stock_least", Count("item", "items"), "the lowest stock shown at the end is {}")
-        .if_unmeasured("no warehouse shows a stock at the end"),
-    quantity("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
+pub(crate) const QUANTITIES: &[MetricStatement] = &[
+    metric_statement(
+        "stock_least",
+        Count("item", "items"),
+        "the lowest stock shown at the end is {}",
+    )
+    .if_unmeasured("no warehouse shows a stock at the end"),
+    metric_statement("conflicts", Count("conflict", "conflicts"), "the syncs found {}")
         .if_zero("no sync has found a conflict yet"),
 ];
 
@@ -83,7 +87,7 @@ fn records_agree(lesson: &VersionVectors, world: &World<VersionVectors>) -> bool
 ///
 /// The one remaining vector takes 12 bytes per warehouse. Under last-writer-wins, the timestamp and
 /// its writer take 12 bytes in total.
-pub(crate) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
+pub(crate) fn theory(lesson: &VersionVectors) -> Vec<TheoreticalMean> {
     let settles = lesson.workload == Workload::Busy
         && lesson.sync.is_some()
         && lesson.context == CausalContext::Keep
@@ -100,5 +104,5 @@ pub(crate) fn theory(lesson: &VersionVectors) -> Vec<Theory> {
             (12.0 * f64::from(lesson.warehouses), text::VECTOR_SIZE_SOURCE)
         }
     };
-    vec![Theory { metric: "vector_bytes", mean, source }]
+    vec![TheoreticalMean { metric: "vector_bytes", mean, source }]
 }

@@ -5,10 +5,13 @@ use super::guarantees::{
     CONVERGED, COUNTED, GROWS, KEEPS, LAWS, NOT_OVERSOLD, SAME, TRUE_CONFLICTS,
 };
 use lesson::Bounds;
-use lesson::kit::tables::{CRASH, LOSS, TWICE, breaks, holds};
+use lesson::kit::tables::{
+    ONE_CRASH, ONE_DUPLICATE, ONE_LOST_MESSAGE, expect_holds, expect_violation,
+};
 use pieces::{ModelChecks, model_checks};
 
-const LOSS_AND_DUPLICATE: Bounds = Bounds { drops: 1, duplicates: 1, ..Bounds::CALM };
+const LOSS_AND_DUPLICATE: Bounds =
+    Bounds { drops: 1, duplicates: 1, ..Bounds::NO_FAULTS_OR_TIMERS };
 
 const CONFLICT: &[&str] = &["receive.A.20", "ship.B.40", "receive.A.10", "sync.A", "sync.B"];
 const THREE_WAREHOUSES: &[&str] = &["receive.A.20", "ship.B.40", "sync.A", "ship.C.25", "sync.C"];
@@ -26,7 +29,7 @@ const LAST_ITEM: &[&str] = &["ship.A.1", "ship.B.1", "sync.A"];
 pub(crate) const CHECKS: ModelChecks = model_checks![
     (
         "keeps",
-        holds(
+        expect_holds(
             "No write is lost unread, with a loss and a repeat",
             "warehouses=2&sync=off",
             CONFLICT,
@@ -37,7 +40,7 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "counted",
-        holds(
+        expect_holds(
             "A warehouse that knows every movement is right",
             "warehouses=2&sync=off&scheme=dotted",
             CONFLICT,
@@ -48,176 +51,176 @@ pub(crate) const CHECKS: ModelChecks = model_checks![
     ),
     (
         "true-conflicts",
-        holds(
+        expect_holds(
             "Three warehouses: nothing that was replaced comes back",
             "sync=off",
             THREE_WAREHOUSES,
-            LOSS,
+            ONE_LOST_MESSAGE,
             TRUE_CONFLICTS,
             1_010
         )
     ),
     (
         "laws",
-        holds(
+        expect_holds(
             "Three warehouses with dots: syncs work in any order",
             "sync=off&scheme=dotted",
             THREE_WAREHOUSES,
-            TWICE,
+            ONE_DUPLICATE,
             LAWS,
             4_360
         )
     ),
     (
         "converged",
-        holds(
+        expect_holds(
             "After every exchange, both records are the same",
             "warehouses=2&sync=off",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             CONVERGED,
             20
         )
     ),
     (
         "grows",
-        holds(
+        expect_holds(
             "A crash in between forgets no write",
             "warehouses=2&sync=off&scheme=dotted",
             CONFLICT,
-            CRASH,
+            ONE_CRASH,
             GROWS,
             235
         )
     ),
     (
         "clerks-dotted",
-        holds(
+        expect_holds(
             "With dots, two clerks at one warehouse lose nothing",
             "warehouses=2&clerks=2&sync=off&scheme=dotted",
             CLERKS,
-            LOSS,
+            ONE_LOST_MESSAGE,
             KEEPS,
             8_405,
         )
     ),
     (
         "blind-dotted",
-        holds(
+        expect_holds(
             "With dots, writes without reading bring nothing back",
             "warehouses=2&clerks=1&sync=off&scheme=dotted",
             BLIND,
-            TWICE,
+            ONE_DUPLICATE,
             TRUE_CONFLICTS,
             64_008,
         )
     ),
     (
         "last-writer-wins",
-        breaks(
+        expect_violation(
             "With last write wins, a write is lost",
             "warehouses=2&sync=off&scheme=last-writer-wins",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             5,
         )
     ),
     (
         "clerks",
-        breaks(
+        expect_violation(
             "Without dots, two clerks at one warehouse lose a write",
             "warehouses=2&clerks=2&sync=off",
             CLERKS,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             6
         )
     ),
     (
         "blind",
-        breaks(
+        expect_violation(
             "Without dots, a write without reading replaces another",
             "warehouses=2&clerks=1&sync=off",
             BLIND,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             4
         )
     ),
     (
         "pruned",
-        breaks(
+        expect_violation(
             "A pruned vector reports a false conflict",
             "prune=2&sync=off",
             CHAIN,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             TRUE_CONFLICTS,
             8
         )
     ),
     (
         "priority",
-        breaks(
+        expect_violation(
             "Priority ignores a movement that all have heard of",
             "warehouses=2&sync=off&resolve=priority",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             COUNTED,
             5,
         )
     ),
     (
         "last-piece",
-        breaks(
+        expect_violation(
             "Two warehouses ship the same last item",
             "warehouses=2&sync=off&opening=1",
             LAST_ITEM,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             NOT_OVERSOLD,
             2,
         )
     ),
     (
         "movements-once",
-        breaks(
+        expect_violation(
             "Broken rule: added stocks count the opening stock twice",
             "warehouses=2&sync=off&mistake=sum-stocks",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             COUNTED,
             5,
         )
     ),
     (
         "replace-what-was-read",
-        breaks(
+        expect_violation(
             "Broken rule: a write replaces what was not read",
             "warehouses=2&clerks=1&sync=off&scheme=dotted&mistake=replace-all",
             BLIND,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             4,
         )
     ),
     (
         "same-for-all",
-        breaks(
+        expect_violation(
             "Broken rule: each warehouse prefers its own version",
             "warehouses=2&sync=off&mistake=prefer-own",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             SAME,
             6,
         )
     ),
     (
         "by-entry",
-        breaks(
+        expect_violation(
             "Broken rule: vectors compared by their sums lose a write",
             "warehouses=2&sync=off&mistake=compare-by-sum",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             5,
         )

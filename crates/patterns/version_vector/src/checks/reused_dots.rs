@@ -38,7 +38,7 @@ impl ReusedDots {
         let who = write.dot.who;
         let earlier = self.lineage.pasts.keys().filter(|id| id.who == who).count();
         let id = Dot { who, count: earlier as u64 + 1 };
-        self.lineage.add_write(id, &self.ids_at(write.op.at, read));
+        self.lineage.add_write(id, &self.ids_at(write.op.node, read));
         self.dots.insert(id, write.dot);
         let mut candidates = vec![id];
         candidates.extend(self.ids_at(who, &write.held.dots));

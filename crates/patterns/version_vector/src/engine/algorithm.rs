@@ -12,7 +12,7 @@ use crate::checks::guarantees::{
 };
 use crate::{CausalContext, Mistake, Resolve, Scheme, VersionVectors};
 use lesson::algorithm::rule_options;
-use lesson::kit::tables::{TWICE, shortest};
+use lesson::kit::tables::{ONE_DUPLICATE, shortest_violation};
 use lesson::{Bounds, Rule, lines};
 use pieces::rule;
 use sim::Lines;
@@ -94,7 +94,7 @@ const CLERK_LINES: Lines = line_set([Line::OnLook, Line::OnBook, Line::BookOnce]
 /// then stands for the replacement code, which sums the versions' stocks.
 fn resolution(lesson: &VersionVectors, off: Lines) -> Line {
     match lesson.resolve {
-        _ if off.meets(Line::MovementsOnce.into()) => Line::MovementsOnce,
+        _ if off.intersects(Line::MovementsOnce.into()) => Line::MovementsOnce,
         Resolve::MergeMovements => Line::MovementsOnce,
         Resolve::Priority => Line::FirstWarehouse,
         Resolve::KeepHighest => Line::HighestStock,
@@ -143,7 +143,7 @@ pub(crate) fn switched_off(lesson: &VersionVectors) -> Lines {
 impl VersionVectors {
     /// Whether the given line of the algorithm is enabled.
     pub(crate) fn is_enabled(&self, line: Line) -> bool {
-        !switched_off(self).meets(line.into())
+        !switched_off(self).intersects(line.into())
     }
 
     /// Returns the line that derives a single stock from conflicting versions.
@@ -165,10 +165,10 @@ const CHAIN: &[&str] = &["receive.A.20", "sync.A", "receive.B.10", "sync.B", "sh
 /// Every line that can be switched off, in the order of the listing.
 pub(crate) static RULES: [Rule; 11] = [
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "opening=0&warehouses=2&sync=off&off=check-stock",
             &["ship.A.1"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             NOT_OVERSOLD,
             1,
         ),
@@ -182,10 +182,10 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("context", "omit")),
-        check: shortest(
+        check: shortest_violation(
             "warehouses=2&sync=off&off=say-what-you-read",
             TWO_WRITES,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             2,
         ),
@@ -207,7 +207,13 @@ pub(crate) static RULES: [Rule; 11] = [
     ),
     Rule {
         off: Some(("prune", "2")),
-        check: shortest("sync=off&off=keep-entries", CHAIN, Bounds::CALM, TRUE_CONFLICTS, 8),
+        check: shortest_violation(
+            "sync=off&off=keep-entries",
+            CHAIN,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            TRUE_CONFLICTS,
+            8,
+        ),
         ..rule(
             "keep-entries",
             TRUE_CONFLICTS,
@@ -219,10 +225,10 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("mistake", "replace-all")),
-        check: shortest(
+        check: shortest_violation(
             "scheme=dotted&warehouses=2&clerks=1&sync=off&off=replace-what-was-read",
             &["in.K1.A.10", "in.K1.A.20"],
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             KEEPS,
             4,
         ),
@@ -246,7 +252,13 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("mistake", "compare-by-sum")),
-        check: shortest("warehouses=2&sync=off&off=by-entry", CONFLICT, Bounds::CALM, KEEPS, 4),
+        check: shortest_violation(
+            "warehouses=2&sync=off&off=by-entry",
+            CONFLICT,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            KEEPS,
+            4,
+        ),
         ..rule(
             "by-entry",
             KEEPS,
@@ -257,7 +269,13 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("scheme", "last-writer-wins")),
-        check: shortest("warehouses=2&sync=off&off=keep-both", CONFLICT, Bounds::CALM, KEEPS, 4),
+        check: shortest_violation(
+            "warehouses=2&sync=off&off=keep-both",
+            CONFLICT,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            KEEPS,
+            4,
+        ),
         ..rule(
             "keep-both",
             KEEPS,
@@ -268,10 +286,10 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("mistake", "sum-stocks")),
-        check: shortest(
+        check: shortest_violation(
             "warehouses=2&sync=off&off=movements-once",
             CONFLICT,
-            Bounds::CALM,
+            Bounds::NO_FAULTS_OR_TIMERS,
             COUNTED,
             4,
         ),
@@ -285,7 +303,13 @@ pub(crate) static RULES: [Rule; 11] = [
     },
     Rule {
         off: Some(("mistake", "prefer-own")),
-        check: shortest("warehouses=2&sync=off&off=same-for-all", CONFLICT, Bounds::CALM, SAME, 5),
+        check: shortest_violation(
+            "warehouses=2&sync=off&off=same-for-all",
+            CONFLICT,
+            Bounds::NO_FAULTS_OR_TIMERS,
+            SAME,
+            5,
+        ),
         ..rule(
             "same-for-all",
             SAME,
@@ -295,10 +319,10 @@ pub(crate) static RULES: [Rule; 11] = [
         )
     },
     Rule {
-        check: shortest(
+        check: shortest_violation(
             "scheme=dotted&warehouses=2&clerks=1&sync=off&off=book-once",
             &["in.K1.A.20"],
-            TWICE,
+            ONE_DUPLICATE,
             COUNTED,
             4,
         ),

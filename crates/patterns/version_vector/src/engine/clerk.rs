@@ -109,6 +109,6 @@ impl VersionVectors {
 impl Clerk {
     fn next_op_id(&mut self, me: NodeId) -> OpId {
         self.asked = self.asked.saturating_add(1);
-        OpId { at: me, number: self.asked }
+        OpId { node: me, number: self.asked }
     }
 }

@@ -332,7 +332,7 @@ impl Note {
         match self {
             Note::Sends { op, .. } => Some(Milestone::Begins(*op)),
             Note::Confirmed { op, .. } => Some(Milestone::Completes(*op)),
-            Note::Booked(write) if write.op.at.0 < warehouses => {
+            Note::Booked(write) if write.op.node.0 < warehouses => {
                 Some(Milestone::Completes(write.op))
             }
             _ => None,

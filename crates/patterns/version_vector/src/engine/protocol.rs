@@ -35,7 +35,7 @@ impl Protocol for VersionVectors {
         warehouses.chain(clerks).collect()
     }
 
-    fn devices() -> &'static [(&'static str, &'static str)] {
+    fn devices_by_node_kind() -> &'static [(&'static str, &'static str)] {
         &[("clerk", "computer")]
     }
 
@@ -89,7 +89,7 @@ impl Protocol for VersionVectors {
 
     pieces::forward! { guarantees: guarantees::GUARANTEES }
 
-    fn background(&self, activity: PendingActivity<'_, Self>) -> bool {
+    fn is_background(&self, activity: PendingActivity<'_, Self>) -> bool {
         matches!(activity, PendingActivity::Timer(Timer::Sync))
     }
 }

@@ -10,9 +10,9 @@
 //! lets a merge count each movement exactly once, even if two versions contain it.
 
 use lesson::kit::names;
-pub(crate) use lesson::kit::words::listed;
+pub(crate) use lesson::kit::words::english_list;
 use lesson::kit::words::pluralize;
-use sim::vector::{row, short_row};
+use sim::vector::{format_counters_short, row};
 use sim::{Dot, NodeId, OrderedClock, SortedMap, VectorClock};
 use std::fmt;
 
@@ -93,7 +93,7 @@ impl Vector {
 
     /// Formats the vector compactly: `[2, 0, 1]`, or `2·0·1·0` for four or more entries.
     pub(crate) fn short(&self) -> String {
-        short_row(&self.entries())
+        format_counters_short(&self.entries())
     }
 
     /// Returns the wire size in bytes. Each nonzero entry takes 4 for the warehouse id and 8 for
@@ -136,7 +136,7 @@ pub(crate) fn parse_dot(text: &str) -> Option<Dot> {
 /// Lists dots, such as "A.1, A.2 and B.1".
 pub(crate) fn dots(all: &[Dot]) -> String {
     let all: Vec<String> = all.iter().copied().map(dotted).collect();
-    listed(&all)
+    english_list(&all)
 }
 
 /// Formats a number of versions, such as "1 version" or "2 versions".

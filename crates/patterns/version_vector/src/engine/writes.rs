@@ -116,7 +116,7 @@ impl VersionVectors {
         io: &mut Context<'_, Self>,
     ) {
         warehouse.asked = warehouse.asked.saturating_add(1);
-        let op = OpId { at: io.me(), number: warehouse.asked };
+        let op = OpId { node: io.me(), number: warehouse.asked };
         let context = match read {
             Read::Here(_) => Some(warehouse.record.context().counts.0),
             Read::Nothing | Read::Before => None,
@@ -238,7 +238,7 @@ pub(crate) fn reject_shortage(
 /// bug that rejected such a delivery as if it were a shipment. A run that was shared from those
 /// releases therefore diverges at this step (see `Lesson::is_corrected`).
 pub(crate) fn delivers_into_deficit(now: &Moment<'_, VersionVectors>) -> bool {
-    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize].message);
+    let mut sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize].message);
     let by_clerk = sent.any(|message| {
         matches!(message, Message::Book { delta: delta @ 1.., base, .. } if base.stock + delta < 0)
     });

@@ -66,7 +66,8 @@ pub(super) fn inset(ctx: &SceneContext<'_>) -> Item {
         }
         Finding::StockVsTruth => panel.stock_vs_truth(),
     };
-    let (inset, history) = (things::inset(INSET, frame, title, border), panel.history(&finding));
+    let (inset, history) =
+        (things::titled_panel(INSET, frame, title, border), panel.history(&finding));
     if is_large {
         inset.children(side_by_side(frame, history, below, &finding))
     } else {
@@ -90,9 +91,9 @@ fn side_by_side(
     let undivided = below.into_iter().filter(|item| item.key != "rule");
     let (rest, notes): (Vec<Item>, Vec<Item>) = undivided.partition(continues_graph);
     history.extend(rest);
-    let body = frame.part(14.0, 34.0, frame.width - 24.0, frame.height - 46.0);
+    let body = frame.sub_rect(14.0, 34.0, frame.width - 24.0, frame.height - 46.0);
     let left = Rect { width: body.width - NOTES_WIDTH - 10.0, ..body };
-    let right = body.part(body.width - NOTES_WIDTH, 0.0, NOTES_WIDTH, body.height);
+    let right = body.sub_rect(body.width - NOTES_WIDTH, 0.0, NOTES_WIDTH, body.height);
     [magnified(history, left, 1.7), magnified(notes, right, 1.3)].concat()
 }
 

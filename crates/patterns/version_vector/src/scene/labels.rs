@@ -49,9 +49,10 @@ pub(super) fn cells(frame: Rect, vector: &Vector, filled: &[NodeId]) -> Option<I
         if text::width(&label, MIN_SIZE).max(11.0) + 2.0 > pitch {
             return None;
         }
-        let cell = frame.part(pitch * f64::from(id.0) + 1.0, 0.0, pitch - 2.0, frame.height);
+        let cell = frame.sub_rect(pitch * f64::from(id.0) + 1.0, 0.0, pitch - 2.0, frame.height);
         let own = color(id);
-        let (fill, ink) = if filled.contains(&id) { (own, Color::On) } else { (own.tint(), own) };
+        let (fill, ink) =
+            if filled.contains(&id) { (own, Color::TextOnFill) } else { (own.tint(), own) };
         item = item.shapes([
             Shape::rect(cell, 5.0).fill(fill).stroke(own, 1.1),
             Shape::label(cell.center(), label, size).fit(pitch - 2.0).fill(ink),

@@ -60,7 +60,7 @@ impl Layout {
         };
         let (right, low) = (stage.width - width, stage.height - height);
         let corners = [(6.0, 0.0), (right - 6.0, 0.0), (right / 2.0, low)];
-        let corners = corners.map(|(x, y)| stage.part(x, y, width, height));
+        let corners = corners.map(|(x, y)| stage.sub_rect(x, y, width, height));
         let frames = if arrangement == Arrangement::Triangle {
             corners[..usize::from(nodes)].to_vec()
         } else if warehouses == 2 && room != Room::Narrow {
@@ -89,7 +89,7 @@ impl Layout {
         let inset =
             Rect::new(stage.right() + 4.0, area.y, area.width - stage.width - 4.0, area.height);
         let top = |share: f64| share * (stage.height - SMALL_HEIGHT);
-        let frames = [0.0, 0.5, 1.0].map(|it| stage.part(0.0, top(it), 132.0, SMALL_HEIGHT));
+        let frames = [0.0, 0.5, 1.0].map(|it| stage.sub_rect(0.0, top(it), 132.0, SMALL_HEIGHT));
         Some(Layout { room, arrangement: Arrangement::Column, stage, inset, frames: frames.into() })
     }
 
@@ -182,7 +182,7 @@ fn row(stage: Rect, count: u16, top: f64, width: f64) -> impl Iterator<Item = Re
     let slot = stage.width / f64::from(count);
     let width = width.min(slot - 5.0);
     (0..count).map(move |at| {
-        stage.part(slot * (f64::from(at) + 0.5) - width / 2.0, top, width, SMALL_HEIGHT)
+        stage.sub_rect(slot * (f64::from(at) + 0.5) - width / 2.0, top, width, SMALL_HEIGHT)
     })
 }
 

@@ -137,5 +137,5 @@ fn edge(key: String, from: Rect, to: Rect, ink: Color) -> Item {
     let turned = Point::new(start.x + 34.0, tip.y);
     let track =
         Track::from(start).curve_to(start.offset(18.0, 0.0), turned.offset(-18.0, 0.0), turned);
-    track.line_to(tip.offset(-6.0, 0.0)).used(key, ink).shape(arrowhead(tip, 90.0, ink))
+    track.line_to(tip.offset(-6.0, 0.0)).solid_item(key, ink).shape(arrowhead(tip, 90.0, ink))
 }

@@ -6,14 +6,14 @@ use super::layout::Arrangement;
 use super::messages::capsule_content;
 use super::{SceneContext, cue};
 use crate::engine::message::Message;
-use lesson::draw::{Color, Item, Point, Progress, Room, Scene, Shape, Sign, Track, things};
+use lesson::draw::{Color, DeliveryProgress, Item, Point, Room, Scene, Shape, Sign, Track, things};
 use sim::NodeId;
 
 /// With more nodes than this, only the tracks that carry a message or are cut are drawn.
 const SPARSE_MAX: u16 = 4;
 
 pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
-    let (shot, flights) = (ctx.shot, ctx.shot.flights());
+    let (shot, flights) = (ctx.shot, ctx.shot.visible_messages());
     let nodes = ctx.lesson.warehouses + ctx.lesson.clerks;
     if ctx.layout.arrangement == Arrangement::Triangle {
         scene.items.extend(partition(ctx));
@@ -25,29 +25,31 @@ pub(super) fn add(ctx: &SceneContext<'_>, scene: &mut Scene) {
             if shot.is_cut(from, to) {
                 scene.add_cut(&key, &track);
             } else if nodes <= SPARSE_MAX || ends.any(|it| it == (from, to) || it == (to, from)) {
-                scene.add(track.idle(key));
+                scene.add(track.dotted_item(key));
             }
         }
     }
 
     for (flight, sent) in &flights {
-        if flight.is_reply && sent.sent_by == shot.event && shot.has_cue(cue::NO_REPLY) {
+        if flight.is_reply && sent.send_event == shot.event && shot.has_cue(cue::NO_REPLY) {
             continue;
         }
         if matches!(sent.message, Message::Have { .. }) && shot.has_cue(cue::NO_ACKS) {
             continue;
         }
         let mut track = ctx.layout.track(sent.from, sent.to);
-        if !shot.world.reaches(sent.from, sent.to) && flight.progress != Progress::Arrived {
+        if !shot.world.is_link_intact(sent.from, sent.to)
+            && flight.progress != DeliveryProgress::Arrived
+        {
             track = up_to_cut(&track, ctx.layout.room);
         }
         let mut content = capsule_content(ctx, sent.from, sent.message);
         // With its vector, a message that a partition has stopped would lie across the crack.
-        if flight.progress == Progress::Lost && scene.item("crack").is_some() {
+        if flight.progress == DeliveryProgress::Lost && scene.item("crack").is_some() {
             content.cells.clear();
         }
         scene.send(*flight, track, content);
-        if flight.progress == Progress::Arrived
+        if flight.progress == DeliveryProgress::Arrived
             && shot.has_cue(cue::ABSORBED)
             && let Some(capsule) = scene.capsules.last_mut()
         {

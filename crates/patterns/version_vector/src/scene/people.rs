@@ -180,7 +180,7 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     let Node::Clerk(clerk) = ctx.shot.world.node(id) else { return None };
     let (frame, status) = (ctx.layout.frame(id), ctx.shot.status(id));
     let read = clerk.read.as_ref().filter(|_| status != Status::Down);
-    let (text, ink) = match (things::outage(status), read.map(|it| &it.value)) {
+    let (text, ink) = match (things::outage_label(status), read.map(|it| &it.value)) {
         (Some((word, color, _)), _) => (word.to_string(), color),
         _ if ctx.rejects(id) => ("rejected".to_string(), Color::Warn),
         (_, None) => ("has not read".to_string(), Color::Soft),
@@ -199,7 +199,7 @@ fn clerk(ctx: &SceneContext<'_>, id: NodeId) -> Option<Item> {
     if !has_clipboard {
         return Some(item.child(state(feet.offset(0.0, 30.0))));
     }
-    let board = frame.part(62.0, 8.0, frame.width - 66.0, 68.0);
+    let board = frame.sub_rect(62.0, 8.0, frame.width - 66.0, 68.0);
     let vector_frame = |width: f64| Rect::around(board.at(board.width / 2.0, 47.0), width, 22.0);
     let width = (26.0 * f64::from(ctx.lesson.warehouses)).min(board.width - 6.0);
     let vector = read.filter(|it| it.context.warehouses > 0);

@@ -3,7 +3,7 @@
 
 use super::{Accuracy, SceneContext, labels};
 use lesson::draw::Color;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 
 /// Length of the line, in characters, above which the records are summarized instead of listed.
 pub(super) const VERDICT_MAX: usize = 34;
@@ -13,7 +13,7 @@ impl SceneContext<'_> {
         let short = |stock: i64| labels::amount(stock, 40.0);
         let known = || self.stocks.iter().filter_map(|it| it.shown);
         let each = self.stocks.iter().map(|it| it.shown.map_or("?".to_string(), short));
-        let mut records = listed(&each.collect::<Vec<_>>());
+        let mut records = english_list(&each.collect::<Vec<_>>());
         let start = format!("Stock: {} · Records:", short(self.true_stock));
         if start.chars().count() + 1 + records.chars().count() > VERDICT_MAX {
             records = match (known().min(), known().max()) {

@@ -5,7 +5,7 @@ use crate::story::chapters::STORY;
 use course::catalog::{Catalog, CatalogEntry};
 use lesson::draw::{Color, Geometry, Item, Room, Scene};
 use lesson::link::Link;
-use lesson::{ArgKind, Direction};
+use lesson::{ArgKind, SceneOptions};
 use session::{Action, Session};
 use sim::NodeId;
 use testing::{experiment, metric, run, scenes};
@@ -20,13 +20,13 @@ fn part(id: &str, room: Room) -> Scene {
         .iter()
         .flat_map(|it| it.parts.iter().map(move |part| (it, part)));
     let (chapter, part) = parts.find(|(_, part)| part.id == id).expect("a part");
-    let direction = STORY.storyboard().direction(chapter, part.event, id);
+    let direction = STORY.storyboard().scene_options(chapter, part.event, id);
     let (query, event) = scenes::moment(chapter, part);
     stage::scene(&run::<VersionVectors>(query), event, room, &direction).expect("a scene")
 }
 
 fn at(query: &str, event: u32) -> Scene {
-    stage::scene(&run::<VersionVectors>(query), event, Room::Wide, &Direction::default())
+    stage::scene(&run::<VersionVectors>(query), event, Room::Wide, &SceneOptions::default())
         .expect("a scene")
 }
 
@@ -136,7 +136,7 @@ fn the_inset_keeps_the_merge_on_view_as_long_as_the_text_is_about_it() {
     let chapter = &STORY.storyboard().chapters[1];
     let trace = run::<VersionVectors>(chapter.query);
     for event in 6..12 {
-        let direction = STORY.storyboard().direction(chapter, event, "");
+        let direction = STORY.storyboard().scene_options(chapter, event, "");
         let scene = stage::scene(&trace, event, Room::Wide, &direction).expect("a scene");
         assert!(text_of(scene.item("inset")).contains("− 40 = 90"), "at {event}");
     }
@@ -162,7 +162,7 @@ fn the_right_answers_are_what_the_runs_do() {
     let sold = text_of(part("second-sale", Room::Wide).item("truck-B-1"));
     assert_eq!((answers[2], sold.as_str()), ("It sells the item", "−1"));
     let offered =
-        at(STORY.storyboard().chapters[2].parts.last().expect("a part").runs[0].1, u32::MAX);
+        at(STORY.storyboard().chapters[2].parts.last().expect("a part").run_buttons[0].1, u32::MAX);
     assert_eq!(stocks(&offered), ["0"; 3]);
     assert_eq!(text_of(child(&offered, WAREHOUSES[0], "state")), "order rejected");
 }

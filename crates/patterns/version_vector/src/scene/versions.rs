@@ -155,7 +155,7 @@ fn card(
 
 /// Returns the versions and the stock that a clerk had read when it sent this write.
 fn clerk_reading(write: &StoredWrite, earlier: Notes<'_>) -> Option<(Vec<Dot>, Option<i64>)> {
-    let own = earlier.iter().rev().filter(|(_, at, _)| *at == write.op.at);
+    let own = earlier.iter().rev().filter(|(_, at, _)| *at == write.op.node);
     let is_sent = |note: &Note| matches!(note, Note::Sends { op, .. } if *op == write.op);
     own.skip_while(|(.., note)| !is_sent(note)).find_map(|(.., note)| match note {
         Note::HasRead { held, .. } => Some((held.dots.clone(), held.shows.agreed())),

@@ -16,9 +16,9 @@ use sim::{NodeId, Status};
 pub(super) fn building(frame: Rect, eaves: f64, color: Color, status: Status) -> [Shape; 2] {
     let (width, rise) = (frame.width as i64, 2 * eaves as i64);
     let roof = Shape::path(frame.at(0.0, eaves), format!("M0 0q{} -{rise} {width} 0z", width / 2));
-    let walls = frame.part(5.0, eaves, frame.width - 10.0, frame.height - eaves);
+    let walls = frame.sub_rect(5.0, eaves, frame.width - 10.0, frame.height - eaves);
     let (walls, roof) = (Shape::rect(walls, 0.0), roof.fill(color.tint()));
-    match things::outage(status) {
+    match things::outage_label(status) {
         Some((_, color, _)) => [walls, roof].map(|it| it.tinted(color).dash(Dash::Dashed)),
         None => [walls, roof],
     }
@@ -37,7 +37,7 @@ pub(super) fn draw_warehouse(ctx: &SceneContext<'_>, id: NodeId) -> Item {
 fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     let (frame, stock) = (item.bounds, ctx.stock(id));
     let figure = labels::stock(frame.at(17.0, 70.0), stock.shown, 30.0, frame.width - 124.0);
-    let base = frame.part(0.0, frame.height - 6.0, frame.width, 6.0);
+    let base = frame.sub_rect(0.0, frame.height - 6.0, frame.width, 6.0);
     let mut item = item
         .shapes(building(frame, 32.0, color(id), ctx.shot.status(id)))
         .shape(Shape::rect(base, 2.0).fill(Color::WALL))
@@ -46,8 +46,8 @@ fn large(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(pile(ctx, stock, frame));
     let width = 30.0 * f64::from(ctx.lesson.warehouses);
-    let vector_frame = frame.part(frame.width - 13.0 - width, 55.0, width, 28.0);
-    let time = frame.part(frame.width - 103.0, 55.0, 90.0, 28.0);
+    let vector_frame = frame.sub_rect(frame.width - 13.0 - width, 55.0, width, 28.0);
+    let time = frame.sub_rect(frame.width - 103.0, 55.0, 90.0, 28.0);
     item = match stock.record.record_tag() {
         Some(Tag::Vector(_)) => item
             .shapes(letters(vector_frame, ctx.lesson.warehouses))
@@ -71,7 +71,7 @@ fn small(ctx: &SceneContext<'_>, id: NodeId, item: Item) -> Item {
     });
     item.shapes(building(frame, 24.0, color(id), ctx.shot.status(id)))
         .shape(Shape::label(frame.at(middle, 15.0), name, MIN_SIZE).fill(color(id)))
-        .shapes(crate_shapes(frame.part(middle - 32.0, 29.0, 16.0, 16.0)))
+        .shapes(crate_shapes(frame.sub_rect(middle - 32.0, 29.0, 16.0, 16.0)))
         .child(Item::of_text("stock", figure.anchor(Anchor::Start).fill(stock.ink())))
         .child(version(ctx, id, Rect::around(frame.at(middle, 62.0), width, 21.0)))
         .children(state)
@@ -124,7 +124,7 @@ fn status_label(
 ) -> Option<(String, Color, Option<Sign>)> {
     let stock = ctx.stock(id);
     let fitting = |all: &[&str]| first_fitting(all, MIN_SIZE, max_width).to_string();
-    if let Some((word, color, sign)) = things::outage(ctx.shot.status(id)) {
+    if let Some((word, color, sign)) = things::outage_label(ctx.shot.status(id)) {
         return Some((word.to_string(), color, Some(sign)));
     }
     match ctx.leader() {

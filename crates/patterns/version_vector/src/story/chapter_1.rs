@@ -8,8 +8,8 @@ use crate::engine::record::Tag;
 use crate::engine::version::letter;
 use crate::scene::cue::{ABSORBED, COPIES, REJECTED};
 use crate::text::names::items;
-use lesson::kit::words::spelled;
-use lesson::telling::{Plot, Question, Telling, ToldPart, label};
+use lesson::kit::words::number_in_words;
+use lesson::telling::{Plot, Question, Telling, ToldPart, intern_label};
 
 pub(super) const PROBLEM: Plot<VersionVectors> = Plot::new(
     "The problem",
@@ -30,9 +30,9 @@ fn tell(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn one_stock(run: &Run, story: &mut Telling) {
-    let count = spelled(usize::from(run.settings.warehouses));
+    let count = number_in_words(usize::from(run.settings.warehouses));
     let total = items(run.settings.opening);
-    let part = story.part("one-stock", 0, label(format!("One stock, {count} copies")));
+    let part = story.part("one-stock", 0, intern_label(format!("One stock, {count} copies")));
     part.focus(every_warehouse(run)).cues(&[COPIES]).say(format!(
         "A company has {total} in total. Each of its {count} warehouses keeps a copy of that \
          total, called a record. A warehouse changes its record without waiting for the others."
@@ -132,5 +132,5 @@ fn ask_for_stock(run: &Run, part: &mut ToldPart, written: &Tag) {
         "Warehouse A wrote last, at {time}. A timestamp cannot tell that A had never seen the \
          shipment at B."
     );
-    part.answers(Question { text, options }, options[2], reason);
+    part.answer_question(Question { text, options }, options[2], reason);
 }

@@ -14,7 +14,7 @@ use crate::engine::message::CompareBy;
 use crate::engine::version::letter;
 use crate::scene::cue::{ABSORBED, CUSTOMERS, NO_ACKS, NO_REPLY, SOURCE};
 use crate::{Scheme, VersionVectors};
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::{Plot, Question, Telling, ToldPart};
 use sim::{NodeId, Time};
 
@@ -26,7 +26,7 @@ pub(super) const LIMIT: Plot<VersionVectors> = Plot::new(
 )
 .cues(&[CUSTOMERS])
 .hiding_settings(&["clerks"])
-.scripts(&[chapter_scripts::limit])
+.scripts_for_settings(&[chapter_scripts::limit])
 .further(FURTHER_RUNS);
 
 // The times at which the script splits and heals the network.
@@ -91,8 +91,8 @@ fn partition(run: &Run, story: &mut Telling) -> Option<()> {
 /// Returns the event at which the last message of A's first sync is lost, if they all are.
 fn sync_lost(run: &Run, sync: u32) -> Option<u32> {
     run.trace.record(sync).sent.iter().try_fold(sync, |latest, id| {
-        match run.trace.messages[*id as usize].ending {
-            Ending::Lost(event, _) => Some(latest.max(event)),
+        match run.trace.messages[*id as usize].outcome {
+            MessageOutcome::Lost(event, _) => Some(latest.max(event)),
             _ => None,
         }
     })
@@ -139,7 +139,7 @@ fn second_sale(run: &Run, story: &mut Telling, second: &Movement) {
         format!("Warehouse B checks only its own record, which says {known}.")
     };
     if second.write.is_none() {
-        part.answers(SECOND_ORDER, REJECTS, check).say(
+        part.answer_question(SECOND_ORDER, REJECTS, check).say(
             "The record at [[Warehouse B]] says 0 too, so B rejects the order of [[Customer 2]]. \
              It needs no message from A to decide that.",
         );
@@ -154,7 +154,7 @@ fn second_sale(run: &Run, story: &mut Telling, second: &Movement) {
     let item = if known == 1 { "the item" } else { "an item" };
     let rules = [Line::CheckStock, Line::SayWhatYouRead];
     let so = if rules.into_iter().all(|rule| run.settings.is_enabled(rule)) { "so" } else { "and" };
-    part.answers(SECOND_ORDER, SELLS, reason).say(format!(
+    part.answer_question(SECOND_ORDER, SELLS, reason).say(format!(
         "The record at [[Warehouse B]] still said {known}, {so} B sells {item} to [[Customer 2]]."
     ));
     part.say(if known > 1 {

@@ -13,7 +13,7 @@ use crate::scene::key_moments::KEY_MOMENTS;
 use crate::text::rules_off::RULES_OFF;
 use lesson::draw::Color;
 use lesson::split_story;
-use lesson::storyboard::Word;
+use lesson::storyboard::ColoredWord;
 use lesson::telling::Story;
 
 pub(crate) static STORY: Story<VersionVectors> =
@@ -40,20 +40,20 @@ pub(crate) static STORY: Story<VersionVectors> =
             ("workload=busy", "many movements"),
             ("workload=empty", "none"),
         ])
-        .words(&[
-            Word::node("Warehouse A", Color::Id(0), "A"),
-            Word::node("Warehouse B", Color::Id(1), "B"),
-            Word::node("Warehouse C", Color::Id(2), "C"),
-            Word::new("Customer 1", Color::Id(4)),
-            Word::new("Customer 2", Color::Id(3)),
-            Word::new("overwritten", Color::Bad),
-            Word::new("network partition", Color::Bad),
-            Word::new("conflict", Color::Warn),
-            Word::new("siblings", Color::Warn),
-            Word::new("newer", Color::Answer),
-            Word::new("90", Color::Answer),
-            Word::new("−1", Color::Bad),
+        .colored_words(&[
+            ColoredWord::node("Warehouse A", Color::Id(0), "A"),
+            ColoredWord::node("Warehouse B", Color::Id(1), "B"),
+            ColoredWord::node("Warehouse C", Color::Id(2), "C"),
+            ColoredWord::new("Customer 1", Color::Id(4)),
+            ColoredWord::new("Customer 2", Color::Id(3)),
+            ColoredWord::new("overwritten", Color::Bad),
+            ColoredWord::new("network partition", Color::Bad),
+            ColoredWord::new("conflict", Color::Warn),
+            ColoredWord::new("siblings", Color::Warn),
+            ColoredWord::new("newer", Color::Answer),
+            ColoredWord::new("90", Color::Answer),
+            ColoredWord::new("−1", Color::Bad),
         ])
         .key_moments(KEY_MOMENTS)
-        .suggested(&["clocks-right", "clerks", "last-piece"])
+        .suggested_experiments(&["clocks-right", "clerks", "last-piece"])
         .layout_cues(&[ABSORBED, CUSTOMERS, HISTORY, NO_ACKS, NO_REPLY, RESOLVED]);

@@ -54,7 +54,8 @@ impl<'r> Movement<'r> {
                 let base = if write.read == Read::Nothing {
                     run.settings.opening
                 } else {
-                    run.before(*at, |world| shown_at(run.settings, world, id)).agreed()?
+                    run.with_world_before(*at, |world| shown_at(run.settings, world, id))
+                        .agreed()?
                 };
                 Some(Movement { at: *at, base, stock: base + delta, write: Some(write) })
             }
@@ -65,7 +66,7 @@ impl<'r> Movement<'r> {
     /// Finds a movement at a warehouse that has not heard of any write yet.
     pub(crate) fn first(run: &Run<'r>, id: NodeId, delta: i64) -> Option<Movement<'r>> {
         let movement = Movement::find(run, 0, id, delta)?;
-        let seen = run.before(movement.at, |world| world.history().seen_by(id));
+        let seen = run.with_world_before(movement.at, |world| world.history().seen_by(id));
         seen.is_empty().then_some(movement)
     }
 }

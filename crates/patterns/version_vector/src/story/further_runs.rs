@@ -26,7 +26,7 @@ fn coordinate(run: &Run, story: &mut Telling) -> Option<()> {
         return None;
     }
     let part = story.part(COORDINATE, second.at, "What can be done");
-    part.focus(AT_A).cues(&[LEADER, NO_ACKS, ABSORBED]).lasting();
+    part.focus(AT_A).cues(&[LEADER, NO_ACKS, ABSORBED]).keep_cues();
     if run.settings.opening == 1 {
         part.say(if has_vectors(run) {
             "Version vectors detect conflicts but cannot prevent them."

@@ -3,7 +3,7 @@
 use super::Run;
 use crate::engine::algorithm::Line;
 use crate::engine::message::Message;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::Disturbance;
 use sim::{MessageFault, NodeId};
 
@@ -45,7 +45,7 @@ pub(super) fn meaning(run: &Run, fault: &Disturbance, event: u32) -> Option<Stri
 fn is_still_heard(run: &Run, sender: NodeId, event: u32) -> bool {
     run.trace.messages.iter().zip(run.end.payloads).any(|(message, payload)| {
         let is_sent = message.name.from == sender && message.sent_by < event;
-        let arrives_later = matches!(message.ending, Ending::Arrived(at) if at > event);
+        let arrives_later = matches!(message.outcome, MessageOutcome::Arrived(at) if at > event);
         is_sent && arrives_later && matches!(payload, Message::Sync { .. } | Message::Back { .. })
     })
 }

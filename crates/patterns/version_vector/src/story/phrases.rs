@@ -7,8 +7,8 @@ use crate::engine::algorithm::Line;
 use crate::engine::version::{letter, number, warehouse};
 use crate::text::names::warehouses;
 use lesson::draw::Color;
-use lesson::kit::words::spelled;
-use lesson::telling::{ToldPart, labels};
+use lesson::kit::words::number_in_words;
+use lesson::telling::{ToldPart, intern_all};
 use sim::NodeId;
 use std::fmt::Display;
 
@@ -22,7 +22,7 @@ pub(super) fn key(id: NodeId) -> String {
 }
 
 pub(super) fn every_warehouse(run: &Run) -> &'static [&'static str] {
-    labels(run.settings.ids().map(key))
+    intern_all(run.settings.ids().map(key))
 }
 
 /// Names warehouses. A single one is a marked word.
@@ -37,7 +37,7 @@ pub(super) fn named(ids: &[NodeId]) -> String {
 pub(super) fn the_others(run: &Run) -> String {
     match run.settings.warehouses {
         2 => "Warehouse B".to_string(),
-        count => format!("the other {}", spelled(usize::from(count) - 1)),
+        count => format!("the other {}", number_in_words(usize::from(count) - 1)),
     }
 }
 
@@ -54,7 +54,7 @@ pub(super) fn correct(part: &mut ToldPart, stock: i64) -> String {
 
 /// Names the reader's change that has replaced the vectors with timestamps.
 pub(super) fn with_timestamps(run: &Run) -> &'static str {
-    if run.settings.off.meets(Line::KeepBoth.into()) {
+    if run.settings.off.intersects(Line::KeepBoth.into()) {
         "With the rule switched off"
     } else {
         "With “Versions by” set to Timestamp"

@@ -35,11 +35,11 @@ fn claim_1_vectors_that_do_not_descend_from_each_other_are_in_conflict() {
             "{id}"
         );
         assert_eq!(versions(&trace, B, at), ["A.2", "B.1"], "{id}");
-        assert_eq!(trace.stage().cards(at - 1)[1].badge, "[0, 1, 0]");
-        assert_eq!(trace.stage().cards(at)[1].badge, "[2, 1, 0]");
+        assert_eq!(trace.state_queries().cards(at - 1)[1].badge, "[0, 1, 0]");
+        assert_eq!(trace.state_queries().cards(at)[1].badge, "[2, 1, 0]");
         let bar =
             trace.state_intervals.iter().find(|bar| bar.node == B).expect("a bar while both stand");
-        assert_eq!((bar.what.words.as_str(), bar.from), ("2 versions", at));
+        assert_eq!((bar.state.words.as_str(), bar.start_event), ("2 versions", at));
         assert_no_violations(&trace);
     }
 }
@@ -114,7 +114,7 @@ fn claim_4_a_rule_that_prefers_a_version_drops_movements() {
         assert!(promised(&trace, COUNTED).is_err());
         let expected_text = wording::stock(B, &[130, 60], how, &shows, 100, &both);
         assert_eq!(narration(&trace, "stock"), expected_text);
-        let card = &trace.stage().cards(trace.last())[2];
+        let card = &trace.state_queries().cards(trace.last())[2];
         assert_eq!(card.line, "105, without B.1", "{id}");
         let lost = card.rows.iter().find(|row| row.name == cards::UNCOUNTED);
         assert_eq!(lost.expect("a row").value, "B.1 −40");
@@ -327,13 +327,13 @@ fn each_unresolved_sibling_has_a_pile_of_crates() {
     ] {
         let word = lesson::Choice::word(resolve);
         let trace = run(&format!("resolve={word}&skip=6~7~8"));
-        for card in trace.stage().cards(trace.last()) {
+        for card in trace.state_queries().cards(trace.last()) {
             assert_eq!(
                 (card.picture, card.badge.as_str()),
                 (Some(Picture::Crates { piles: piles.clone() }), badge)
             );
         }
     }
-    let clerk = run("clerks=1").stage().cards(0).swap_remove(3);
+    let clerk = run("clerks=1").state_queries().cards(0).swap_remove(3);
     assert_eq!(clerk.picture, None);
 }

@@ -2,7 +2,7 @@
 //! history as an explicit set of writes.
 
 use crate::engine::dvvset::DvvSet;
-use sim::random::below;
+use sim::random::uniform_below;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 use testing::support::seeded_rng;
@@ -76,13 +76,13 @@ fn random_writes_and_syncs_agree_with_explicit_causal_histories() {
         // Every state so far. A client may have read any of them, and a sync may deliver any.
         let mut past = vec![(Stock::default(), Model::default())];
         for value in 0..30 {
-            let (seen, seen_model) = &past[below(rng, past.len() as u64) as usize];
-            let at = below(rng, 3) as usize;
+            let (seen, seen_model) = &past[uniform_below(rng, past.len() as u64) as usize];
+            let at = uniform_below(rng, 3) as usize;
             let (set, model) = &mut replicas[at];
             let order = model.ordering(seen_model);
             assert_eq!(set.ordering(seen), order);
             concurrent += u32::from(order.is_none());
-            if below(rng, 2) == 0 {
+            if uniform_below(rng, 2) == 0 {
                 *set = Stock::with_context(&seen.join(), value).update_at(set, REPLICAS[at]);
                 model.write(REPLICAS[at], &seen_model.history, value);
             } else {

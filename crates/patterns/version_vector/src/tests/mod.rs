@@ -65,7 +65,7 @@ fn shown(trace: &Trace) -> Vec<String> {
 }
 
 fn stocks(trace: &Trace, at: u32) -> Vec<String> {
-    let cards = trace.stage().cards(at).into_iter();
+    let cards = trace.state_queries().cards(at).into_iter();
     let stock = |line: String| {
         let stock = line.strip_prefix("stock ").unwrap_or(&line);
         stock.split(", ").next().unwrap_or_default().to_string()
@@ -76,14 +76,14 @@ fn stocks(trace: &Trace, at: u32) -> Vec<String> {
 
 /// Returns the versions that warehouse `who` holds after event `at`.
 fn versions(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
-    let rows = trace.stage().cards(at).swap_remove(who.index()).rows;
+    let rows = trace.state_queries().cards(at).swap_remove(who.index()).rows;
     let names = rows.iter().filter_map(|row| row.name.strip_prefix("version "));
     names.map(str::to_string).collect()
 }
 
 /// Returns the indexes of the events that have a note with the id `fact`, in order.
 fn events(trace: &Trace, fact: &str) -> Vec<u32> {
-    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact == fact);
+    let has_fact = |at: &u32| trace.record(*at).notes.iter().any(|note| note.fact_id == fact);
     (0..=trace.last()).filter(has_fact).collect()
 }
 

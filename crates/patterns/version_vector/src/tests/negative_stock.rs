@@ -14,7 +14,7 @@ fn a_delivery_is_recorded_while_the_stock_is_below_zero() {
     assert_eq!(shown(&trace), ["−8"; 2]);
     // This digest is from a release in which the run had a bug. A link that carries it must be
     // reported as coming from an earlier release.
-    assert_eq!(compare("f8-0tyAxURnUXgH", &trace), DigestMatch::Earlier(8));
+    assert_eq!(compare("f8-0tyAxURnUXgH", &trace), DigestMatch::FromEarlierRelease(8));
     let by_clerk = run(&format!("clerks=1&{OVERSOLD}~60ms.look.K1.B~100ms.in.K1.B.2"));
     assert_eq!(events(&by_clerk, "rejects"), [0; 0]);
     assert_eq!(shown(&by_clerk), ["−8"; 2]);

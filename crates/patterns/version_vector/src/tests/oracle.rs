@@ -15,7 +15,7 @@ use crate::engine::warehouse::Node;
 use crate::{CausalContext, Resolve, VersionVectors};
 use lesson::link::Link;
 use lesson::{Lesson, limits};
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use sim::simulation::{Priority, Simulation, Step};
 use sim::{Dot, Event, Fault, Intervention, NodeId, OpId, Outcome, Time, World};
 use std::collections::{BTreeMap, BTreeSet};
@@ -76,7 +76,7 @@ impl Oracle {
             Some(Event::Command { node, command }) => self.command(lesson, world, *node, command),
             Some(Event::Deliver { from, to, message }) => match message {
                 Message::Sync { .. } | Message::Back { .. } => {
-                    let received = self.sent[&step.envelope.expect("a message")].clone();
+                    let received = self.sent[&step.envelope_index.expect("a message")].clone();
                     self.seen.entry(*to).or_default().extend(received);
                 }
                 Message::Stock { op, versions, value, .. } => {
@@ -98,7 +98,7 @@ impl Oracle {
             }
             _ => {}
         }
-        for id in &step.sent {
+        for id in &step.sent_envelopes {
             let (from, message) = sent(*id);
             self.sent.insert(*id, self.seen.get(&from).cloned().unwrap_or_default());
             if let Message::Book { op, .. } = message {
@@ -203,8 +203,8 @@ struct Tally {
 }
 
 fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
-    let mut rng = Random::stream(0x0dac, Tag::Test, [number, 0, 0]);
-    let mut draw = |sides: u64| below(&mut rng, sides);
+    let mut rng = Random::stream(0x0dac, StreamPurpose::Test, [number, 0, 0]);
+    let mut draw = |sides: u64| uniform_below(&mut rng, sides);
     let warehouses = 2 + draw(4);
     let resolve = ["merge-movements", "priority", "keep-highest", "keep-siblings"];
     let context = if draw(5) == 0 { "omit" } else { "keep" };
@@ -223,7 +223,7 @@ fn run_against_oracle(query: &str, number: u64, tally: &mut Tally) {
     network.duplication_ppm = draw(3) as u32 * 100_000;
     let mut simulation = Simulation::new(&lesson, network, number, limits(lesson.settle()));
     for (at, (time, intervention)) in (0..).zip(random_interventions(&lesson, &mut draw)) {
-        simulation.post((time, Priority::Person), intervention, at, None);
+        simulation.schedule_intervention((time, Priority::User), intervention, at, None);
     }
     let mut oracle = Oracle::default();
     oracle.snapshot(&lesson, simulation.world());

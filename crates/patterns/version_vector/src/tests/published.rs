@@ -174,7 +174,7 @@ fn pruning_keeps_the_most_recently_updated_entries() {
 
 /// Returns the vectors of the versions that warehouse `who` holds after event `at`.
 fn vectors(trace: &Trace, who: NodeId, at: u32) -> Vec<String> {
-    let rows = trace.stage().cards(at).swap_remove(who.index()).rows;
+    let rows = trace.state_queries().cards(at).swap_remove(who.index()).rows;
     let versions = rows.into_iter().filter(|row| row.name.starts_with("version "));
     versions.filter_map(|row| Some(row.value.split_once(", at ")?.1.to_string())).collect()
 }

@@ -6,7 +6,7 @@ use super::{events, narration, run, shown};
 use crate::checks::guarantees::{COUNTED, NOT_OVERSOLD, STOCK};
 use lesson::run::Trace;
 use lesson::run::trace::VerdictStatus;
-use sim::random::below;
+use sim::random::uniform_below;
 use testing::support::{pick, seeded_rng};
 use testing::wording::assert_only_in;
 use testing::{
@@ -92,10 +92,10 @@ fn the_final_verdict_agrees_with_a_real_shelf() {
         let resolve = pick(rng, &["merge-movements", "priority", "keep-highest", "keep-siblings"]);
         let resolve = if *scheme == "last-writer-wins" { "merge-movements" } else { *resolve };
         let (mut shelf, mut time, mut interventions) = (100_u64, 10_u64, Vec::new());
-        for _ in 0..2 + below(rng, 4) {
+        for _ in 0..2 + uniform_below(rng, 4) {
             time += *pick(rng, &[0, 3, 400, 3_000]);
-            let (at, items) = (pick(rng, &["A", "B", "C"]), 1 + below(rng, 4));
-            let (verb, amount, after) = match below(rng, 4) {
+            let (at, items) = (pick(rng, &["A", "B", "C"]), 1 + uniform_below(rng, 4));
+            let (verb, amount, after) = match uniform_below(rng, 4) {
                 0 => ("receive", items, shelf + items),
                 1 => ("ship", items, shelf - items),
                 2 => ("count", shelf, shelf),

@@ -39,7 +39,7 @@ fn the_default_story_is_the_scenario() {
         ]
     );
     let badge = |at: u32| -> Vec<String> {
-        trace.stage().cards(at).into_iter().map(|card| card.badge).collect()
+        trace.state_queries().cards(at).into_iter().map(|card| card.badge).collect()
     };
     assert_eq!(badge(0), ["[0, 0, 0]"; 3]);
     assert_eq!(badge(1), ["[1, 0, 0]", "[0, 0, 0]", "[0, 0, 0]"]);
@@ -156,7 +156,7 @@ fn schemes_and_rules_see_the_same_events_for_a_seed() {
 #[test]
 fn a_card_shows_versions_as_tables() {
     let trace = run("skip=6~7~8");
-    let card = &trace.stage().cards(trace.last())[1];
+    let card = &trace.state_queries().cards(trace.last())[1];
     let row = |name: &str| card.rows.iter().find(|row| row.name == name).expect("a row");
     assert_eq!(row(words::STOCK).value, words::stock(&ShownStock::One(90), 2));
     assert!(row("version A.2").value.ends_with("at [2, 0, 0]"), "{}", row("version A.2").value);
@@ -171,7 +171,7 @@ fn a_card_shows_versions_as_tables() {
     assert_eq!(cells("version B.1"), b1);
     assert_eq!(row(words::MOVEMENTS).value, "A.1 +20, A.2 +10, B.1 −40");
     let dotted = run("scheme=dotted&skip=6~7~8");
-    let card = &dotted.stage().cards(dotted.last())[1];
+    let card = &dotted.state_queries().cards(dotted.last())[1];
     let row = card.rows.iter().find(|row| row.name == "version B.1").expect("a row");
     assert_eq!(row.value, "60, by Warehouse B");
 }
@@ -213,12 +213,12 @@ fn a_crashed_node_shows_only_durable_state() {
     let read = "clerks=2&sync=off&skip=all&do=5ms.receive.A.20~10ms.look.K1.A";
     let up = run(read);
     let down = run(&format!("{read}~40ms.crash.K1~41ms.crash.A"));
-    let clerk = |trace: &Trace| trace.stage().cards(trace.last()).swap_remove(3);
+    let clerk = |trace: &Trace| trace.state_queries().cards(trace.last()).swap_remove(3);
     assert_eq!(clerk(&up).line, words::has_read("120"));
     let card = clerk(&down);
     assert_eq!((card.badge.as_str(), card.line.as_str()), (words::UNREAD, words::HAS_READ_NOTHING));
     assert!(card.rows.is_empty() && card.cells.is_empty(), "{card:?}");
-    let warehouse = |trace: &Trace| trace.stage().cards(trace.last()).swap_remove(0);
+    let warehouse = |trace: &Trace| trace.state_queries().cards(trace.last()).swap_remove(0);
     let (before, after) = (warehouse(&up), warehouse(&down));
     assert_eq!((before.badge, before.line), (after.badge, after.line));
     assert!(after.rows.iter().all(|row| row.keep == Durability::Durable));

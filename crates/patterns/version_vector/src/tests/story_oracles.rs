@@ -20,7 +20,7 @@ const ORACLES: &[Oracle] = &[
     ("apart", diverged),
     ("sends", |trace| first_sent(trace, |it| name_of(it) == "RECORD")),
     ("conflict", |trace| announced(trace, "finds-concurrent").next()),
-    ("stock", |trace| first_bar(trace, |bar| bar.what.strands.len() > 1)),
+    ("stock", |trace| first_bar(trace, |bar| bar.state.strands.len() > 1)),
     ("by-hand", |trace| {
         first_announced(trace, &["records-count", "merges-versions", "keeps-one-version"])
     }),
@@ -78,7 +78,7 @@ fn versions(card: &Card) -> Vec<&str> {
 /// Returns the card of the event's node before and after event `at`.
 fn cards(trace: &Trace, at: u32) -> [Card; 2] {
     let node = trace.record(at).node.expect("a node announces").index();
-    [at - 1, at].map(|event| trace.stage().cards(event).swap_remove(node))
+    [at - 1, at].map(|event| trace.state_queries().cards(event).swap_remove(node))
 }
 
 /// Returns the number of versions that event `at` replaced.
@@ -103,7 +103,7 @@ fn is_exact(trace: &Trace) -> bool {
 
 /// Returns the version vector of every warehouse after event `at`.
 fn vectors(trace: &Trace, at: u32) -> Vec<Vec<u64>> {
-    let cards = trace.stage().cards(at).into_iter().zip(&trace.cast);
+    let cards = trace.state_queries().cards(at).into_iter().zip(&trace.cast);
     let warehouses = cards.filter(|(_, info)| info.kind == "warehouse");
     let vector_rows =
         warehouses.filter_map(|(card, _)| card.rows.into_iter().find(|row| row.name == "vector"));
@@ -127,7 +127,7 @@ fn diverged(trace: &Trace) -> Option<u32> {
 fn all_same(trace: &Trace) -> Option<u32> {
     let syncs = |message: &Message| ["RECORD", "MERGED"].contains(&name_of(message));
     let found = arrivals(trace).filter(|(_, message)| syncs(message)).find(|(at, _)| {
-        let cards = trace.stage().cards(*at).into_iter().zip(&trace.cast);
+        let cards = trace.state_queries().cards(*at).into_iter().zip(&trace.cast);
         let warehouses = cards.filter(|(_, info)| info.kind == "warehouse");
         let all: Vec<Vec<(String, String)>> = warehouses
             .map(|(card, _)| {

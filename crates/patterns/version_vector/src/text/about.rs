@@ -1,7 +1,7 @@
 //! The pattern's title and the text of **About**: the idea, its trade-offs, what the model leaves
 //! out, and the sources.
 
-use lesson::kit::tables::{bad, cited, good};
+use lesson::kit::tables::{advantage, citation, disadvantage};
 use lesson::{About, TradeOff};
 
 const TITLE: &str = "Version vectors";
@@ -18,17 +18,17 @@ A clerk whose write is lost does not send it again.";
 
 /// Each trade-off has a claim number, by which experiments and sweeps refer to it.
 const TRADE_OFFS: &[TradeOff] = &[
-    good(1, "Conflicts are detected, whatever the clocks say"),
-    good(2, "A write on top of an earlier one is no conflict"),
-    good(3, "Merging movements loses none of them"),
-    good(6, "Every warehouse can write while it is cut off"),
-    good(7, "With dots, two clerks can write through one warehouse"),
-    bad(4, "A rule that prefers one version drops the others"),
-    bad(5, "With clocks instead, confirmed writes are lost"),
-    bad(8, "Writes without the vector that was read pile up as siblings"),
-    bad(9, "Vectors grow with the warehouses, and pruned ones report false conflicts"),
-    bad(10, "Records are sent again and again"),
-    bad(11, "Vectors cannot stop two warehouses from selling the last item"),
+    advantage(1, "Conflicts are detected, whatever the clocks say"),
+    advantage(2, "A write on top of an earlier one is no conflict"),
+    advantage(3, "Merging movements loses none of them"),
+    advantage(6, "Every warehouse can write while it is cut off"),
+    advantage(7, "With dots, two clerks can write through one warehouse"),
+    disadvantage(4, "A rule that prefers one version drops the others"),
+    disadvantage(5, "With clocks instead, confirmed writes are lost"),
+    disadvantage(8, "Writes without the vector that was read pile up as siblings"),
+    disadvantage(9, "Vectors grow with the warehouses, and pruned ones report false conflicts"),
+    disadvantage(10, "Records are sent again and again"),
+    disadvantage(11, "Vectors cannot stop two warehouses from selling the last item"),
 ];
 
 pub(crate) const ABOUT: About = About {
@@ -39,20 +39,28 @@ pub(crate) const ABOUT: About = About {
     omitted: OMITTED,
     trade_offs: TRADE_OFFS,
     sources: &[
-        cited(
+        citation(
             "Parker and others",
             "Detection of mutual inconsistency in distributed systems",
             1983,
         ),
-        cited("Demers and others", "Epidemic algorithms for replicated database maintenance", 1987),
-        cited("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
-        cited(
+        citation(
+            "Demers and others",
+            "Epidemic algorithms for replicated database maintenance",
+            1987,
+        ),
+        citation("DeCandia and others", "Dynamo: Amazon's highly available key-value store", 2007),
+        citation(
             "Preguiça, Baquero, Almeida, Fonte, Gonçalves",
             "Dotted version vectors: logical clocks for optimistic replication",
             2010,
         ),
-        cited("Shapiro, Preguiça, Baquero, Zawirski", "Conflict-free replicated data types", 2011),
-        cited(
+        citation(
+            "Shapiro, Preguiça, Baquero, Zawirski",
+            "Conflict-free replicated data types",
+            2011,
+        ),
+        citation(
             "Almeida, Baquero, Gonçalves, Preguiça, Fonte",
             "Scalable and accurate causality tracking for eventually consistent stores",
             2014,

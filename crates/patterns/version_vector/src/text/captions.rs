@@ -6,7 +6,7 @@ use crate::engine::message::{Command, Message, Note};
 use crate::engine::record::{Record, Tag};
 use crate::engine::version::{Writer, dotted, letter, number, signed, warehouse};
 use lesson::Moment;
-use pieces::mishap;
+use pieces::disturbed_message;
 use sim::{Event, NodeId, Outcome};
 
 type Now<'m> = Moment<'m, VersionVectors>;
@@ -17,7 +17,7 @@ const ENTRIES_MAX: u16 = 3;
 /// Returns the caption of an event, or `None` if the generic one will do.
 pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
     let name = |id| now.protocol.writer(id);
-    if let Some((sent, predicate)) = mishap(now) {
+    if let Some((sent, predicate)) = disturbed_message(now) {
         let from = name(sent.name.from);
         let to = name(sent.name.to);
         return Some(format!("The {} from {from} to {to} {predicate}.", noun(&sent.message)));
@@ -44,7 +44,8 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
 
 /// Returns a clause about the cuts that stop this event's messages, if there are any.
 fn obstacle(now: &Now<'_>) -> &'static str {
-    let blocked = now.sent().filter(|it| !now.world.reaches(it.name.from, it.name.to)).count();
+    let blocked =
+        now.sent().filter(|it| !now.world.is_link_intact(it.name.from, it.name.to)).count();
     if blocked == 0 {
         ""
     } else if blocked == now.sent().count() {

@@ -9,7 +9,7 @@ use crate::checks::stock_counts::ExpectedStock;
 use crate::engine::message::ShownStock;
 use crate::engine::record::Tag;
 use crate::engine::version::{Vector, dots, dotted, letter, number, signed, versions, warehouse};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::{Dot, NodeId};
 use std::fmt;
 
@@ -88,7 +88,7 @@ pub(crate) fn warehouses(ids: &[NodeId]) -> String {
 
 /// Lists warehouses by letter, such as "A and B".
 pub(crate) fn letters(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<String>>())
+    english_list(&ids.iter().map(|id| letter(*id).to_string()).collect::<Vec<String>>())
 }
 
 impl fmt::Display for ShownStock {

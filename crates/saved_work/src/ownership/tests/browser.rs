@@ -132,15 +132,15 @@ impl Window {
 
     fn show(&mut self) {
         let entry = &mut self.history[self.at];
-        if let Some(address) = self.tab.way_out(&entry.owner, &entry.address) {
+        if let Some(address) = self.tab.redirect_address(&entry.owner, &entry.address) {
             *entry = Entry { address, ..Entry::default() };
         }
         entry.hidden.take_if(|_| self.tab.is_orphan(&entry.owner));
         let address = entry.hidden.clone().unwrap_or_else(|| entry.address.clone());
-        entry.owner = self.tab.enter(&entry.owner, &address);
+        entry.owner = self.tab.begin_visit(&entry.owner, &address);
         let link = Link::parse(&address);
         let run = challenge::name(&link).is_some().then(|| self.tab.with_draft(link));
-        self.tab.arrive();
+        self.tab.show_current_entry();
         let running = run.and_then(|run| source_of(&run)?.ok());
         self.editor = running.map(|running| (self.tab.draft(challenge()), running));
         if self.is_on_worksheet() {
@@ -204,7 +204,7 @@ impl Window {
 
     /// Handles the browser's `storage` event.
     pub fn notice_change(&mut self) {
-        if let Some(address) = self.tab.shown_way_out() {
+        if let Some(address) = self.tab.shown_redirect_address() {
             self.reopen(address);
         } else if let Some((draft, _)) = &mut self.editor {
             *draft = self.tab.draft(challenge());
@@ -216,7 +216,7 @@ impl Window {
     }
 
     pub fn is_foreign(&self) -> bool {
-        self.editor.as_ref().is_some_and(|(draft, running)| draft.is_foreign(running))
+        self.editor.as_ref().is_some_and(|(draft, running)| draft.is_others_code(running))
     }
 
     pub fn change(&mut self, change: Change) {

@@ -3,7 +3,7 @@
 use super::browser::{Memory, Window, sheet};
 use super::replies::{KEY, open, shown};
 use super::{start, store, stored_answers, stored_draft, work_as};
-use crate::ownership::{Area, PracticeCode, Slot, Storage};
+use crate::ownership::{Area, PracticeCodePolicy, Storage, StorageKey};
 use course::worksheet::{Answer, Worksheet};
 
 /// Returns values for [`Memory::refusals`]: each single write, and all writes from each on.
@@ -98,7 +98,7 @@ fn unsaved_answers_are_stored_later_unless_another_tab_has_stored_some() {
         first.reload();
         assert_answer(&first, &sheet, "Refused");
         answer(&first, &sheet, "Later");
-        assert_eq!(first.tab.is_failing(), other.is_some());
+        assert_eq!(first.tab.has_failed_write(), other.is_some());
         let (id, text) = other.map_or(("ada", "Later"), |id| (id, "Stored"));
         assert_answer(&work_as(&memory, &sheet, id), &sheet, text);
     }
@@ -109,7 +109,7 @@ fn deleting_needs_no_write() {
     let (memory, sheet) = start();
     let window = two_students(&memory, &sheet);
     memory.refusals.set(u64::MAX);
-    window.tab.delete(&sheet, PracticeCode::Keep);
+    window.tab.delete_student_work(&sheet, PracticeCodePolicy::Keep);
     assert!(!format!("{:?}", memory.browser.borrow()).contains("ben"));
     assert_answer(&work_as(&memory.copy(), &sheet, "ada"), &sheet, "ada");
 }
@@ -132,7 +132,7 @@ fn the_builder_replaces_its_draft_only_with_a_backup() {
         memory.refusals.set(refusals);
         tab.save_builder_draft(&sheet(""), Some(old.to_file()));
         assert_eq!(tab.builder_draft(), sheet(""));
-        let stored = [Slot::Draft, Slot::PreviousDraft].map(|slot| tab.stored(slot));
+        let stored = [StorageKey::Draft, StorageKey::PreviousDraft].map(|slot| tab.stored(slot));
         assert!(stored.contains(&Some(old.to_file())));
     }
 }

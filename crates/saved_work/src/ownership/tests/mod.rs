@@ -7,7 +7,7 @@ mod replies;
 mod stray_work;
 mod versions;
 
-use super::{Area, Change, PracticeCode, Recorded, Slot, Storage};
+use super::{Area, Change, PracticeCodePolicy, Recorded, Storage, StorageKey};
 use crate::progress::{Attempt, Progress};
 use browser::{CHALLENGE, EXERCISE, Memory, Window, address_with, code_in, sheet};
 use course::worksheet::{Answer, Submission, Worksheet};
@@ -53,7 +53,8 @@ fn every_way_to_practice_keeps_a_way_back_and_hands_in_nothing() {
 
 #[test]
 fn delete_removes_the_practice_code_and_its_history_only_if_asked() {
-    for (practice, left) in [(PracticeCode::Keep, Some("// Solved")), (PracticeCode::Delete, None)]
+    for (practice, left) in
+        [(PracticeCodePolicy::Keep, Some("// Solved")), (PracticeCodePolicy::Delete, None)]
     {
         let (memory, sheet) = start();
         let mut window = work_as(&memory, &sheet, "ada");
@@ -63,7 +64,7 @@ fn delete_removes_the_practice_code_and_its_history_only_if_asked() {
         assert!(!window.entry().address.contains("code="));
         window.open_worksheet();
         assert_eq!(window.tab.practiced_items(&sheet), [0]);
-        window.tab.delete(&sheet, practice);
+        window.tab.delete_student_work(&sheet, practice);
         window.go(-1);
         assert_eq!(window.code(), left);
         let next = Window::at(&memory, &sheet, CHALLENGE);
@@ -87,7 +88,7 @@ fn a_new_tab_asks_but_a_reload_does_not_and_a_similar_id_gets_nothing() {
     assert!(second.tab.sign_in(&sheet, " ").is_err());
     second.tab.sign_in(&sheet, " S1002").expect("a valid ID");
     assert_eq!(handed_in(&second, &sheet).as_deref(), Some("// Mine"));
-    assert!(first.tab.is_gone(), "another student may sit there now");
+    assert!(first.tab.is_work_removed(), "another student may sit there now");
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn work_under_a_mistyped_id_is_corrected_or_found_by_name() {
     window.tab.adopt_stray_work(&sheet).expect("room");
     window.reload();
     assert_eq!(window.code(), Some("// Mine"));
-    window.tab.delete(&sheet, PracticeCode::Keep);
+    window.tab.delete_student_work(&sheet, PracticeCodePolicy::Keep);
     assert!(!format!("{:?}", memory.browser.borrow()).contains("Mine"));
 }
 
@@ -112,7 +113,7 @@ fn only_the_tab_of_the_builder_leads_back_to_it() {
     let (memory, sheet) = start();
     let author = Window::new(&memory, &sheet);
     author.tab.open_builder();
-    author.tab.set(Slot::Draft, &sheet.to_file());
+    author.tab.set(StorageKey::Draft, &sheet.to_file());
     assert!(author.tab.is_preview(&sheet));
     assert!(!Window::new(&memory, &sheet).tab.is_preview(&sheet));
 }
@@ -138,9 +139,9 @@ fn the_run_of_an_address_is_saved_only_once_the_student_owns_it() {
     let address = format!("#/{EXERCISE}&do=40ms.read.B");
     let answer = || Answer::Solution(Box::new(Link::parse(&address)));
     window.visit(&address);
-    assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::Withheld);
+    assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::AwaitingClaim);
     assert!(window.tab.submission(&sheet).is_some_and(|work| work.answers[2].is_blank()));
-    window.tab.own_run();
+    window.tab.claim_run();
     assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::Saved);
     window.reload();
     assert_eq!(window.tab.record(&sheet, 2, answer()), Recorded::Saved);
@@ -190,7 +191,7 @@ fn a_full_storage_loses_neither_new_code_nor_the_previous_student() {
     let mut window = work_as(&memory, &sheet, "ben");
     window.write("// By Ben");
     window.reload();
-    assert!(window.tab.is_failing());
+    assert!(window.tab.has_failed_write());
     assert_eq!(handed_in(&window, &sheet).as_deref(), Some("// By Ben"));
 }
 
@@ -201,7 +202,7 @@ fn stored_answers(sheet: &Worksheet, id: &str, code: &str) -> String {
         Answer::Text(format!("Because {id}")),
         Answer::Blank,
     ];
-    Submission { student: id.to_string(), answers, ..Submission::new(sheet) }.to_link()
+    Submission { student_id: id.to_string(), answers, ..Submission::new(sheet) }.to_link()
 }
 
 fn stored_draft(code: &str, earlier: &str) -> String {

@@ -2,7 +2,7 @@
 //! entering the other's ID, and nothing that they type is lost.
 
 use super::browser::{CHALLENGE, Memory, Window, address_with, code_in, sheet};
-use crate::ownership::{Change, PracticeCode};
+use crate::ownership::{Change, PracticeCodePolicy};
 use challenges::source_of;
 use course::worksheet::{Answer, Worksheet};
 use lesson::link::Link;
@@ -127,7 +127,7 @@ impl Walk {
 
     fn answer(&mut self, at: usize) {
         let Some(work) = self.tabs[at].0.tab.submission(&self.sheet) else { return };
-        let text = self.new_text(&work.student);
+        let text = self.new_text(&work.student_id);
         let (window, id) = &self.tabs[at];
         window.tab.edit_submission(&self.sheet, |it| it.answers[1] = Answer::Text(text.clone()));
         self.answers.insert(id.expect("a student"), text);
@@ -148,9 +148,10 @@ impl Walk {
     fn delete(&mut self, at: usize) {
         let (window, id) = &self.tabs[at];
         let mut owners = vec![id.expect("a student")];
-        let practice = if self.dice.one_in(2) { PracticeCode::Keep } else { PracticeCode::Delete };
-        window.tab.delete(&self.sheet, practice);
-        owners.extend((practice == PracticeCode::Delete).then_some(PRACTICE));
+        let practice =
+            if self.dice.one_in(2) { PracticeCodePolicy::Keep } else { PracticeCodePolicy::Delete };
+        window.tab.delete_student_work(&self.sheet, practice);
+        owners.extend((practice == PracticeCodePolicy::Delete).then_some(PRACTICE));
         let is_deleted = |text: &&String| author(text).is_some_and(|it| owners.contains(&it));
         self.deleted.extend(self.typed.iter().filter(is_deleted).cloned());
         self.code.retain(|owner, _| !owners.contains(owner));
@@ -185,13 +186,14 @@ impl Walk {
         for (window, id) in &self.tabs {
             let is_own = |text: &str| author(text).is_none_or(|it| Some(it) == *id);
             if let Some(work) = window.tab.submission(&self.sheet) {
-                assert_eq!(Some(&*work.student), *id, "{:#?}", self.log);
+                assert_eq!(Some(&*work.student_id), *id, "{:#?}", self.log);
                 assert!(code_in(&work.answers[0]).is_none_or(|it| is_own(&it)), "{:#?}", self.log);
                 let is_other = matches!(&work.answers[1], Answer::Text(text) if !is_own(text));
                 assert!(!is_other, "{:#?}", self.log);
             }
             let Some(code) = window.code() else { continue };
-            let is_practice = author(code) == Some(PRACTICE) && window.tab.suffix().is_empty();
+            let is_practice =
+                author(code) == Some(PRACTICE) && window.tab.storage_key_suffix().is_empty();
             let is_kept =
                 (is_own(code) || is_practice) && !self.deleted.iter().any(|it| it == code);
             let is_linked = window.is_foreign() && window.entry().is_pasted;

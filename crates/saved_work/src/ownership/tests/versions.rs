@@ -3,7 +3,7 @@
 use super::browser::Memory;
 use super::replies::{KEY, open, shown, write};
 use super::{start, store, stored_answers, work_as};
-use crate::ownership::{Area, Import, Slot, Storage, Tab};
+use crate::ownership::{Area, Import, Storage, StorageKey, Tab};
 use crate::progress::Attempt;
 use serde_json::{Value, json};
 
@@ -138,6 +138,6 @@ fn unreadable_work_is_never_overwritten() {
         window.tab.save_builder_draft(&sheet, None);
         assert!(memory.browser.borrow().values().any(|it| it.contains(text)), "{key}");
         assert_eq!(shown(&window, "other"), "new");
-        assert_eq!(window.tab.get(Slot::Draft), Some(sheet.to_file()));
+        assert_eq!(window.tab.get(StorageKey::Draft), Some(sheet.to_file()));
     }
 }

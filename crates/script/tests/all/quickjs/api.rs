@@ -22,8 +22,8 @@ every(100, () => console.log({ nodes }));";
 #[ignore = "needs the JavaScript engine; run `cargo xtask test`"]
 fn the_top_level_gives_each_node_its_state_and_handlers() {
     let outline = program(NODE).outline(1).unwrap();
-    assert_eq!(&*outline.disk, r#"{"visits":0}"#);
-    assert_eq!(&*outline.memory, r#"{"me":"B","peers":["A","C"]}"#);
+    assert_eq!(&*outline.initial_disk, r#"{"visits":0}"#);
+    assert_eq!(&*outline.initial_memory, r#"{"me":"B","peers":["A","C"]}"#);
     let handlers = outline.handlers.iter();
     let handlers = handlers.map(|it| (&*it.name, it.period, it.first_line, it.last_line));
     let expected =
@@ -46,8 +46,8 @@ fn effects_come_in_order_with_their_lines() {
         (5, send(2, "seen", r#"{"by":"c1"}"#)),
         (6, send(3, "go_ok", r#"{"visits":1,"id":7}"#)),
         (7, send(3, "refused", r#"{"id":7}"#)),
-        (8, Action::Arm { timer: 1, least: 150, most: 300 }),
-        (9, Action::Cancel { timer: 1 }),
+        (8, Action::SetTimer { timer: 1, least: 150, most: 300 }),
+        (9, Action::CancelTimer { timer: 1 }),
     ];
     let effects: Vec<_> = step.effects.iter().map(|it| (it.line, it.action.clone())).collect();
     assert_eq!(effects, expected);

@@ -7,7 +7,13 @@ use crate::program;
 fn diagnose(program: &Program, kind: &str) -> Diagnosis {
     let outline = program.outline(0).unwrap();
     let input = Input::Message { kind, from: "c1", fields: r#"{"id":7,"entry":{"term":1}}"# };
-    let call = Call { node: 0, disk: &outline.disk, memory: &outline.memory, now: 0, input };
+    let call = Call {
+        node: 0,
+        disk: &outline.initial_disk,
+        memory: &outline.initial_memory,
+        now: 0,
+        input,
+    };
     program.diagnose(&call, &[4])
 }
 

@@ -1,7 +1,7 @@
 //! Finds the places at which a film rests, each with its text. A part's text is shown only in the
 //! run that it is about. The story's questions are left out, because a viewer cannot answer them.
 
-use crate::{Action, Narrator, Session};
+use crate::{Action, NarrationSource, Session};
 use course::catalog::Catalog;
 use lesson::run::trace::{RecordKind, StoryPart};
 use std::iter::successors;
@@ -17,7 +17,7 @@ pub(super) struct TextStop {
 
 impl TextStop {
     fn new(session: Session, title: &'static str, text: String) -> TextStop {
-        TextStop { session: Rc::new(session.paced()), title, text }
+        TextStop { session: Rc::new(session.with_pacing()), title, text }
     }
 }
 
@@ -29,9 +29,9 @@ impl Session {
         }
         let is_in_chapter = self.part().is_some();
         let parts = self.own_parts().filter_map(|part| part.at);
-        let last_text = parts.chain(self.notes.iter().map(|note| note.at)).max();
+        let last_text = parts.chain(self.notes.iter().map(|note| note.event)).max();
         let last = last_text.filter(|_| is_in_chapter).unwrap_or(self.trace.last());
-        let rests = self.rests_between(self.trace.opening.min(last), last);
+        let rests = self.rests_between(self.trace.opening_event.min(last), last);
         let is_reached = |rest: &&TextStop| {
             let Session { cursor, pending_parts, .. } = *rest.session;
             cursor < self.cursor || cursor == self.cursor && pending_parts >= self.pending_parts
@@ -43,7 +43,7 @@ impl Session {
 
     /// Returns the rest with the last text of this moment.
     pub(super) fn rest_here(&self, catalog: &Catalog) -> TextStop {
-        if self.has_chapter_to_film() && self.narrator() == Narrator::Part {
+        if self.has_chapter_to_film() && self.narration_source() == NarrationSource::Part {
             return self.at_chapter_part(catalog).part_rest();
         }
         let mut here = self.rests_at(self.cursor).into_iter();
@@ -76,7 +76,7 @@ impl Session {
     fn chapter_rests(&self, catalog: &Catalog) -> (Vec<TextStop>, usize) {
         let here = self.at_chapter_part(catalog);
         let go = |from: &Session, by| {
-            from.update(catalog, Action::Part(by)).seen_as(self.pacing.viewing)
+            from.update(catalog, Action::Part(by)).seen_as(self.pacing.view_options)
         };
         let back = |it: &Session| (it.parts_shown() > 1).then(|| go(it, -1));
         let on = |it: &Session| (!it.ends_chapter()).then(|| go(it, 1));
@@ -91,27 +91,29 @@ impl Session {
 
     /// Returns the session at the current or the coming part, in the run that the part is about.
     fn at_chapter_part(&self, catalog: &Catalog) -> Session {
-        let index = self.page().number.saturating_sub(1);
+        let index = self.panel_content().stop_number.saturating_sub(1);
         match self.link_to_other_run(index) {
-            Some(link) => self.opened(catalog, link).seen_as(self.pacing.viewing),
+            Some(link) => self.opened(catalog, link).seen_as(self.pacing.view_options),
             None => self.at_own_part(&self.trace.parts[index]),
         }
     }
 
     fn at_own_part(&self, part: &StoryPart) -> Session {
         let session = self.clone().with_cursor(part.at.unwrap_or(self.cursor));
-        let is_later = |other: &&StoryPart| other.at == part.at && other.place > part.place;
+        let is_later =
+            |other: &&StoryPart| other.at == part.at && other.declared_index > part.declared_index;
         let later = self.trace.parts.iter().filter(is_later).count();
         if self.place.is_in_chapter() { session.with_pending_parts(later) } else { session }
     }
 
     /// Returns the story's parts that are about this run.
     fn own_parts(&self) -> impl Iterator<Item = &StoryPart> {
-        let is_own = |part: &&StoryPart| self.link_to_other_run(part.place as usize).is_none();
+        let is_own =
+            |part: &&StoryPart| self.link_to_other_run(part.declared_index as usize).is_none();
         self.stops()
             .into_iter()
             .flat_map(|stop| stop.parts)
-            .filter(|_| self.follows())
+            .filter(|_| self.follows_story())
             .filter(is_own)
     }
 
@@ -127,7 +129,7 @@ impl Session {
                 ));
             }
         }
-        for note in self.notes.iter().filter(|note| note.at == event) {
+        for note in self.notes.iter().filter(|note| note.event == event) {
             let text = format!("Note: {}", note.text);
             all.push(TextStop::new(self.clone().with_cursor(event), "", text));
         }
@@ -156,6 +158,6 @@ impl Session {
         let record = self.trace.record(event);
         matches!(record.kind, RecordKind::Command | RecordKind::Fault)
             || !record.breaks.is_empty()
-            || !self.follows() && !record.notes.is_empty()
+            || !self.follows_story() && !record.notes.is_empty()
     }
 }

@@ -3,7 +3,7 @@
 
 use super::PlayedRun;
 use lesson::run::trace::Record;
-use view::narration::{described, first_sentence};
+use view::narration::{describe_event, first_sentence};
 
 /// The most unseen events that are passed over. Finding out that one is unseen takes three scenes.
 const UNSEEN_MAX: usize = 60;
@@ -25,7 +25,7 @@ impl SharedEvents {
             }
             let is_unseen = |side: &usize| {
                 let PlayedRun { run, stop, .. } = pair[*side];
-                next[*side] < *stop && !run.change(next[*side]).is_step()
+                next[*side] < *stop && !run.change(next[*side]).is_significant()
             };
             let Some(side) = (0..2).find(is_unseen) else { break };
             reached[side] += 1;
@@ -61,7 +61,7 @@ fn are_same(pair: [&PlayedRun; 2], events: [u32; 2]) -> bool {
     }
     let is_stop = events[0] == pair[0].stop || events[1] == pair[1].stop;
     let reports = |record: &Record| -> Vec<_> {
-        record.notes.iter().map(|note| (note.fact, note.flag.clone())).collect()
+        record.notes.iter().map(|note| (note.fact_id, note.flag.clone())).collect()
     };
     let subtitle = |side: usize| {
         let run = &pair[side].run;
@@ -72,5 +72,5 @@ fn are_same(pair: [&PlayedRun; 2], events: [u32; 2]) -> bool {
         && first_sentence(&one.text) == first_sentence(&other.text)
         && reports(one) == reports(other)
         && subtitle(0) == subtitle(1)
-        && (!is_stop || described(one) == described(other))
+        && (!is_stop || describe_event(one) == describe_event(other))
 }

@@ -31,7 +31,7 @@ pub(crate) struct PlayedRun<'r> {
     pub start: u32,
     /// The event at which playback first stops.
     pub stop: u32,
-    /// The event of its outcome, which is not before `stop`.
+    /// The event of its outcome, which is not before `stop_ms`.
     pub end: u32,
     /// The sentence about that outcome, or `""`.
     pub outcome: &'r str,
@@ -53,7 +53,7 @@ pub(crate) struct Budget {
 pub(crate) struct TimeSlot {
     pub ms: f64,
     /// The index of the run that has the reader's attention, unless all have it.
-    pub actor: Option<usize>,
+    pub focused_run: Option<usize>,
     pub subtitle: Option<Rc<str>>,
     /// The action of each run in it.
     pub actions: Vec<SideAction>,
@@ -75,7 +75,7 @@ pub(crate) struct Schedule {
     /// Each slot with the position at which it ends, in ms. The first is a rest.
     pub slots: Vec<(f64, TimeSlot)>,
     /// The position at which all runs have reached their stops.
-    pub stop: f64,
+    pub stop_ms: f64,
     /// Every played event, in order. Those of a slot share its time evenly.
     events: Vec<PlayedEvent>,
     /// The events that two runs play together.
@@ -93,16 +93,20 @@ struct PlayedEvent {
 impl TimeSlot {
     /// Creates a slot as long as the longest of `clips`, with the subtitle of the first. Each clip
     /// comes with the index of its run. The other runs rest as at the end of `previous`.
-    fn after(previous: &TimeSlot, actor: Option<usize>, clips: Vec<(usize, Clip)>) -> TimeSlot {
+    fn after(
+        previous: &TimeSlot,
+        focused_run: Option<usize>,
+        clips: Vec<(usize, Clip)>,
+    ) -> TimeSlot {
         let ms = clips.iter().map(|(_, clip)| clip.ms()).fold(0.0, f64::max);
         let subtitle = clips[0].1.subtitle.clone();
         let resting = |it: &SideAction| SideAction { clip: None, ..it.clone() };
         let mut actions: Vec<SideAction> = previous.actions.iter().map(resting).collect();
         for (index, clip) in clips {
-            let (event, picture) = (clip.cursor(), clip.end().cloned());
+            let (event, picture) = (clip.cursor(), clip.end_scene().cloned());
             actions[index] = SideAction { event, picture, clip: Some(clip) };
         }
-        TimeSlot { ms, actor, subtitle, actions }
+        TimeSlot { ms, focused_run, subtitle, actions }
     }
 
     /// Returns the clip that sets its pace.
@@ -116,17 +120,17 @@ impl Schedule {
     pub fn new(runs: &[PlayedRun], budget: Budget) -> Schedule {
         let at_start = |it: &PlayedRun| SideAction {
             event: it.start,
-            picture: it.run.placed(it.start),
+            picture: it.run.plain_scene(it.start),
             clip: None,
         };
         let actions = runs.iter().map(at_start).collect();
-        let lead = TimeSlot { ms: budget.lead_ms, actor: None, subtitle: None, actions };
+        let lead = TimeSlot { ms: budget.lead_ms, focused_run: None, subtitle: None, actions };
         let slots = vec![(budget.lead_ms, lead)];
-        let mut schedule = Schedule { slots, stop: 0.0, events: Vec::new(), shared: None };
+        let mut schedule = Schedule { slots, stop_ms: 0.0, events: Vec::new(), shared: None };
         let limit = |max_ms: f64| Limit {
             aim_ms: budget.range_aim_ms.min(max_ms),
             max_ms,
-            kept: Priority::Last,
+            min_kept_priority: Priority::Last,
         };
         let tails = runs.iter().filter(|it| it.stop < it.end).count();
         let until_stop_ms = budget.total_ms - TAIL_MS * tails as f64;
@@ -136,12 +140,12 @@ impl Schedule {
         let forks: Vec<u32> = schedule.last().actions.iter().map(|it| it.event).collect();
         for index in 0..runs.len() {
             let waiting = (index..runs.len()).filter(|it| forks[*it] < runs[*it].stop).count();
-            let max_ms = (until_stop_ms - schedule.end()) / waiting.max(1) as f64;
+            let max_ms = (until_stop_ms - schedule.end_ms()) / waiting.max(1) as f64;
             schedule.add_own_range(runs, &forks, (index, runs[index].stop), limit(max_ms));
         }
-        schedule.stop = schedule.end();
+        schedule.stop_ms = schedule.end_ms();
         for (index, run) in runs.iter().enumerate() {
-            let max_ms = budget.total_ms - schedule.end();
+            let max_ms = budget.total_ms - schedule.end_ms();
             schedule.add_own_range(
                 runs,
                 &forks,
@@ -153,7 +157,7 @@ impl Schedule {
     }
 
     /// Returns the position at which the last slot ends.
-    pub fn end(&self) -> f64 {
+    pub fn end_ms(&self) -> f64 {
         self.slots[self.slots.len() - 1].0
     }
 
@@ -199,7 +203,7 @@ impl Schedule {
         let title = Some(first_sentence(&runs[index].run.trace.record(end).text).to_string());
         let range = EventRange {
             destination: Some(Destination { subtitle, title, ..Destination::default() }),
-            other_rows: other.map(|other| words::rows_after(&runs[other], forks[other])),
+            other_run_rows: other.map(|other| words::rows_after(&runs[other], forks[other])),
             limit,
             ..self.range(index, &runs[index], end)
         };
@@ -217,7 +221,7 @@ impl Schedule {
         let from = moved.map_or(clip.from, |slot| slot.actions[*side].event);
         let to = if clip.kind == Kind::Wait { from } else { clip.to };
         let slot = TimeSlot::after(self.last(), actor, clips);
-        let end = self.end() + slot.ms;
+        let end = self.end_ms() + slot.ms;
         for event in from + 1..=to {
             let position = end - slot.ms * f64::from(to - event) / f64::from(to - from);
             self.events.push(PlayedEvent { position, actor, event });

@@ -13,7 +13,7 @@ impl Schedule {
     /// Returns the position at which the step after `position` ends, or else the end.
     pub fn next_step(&self, runs: &[PlayedRun], position: f64) -> f64 {
         let found = self.step_from(runs, self.shown_count(position));
-        found.map_or(self.end(), |(last, _)| last.position)
+        found.map_or(self.end_ms(), |(last, _)| last.position)
     }
 
     /// Returns the last position before `position` at which a step ends, or else 0.
@@ -45,12 +45,12 @@ impl Schedule {
         let (last, events) = self.step_from(runs, self.shown_count(position))?;
         let picture = |side: usize, event: u32| match showing {
             Some(slot) => slot.actions[side].picture.clone(),
-            None => runs[side].run.placed(event),
+            None => runs[side].run.plain_scene(event),
         };
         let side = last.actor.unwrap_or(0);
         let sending = Steps::until(runs[side].run.clone(), last.event).sending_before(events[0]);
         let before = match sending {
-            Some(event) => runs[side].run.placed(event),
+            Some(event) => runs[side].run.plain_scene(event),
             None => picture(side, events[0] - 1),
         };
         let mut clip =

@@ -2,7 +2,7 @@
 //! tells the outcomes apart, and the sentence of a step.
 
 use super::PlayedRun;
-use view::narration::{described, described_together};
+use view::narration::{describe_event, described_together};
 
 /// Returns the words that replace the table's for a last move to `event`. That is the run's outcome
 /// if the table has no words for it, or the same as for the outcome of the `other` run.
@@ -39,5 +39,5 @@ pub(super) fn step_sentence(played: &PlayedRun, events: &[u32]) -> String {
     if !played.shows_reports {
         return record.text.clone();
     }
-    described_together(trace, events).unwrap_or_else(|| described(record))
+    described_together(trace, events).unwrap_or_else(|| describe_event(record))
 }

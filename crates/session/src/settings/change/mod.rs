@@ -6,11 +6,11 @@ mod place;
 
 use crate::Session;
 use course::catalog::Catalog;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::link::Link;
 use lesson::live::{Figure, Score};
-use lesson::run::trace::{Source, Trace, Verdict};
-use lesson::setting_change::Applied;
+use lesson::run::trace::{InterventionSource, Trace, Verdict};
+use lesson::setting_change::AppliedChange;
 use lesson::storyboard::Storyboard;
 use lesson::{Group, Kind, Param, Value, Values};
 use sim::time::Time;
@@ -58,7 +58,7 @@ pub struct Change {
     /// A sentence that names the change, followed by `aside`.
     pub title: String,
     /// Sentences about the settings that moved and the actions that were adapted. Often empty.
-    pub aside: String,
+    pub side_effects_text: String,
     /// The link to the run before.
     pub undo: Link,
 }
@@ -113,13 +113,13 @@ impl Session {
         catalog: &Catalog,
         earlier: &Session,
         names: &[&'static str],
-        applied: &Applied,
+        applied: &AppliedChange,
     ) -> Session {
         if self.exercise.is_some() {
             return self;
         }
         if self.declared.values == earlier.declared.values {
-            let kept = |it: &Before| Before { after: self.link.experiment(), ..it.clone() };
+            let kept = |it: &Before| Before { after: self.link.run_inputs(), ..it.clone() };
             self.before = earlier.before().map(kept).map(Rc::new);
             return self;
         }
@@ -135,8 +135,8 @@ impl Session {
         };
         link.with = None;
         if let Some(run) = trace.live() {
-            link.at.clone_from(&self.link.at);
-            if self.intervention_time().after(run.setup.screen_ms(REACH_MS)) > run.horizon {
+            link.cursor_event.clone_from(&self.link.cursor_event);
+            if self.intervention_time().after(run.setup.span_of_screen_ms(REACH_MS)) > run.horizon {
                 trace =
                     trace.continued(&link).or_else(|| catalog.run(&link)).map_or(trace, Rc::new);
             }
@@ -144,12 +144,13 @@ impl Session {
         let (mut typed, mut removed) =
             first.map(|it| (it.typed.clone(), it.removed.clone())).unwrap_or_default();
         typed.extend(names);
-        let is_removed =
-            |source| applied.removed.iter().any(|it| source == Source::Link(*it as u32));
+        let is_removed = |source| {
+            applied.removed_indexes.iter().any(|it| source == InterventionSource::Link(*it as u32))
+        };
         let gone = earlier.trace.interventions.iter().filter(|it| is_removed(it.source));
         removed.extend(gone.map(|it| it.text.clone()));
-        let (after, changed_at) = (self.link.experiment(), self.intervention_time());
-        let adapted = applied.adapted;
+        let (after, changed_at) = (self.link.run_inputs(), self.intervention_time());
+        let adapted = applied.adapted_count;
         let before = Before {
             link,
             values,
@@ -181,14 +182,15 @@ impl Session {
         let trace = Rc::new(lesson.run(&link));
         if self.live.is_none() {
             // That run has other events and messages, so only the time carries over.
-            link.at = link.at.map(|_| trace.event_at(self.intervention_time()).to_string());
+            link.cursor_event =
+                link.cursor_event.map(|_| trace.event_at(self.intervention_time()).to_string());
             link.select = None;
         }
         self.before = Some(Rc::new(Before {
             trace,
             link,
             values,
-            after: self.link.experiment(),
+            after: self.link.run_inputs(),
             typed,
             removed: Vec::new(),
             adapted: 0,
@@ -204,8 +206,8 @@ impl Session {
 
     /// Whether a change of settings adapted the script, which was that of `earlier`.
     fn has_other_script(&self, earlier: &Link) -> bool {
-        let is_same =
-            earlier.interventions == self.link.interventions && earlier.skips == self.link.skips;
+        let is_same = earlier.interventions == self.link.interventions
+            && earlier.skipped_script_lines == self.link.skipped_script_lines;
         self.live.is_none() && !is_same
     }
 
@@ -214,22 +216,24 @@ impl Session {
     /// alone. Only the card calls this, so the extra run does not delay the scene.
     pub(crate) fn comparable_run(&self, before: &Before) -> Rc<Trace> {
         let lesson = self.lesson.filter(|_| self.has_other_script(&before.link));
-        let (interventions, skips) = (self.link.interventions.clone(), self.link.skips.clone());
-        let run =
-            lesson.map(|lesson| lesson.run(&Link { interventions, skips, ..before.link.clone() }));
+        let (interventions, skipped_script_lines) =
+            (self.link.interventions.clone(), self.link.skipped_script_lines.clone());
+        let run = lesson.map(|lesson| {
+            lesson.run(&Link { interventions, skipped_script_lines, ..before.link.clone() })
+        });
         let fitting = run.filter(|trace| trace.complaints.is_empty());
         fitting.map_or_else(|| before.trace.clone(), Rc::new)
     }
 
     pub(crate) fn before(&self) -> Option<&Before> {
-        self.before.as_deref().filter(|before| before.after.same_experiment(&self.link))
+        self.before.as_deref().filter(|before| before.after.same_run(&self.link))
     }
 
     /// Returns this newly opened session with the latest change of `earlier`, so that Redo or Back
     /// shows it again. A prepared run explains itself.
     pub(crate) fn with_change_of(mut self, earlier: &Session) -> Session {
-        let is_prepared = self.is_prepared();
-        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_experiment(&self.link);
+        let is_prepared = self.is_unchanged_original();
+        let is_hidden = |it: &Rc<Before>| is_prepared && it.after.same_run(&self.link);
         let kept = earlier.before.clone().filter(|it| self.exercise.is_none() && !is_hidden(it));
         self.before = self.before.or(kept);
         self
@@ -247,7 +251,7 @@ impl Session {
     }
 
     /// Whether the change of settings came with a link, and not from a control.
-    pub fn is_change_restored(&self) -> bool {
+    pub fn is_change_from_link(&self) -> bool {
         self.before().is_some_and(|before| before.is_restored)
     }
 
@@ -260,7 +264,7 @@ impl Session {
     }
 
     /// Describes the latest change of settings.
-    pub fn change(&self) -> Option<Change> {
+    pub fn settings_change(&self) -> Option<Change> {
         let before = self.before()?;
         let (typed, moved) = self.changed_settings(before);
         let moves = |params: &[&Param]| self.moves(params, &before.values);
@@ -288,7 +292,7 @@ impl Session {
             settings: typed.iter().map(changed).collect(),
             moved: moved.iter().map(|param| param.name).collect(),
             title: format!("You changed {what}.{aside}"),
-            aside: aside.trim_start().to_string(),
+            side_effects_text: aside.trim_start().to_string(),
             undo: Link { run: None, ..before.link.clone() },
         })
     }
@@ -300,7 +304,7 @@ impl Session {
         let pairs = self.score_pairs(before);
         let was = |(then, now): (Score, Score)| {
             let text = then.text(*changed_at).0;
-            (then.figure != Figure::None && text != now.text(*changed_at).0).then_some(text)
+            (then.value != Figure::None && text != now.text(*changed_at).0).then_some(text)
         };
         pairs.map(was).collect()
     }
@@ -319,19 +323,19 @@ impl Session {
 
     /// Names the settings in which the link query `query` differs from this run, as in "N = 3".
     /// Returns `None` if it differs only in its timing and workload.
-    pub fn other_settings(&self, query: &str) -> Option<String> {
+    pub fn differing_settings(&self, query: &str) -> Option<String> {
         let link = Link::parse(&format!("{}?{query}", self.link.pattern));
         let (own, params) = (&self.declared.values, &self.declared.params);
         let theirs = params.resolve(&link.params).0;
         let matters =
             |it: &&Param| it.group != Group::Network && !["seed", "workload"].contains(&it.name);
-        let differing = params.applying(&theirs).filter(matters);
+        let differing = params.applicable(&theirs).filter(matters);
         let differing = differing.filter(|it| theirs.get(it.name) != own.get(it.name));
         let text = |it: &Param| {
             format!("{} = {}", self.setting_label(it), self.value_name(it, theirs.get(it.name)))
         };
         let all: Vec<String> = differing.map(text).collect();
-        (!all.is_empty()).then(|| listed(&all))
+        (!all.is_empty()).then(|| english_list(&all))
     }
 
     /// Returns the settings that the learner changed, and those that moved with them.
@@ -358,8 +362,8 @@ impl Session {
                 None => groups.push((vec![self.setting_label(param)], how)),
             }
         }
-        let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", listed(labels));
-        listed(&groups.iter().map(group).collect::<Vec<_>>())
+        let group = |(labels, how): &(Vec<&str>, String)| format!("{} {how}", english_list(labels));
+        english_list(&groups.iter().map(group).collect::<Vec<_>>())
     }
 
     pub(crate) fn setting_label(&self, param: &Param) -> &'static str {

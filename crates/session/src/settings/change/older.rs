@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 impl Session {
     /// Whether the reader has edited the faults since the change of settings.
-    pub fn is_change_older(&self) -> bool {
+    pub fn has_later_fault_edits(&self) -> bool {
         self.before().is_some_and(|before| before.is_older)
     }
 

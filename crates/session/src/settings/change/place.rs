@@ -8,7 +8,7 @@ impl Session {
     /// Returns this session, which has the time of `earlier`, at the place that `earlier` had in
     /// the story.
     pub(super) fn with_place_of(mut self, earlier: &Session) -> Session {
-        if !earlier.follows() || !self.follows() {
+        if !earlier.follows_story() || !self.follows_story() {
             return self;
         }
         if let Some(index) = self.coming_counterpart(earlier) {
@@ -43,13 +43,14 @@ impl Session {
         let (name, target) = earlier.part_under_way()?;
         let parts = &self.trace.parts;
         let mut shown = (0..parts.len()).filter(|index| parts[*index].at.is_some());
-        let origin = earlier.origin_of(target);
+        let origin = earlier.written_part_index(target);
         let is_same = |index: &usize| {
-            parts[*index].name == name || (origin.is_some() && self.origin_of(*index) == origin)
+            parts[*index].name == name
+                || (origin.is_some() && self.written_part_index(*index) == origin)
         };
         let reached = earlier.written_part();
         let last_reached =
-            shown.clone().rfind(|it| self.origin_of(*it).is_some_and(|it| it <= reached));
+            shown.clone().rfind(|it| self.written_part_index(*it).is_some_and(|it| it <= reached));
         shown
             .clone()
             .find(is_same)
@@ -68,7 +69,7 @@ impl Session {
     fn heading_for(self, index: usize, earlier: &Session) -> Session {
         let parts = &self.trace.parts;
         let previous = parts[..index].iter().filter_map(|part| part.at).max();
-        let start = previous.unwrap_or(self.trace.opening);
+        let start = previous.unwrap_or(self.trace.opening_event);
         let Some(event) = parts[index].at.filter(|event| *event > start) else {
             return self.at_part(index);
         };
@@ -79,7 +80,7 @@ impl Session {
 
     /// Whether the story shows a question that the run has not decided yet.
     pub(super) fn is_asking(&self) -> bool {
-        self.follows() && self.page().question.is_some()
+        self.follows_story() && self.panel_content().question.is_some()
     }
 
     /// Goes to the chapter's part that `earlier` shows. While the run lacks that part, goes to the
@@ -90,21 +91,25 @@ impl Session {
                 let cursor = self.cursor.clamp(run.start, run.event - 1);
                 return Session { playing: true, ..self.with_cursor(cursor) };
             }
-            let wanted = earlier.origin_of(earlier.parts_shown().saturating_sub(1));
+            let wanted = earlier.written_part_index(earlier.parts_shown().saturating_sub(1));
             let mut own =
                 (run.part..self.trace.parts.len()).filter(|it| self.trace.parts[*it].at.is_some());
-            let index = own.find(|it| self.origin_of(*it) >= wanted).unwrap_or(run.part);
+            let index = own.find(|it| self.written_part_index(*it) >= wanted).unwrap_or(run.part);
             return self.at_part(index);
         }
         let awaited = earlier.awaited_part.filter(|(_, cursor)| *cursor == earlier.cursor);
-        let shown = earlier.parts_shown().checked_sub(1).and_then(|it| earlier.origin_of(it));
+        let shown =
+            earlier.parts_shown().checked_sub(1).and_then(|it| earlier.written_part_index(it));
         let wanted = awaited.map(|(part, _)| part).or(shown);
         let mut indexes = 0..self.trace.parts.len();
-        if let Some(index) = indexes.find(|it| wanted.is_some() && self.origin_of(*it) == wanted) {
+        if let Some(index) =
+            indexes.find(|it| wanted.is_some() && self.written_part_index(*it) == wanted)
+        {
             return self.within_part(index, earlier);
         }
         let wanted = wanted.unwrap_or(earlier.written_part());
-        let is_before = |index: &usize| self.origin_of(*index).is_some_and(|it| it <= wanted);
+        let is_before =
+            |index: &usize| self.written_part_index(*index).is_some_and(|it| it <= wanted);
         let before = (0..self.stops().len()).rfind(is_before).unwrap_or(0);
         let next = match self.namesake(earlier) {
             Some(index) => self.within_part(index, earlier),

@@ -32,7 +32,7 @@ use lesson::AnyLesson;
 use lesson::link::Link;
 use lesson::run::Trace;
 use lesson::run::trace::{StoryPart, Verdict, VerdictStatus};
-use lesson::telling::label;
+use lesson::telling::intern_label;
 use sim::sorted::sort_by_key;
 
 const CAUSES: &str = include_str!("causes.txt");
@@ -93,7 +93,7 @@ impl<'r> Failure<'r> {
     }
 
     fn tell_rule(&self, culprit: &Culprit) -> Vec<Cause> {
-        let general = self.lesson.story().and_then(|story| story.rule_off(culprit.rule.line));
+        let general = self.lesson.story().and_then(|story| story.rule_off_text(culprit.rule.line));
         let title = general.map_or("A rule is switched off", |general| general.title);
         let told = self.tell(culprit.rule.line, title, &self.evidence(Some(culprit)));
         if !told.is_empty() {
@@ -132,7 +132,9 @@ impl<'r> Failure<'r> {
             is_group_told = told.is_some();
             let Some((event, text)) = told else { continue };
             causes.push(match text.split_once(" | ") {
-                Some((own, text)) => Cause { event, title: label(own), text: text.to_string() },
+                Some((own, text)) => {
+                    Cause { event, title: intern_label(own), text: text.to_string() }
+                }
                 None => Cause { event, title, text },
             });
         }
@@ -154,7 +156,7 @@ impl<'r> Failure<'r> {
             all.extend(culprit.first_difference.map(|event| at("differs", event)));
             let line = trace.algorithm.line(culprit.rule.line);
             let reaches =
-                |event: &u32| line.is_some_and(|it| trace.record(*event).lines.meets(it.line));
+                |event: &u32| line.is_some_and(|it| trace.record(*event).lines.intersects(it.bit));
             all.extend((1..=self.event).filter(reaches).map(|event| at("skips", event)));
         }
         all.retain(|it| it.event <= self.event);

@@ -16,7 +16,7 @@ mod moment;
 use lesson::metric::format_rounded;
 use lesson::run::Trace;
 use lesson::run::trace::StoryPart;
-use lesson::telling::label;
+use lesson::telling::intern_label;
 use moment::Moment;
 
 /// Returns the stops that `text` declares for the experiment `id`, if any. `trace` is its run, with
@@ -40,17 +40,17 @@ fn lines_of(text: &'static str, id: &str) -> impl Iterator<Item = &'static str> 
     lines.skip_while(move |line| *line != heading).skip(1).take_while(|line| !line.starts_with('['))
 }
 
-fn read(trace: &Trace, line: &'static str, place: u32) -> Result<StoryPart, &'static str> {
+fn read(trace: &Trace, line: &'static str, declared_index: u32) -> Result<StoryPart, &'static str> {
     let mut fields = line.splitn(3, " | ");
     let moment = Moment::parse(fields.next().unwrap_or_default()).ok_or("not a moment")?;
     let event = moment.find(trace).ok_or("the run has no such moment")?;
     let Some((title, text)) = fields.next().zip(fields.next()) else {
         let part = moment.part(trace, event).ok_or("a title and a text are missing")?;
-        return Ok(StoryPart { place, ..part.clone() });
+        return Ok(StoryPart { declared_index, ..part.clone() });
     };
-    let name = label(format!("stop-{}", place + 1));
+    let name = intern_label(format!("stop-{}", declared_index + 1));
     let text = with_figures(trace, text).ok_or("the run has no such metric")?;
-    Ok(StoryPart { name, title, text, at: Some(event), place, question: None })
+    Ok(StoryPart { name, title, text, at: Some(event), declared_index, question: None })
 }
 
 /// Replaces each `{name}` by that metric, or by the cost with that label.

@@ -39,7 +39,7 @@ impl<'t> Moment<'t> {
 
     pub fn find(&self, trace: &Trace) -> Option<u32> {
         let node = match self.node {
-            Some(code) => Some(trace.node(code)?),
+            Some(code) => Some(trace.node_by_code(code)?),
             None => None,
         };
         let at_node = |event: &u32| node.is_none() || trace.record(*event).node == node;
@@ -59,14 +59,16 @@ impl<'t> Moment<'t> {
     fn is_at(&self, trace: &Trace, event: u32) -> bool {
         let record = trace.record(event);
         match (self.kind, self.name) {
-            ("", "start") => event == trace.opening,
+            ("", "start") => event == trace.opening_event,
             ("", "end") => event == trace.last(),
-            ("", fact) => record.notes.iter().any(|note| note.fact == fact),
+            ("", fact) => record.notes.iter().any(|note| note.fact_id == fact),
             ("part", _) => self.part(trace, event).is_some(),
             ("breaks", id) => {
                 record.breaks.iter().any(|it| trace.verdicts[*it as usize].name == id)
             }
-            ("line", id) => trace.algorithm.line(id).is_some_and(|it| record.lines.meets(it.line)),
+            ("line", id) => {
+                trace.algorithm.line(id).is_some_and(|it| record.lines.intersects(it.bit))
+            }
             ("message", ends) => ends_message(trace, event, ends),
             ("event", kind) => is_of_kind(trace, event, kind),
             _ => false,
@@ -78,14 +80,16 @@ fn ends_message(trace: &Trace, event: u32, ends: &str) -> bool {
     let record = trace.record(event);
     let Some((id, (from, to))) = record.message.zip(ends.split_once('-')) else { return false };
     let name = trace.messages[id as usize].name;
-    let is_named = trace.node(from) == Some(name.from) && trace.node(to) == Some(name.to);
+    let is_named =
+        trace.node_by_code(from) == Some(name.from) && trace.node_by_code(to) == Some(name.to);
     is_named && record.kind != RecordKind::MessageFault
 }
 
 fn is_of_kind(trace: &Trace, event: u32, kind: &str) -> bool {
     if kind == "crash" {
         // A node can also crash in the middle of a step.
-        let mut begun = trace.fault_intervals.iter().filter(|interval| interval.from == event);
+        let mut begun =
+            trace.fault_intervals.iter().filter(|interval| interval.start_event == event);
         return begun.any(|interval| matches!(interval.kind, FaultIntervalKind::Down(_)));
     }
     let own = match (trace.record(event).kind, trace.fault_kind(event)) {

@@ -12,7 +12,7 @@ impl Session {
     }
 
     /// Opens that run at its end.
-    pub fn changed_run_at_end(&self, catalog: &Catalog) -> Option<Session> {
+    pub fn earlier_what_if_at_end(&self, catalog: &Catalog) -> Option<Session> {
         let link = self.left.what_if.as_deref()?;
         Some(self.open_next(catalog, link.clone())?.update(catalog, Action::End))
     }
@@ -23,12 +23,12 @@ impl Session {
         let index = fresh.place.chapter_index()?;
         if self.place.chapter_index() != Some(index) {
             let left = self.left.chapters.get(&index)?;
-            return left.earlier_what_if.clone().filter(|_| left.link.same_experiment(&fresh.link));
+            return left.earlier_what_if.clone().filter(|_| left.link.same_run(&fresh.link));
         }
         let is_later = self.place.further_run().is_none_or(|run| run.written_part < part);
         if is_later && self.has_what_if() {
-            return Some(Rc::new(self.link.experiment().with_notes_of(&self.link)));
+            return Some(Rc::new(self.link.run_inputs().with_notes_of(&self.link)));
         }
-        self.left.what_if.clone().filter(|link| !link.same_experiment(&fresh.link))
+        self.left.what_if.clone().filter(|link| !link.same_run(&fresh.link))
     }
 }

@@ -5,18 +5,18 @@ use lesson::link::intervention::AnyIntervention;
 use lesson::run::Trace;
 use lesson::run::fault_kinds::FaultKind;
 use sim::fault::MessageFault;
-use what_if::{Addition, Edits, FaultTexts};
+use what_if::{AddedIntervention, Edits, FaultTexts};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Heading {
-    pub mark: Mark,
+pub struct ChangeHeading {
+    pub mark: ChangeIcon,
     pub text: String,
-    pub repaired: Option<Repaired>,
+    pub repaired: Option<FaultRepair>,
 }
 
 /// The kind of a change, for its icon.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Mark {
+pub enum ChangeIcon {
     Fault(FaultKind),
     /// One of the pattern's commands that are faults.
     FaultCommand,
@@ -26,57 +26,61 @@ pub enum Mark {
 
 /// The end of a fault.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub struct Repaired {
+pub struct FaultRepair {
     pub event: u32,
     pub label: &'static str,
 }
 
 impl Session {
-    pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<Heading> {
+    pub(super) fn headings(&self, edits: &Edits, texts: FaultTexts) -> Vec<ChangeHeading> {
         let trace = &self.trace;
         let ends: Vec<u32> = edits.faults.iter().filter_map(|it| it.end(trace)).collect();
         let mut all = Vec::new();
         for fault in &edits.faults {
             // The repair of the reader's own fault is a mark on that fault's line.
-            if is_remedy(fault) && ends.contains(&fault.injected) {
+            if is_remedy(fault) && ends.contains(&fault.injection_event) {
                 continue;
             }
             let repaired = fault.end(trace).and_then(|event| repaired(trace, edits, event));
-            all.push(match trace.fault_kind(fault.injected) {
-                Some(kind) => {
-                    Heading { mark: Mark::Fault(kind), text: texts.title(fault), repaired }
-                }
-                None => plain(Mark::FaultCommand, fault.description.clone()),
+            all.push(match trace.fault_kind(fault.injection_event) {
+                Some(kind) => ChangeHeading {
+                    mark: ChangeIcon::Fault(kind),
+                    text: texts.title(fault),
+                    repaired,
+                },
+                None => plain(ChangeIcon::FaultCommand, fault.description.clone()),
             });
         }
-        all.extend(edits.requests.iter().map(|it| plain(Mark::Request, it.description.clone())));
-        for line in edits.rules.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
-            if let Some(own) = texts.story.rule_off(line.id) {
-                all.push(plain(Mark::Rule, own.title.to_string()));
+        all.extend(
+            edits.requests.iter().map(|it| plain(ChangeIcon::Request, it.description.clone())),
+        );
+        for line in edits.rules_off.iter().filter_map(|rule| trace.algorithm.line(rule.line)) {
+            if let Some(own) = texts.story.rule_off_text(line.id) {
+                all.push(plain(ChangeIcon::Rule, own.title.to_string()));
                 continue;
             }
             let text = line.text(&self.declared.params, &self.declared.values);
             let code = text.split("//").next().unwrap_or_default();
-            all.push(plain(Mark::Rule, format!("Off: {}", code.trim_end())));
+            all.push(plain(ChangeIcon::Rule, format!("Off: {}", code.trim_end())));
         }
         all
     }
 }
 
-fn plain(mark: Mark, text: String) -> Heading {
-    Heading { mark, text, repaired: None }
+fn plain(mark: ChangeIcon, text: String) -> ChangeHeading {
+    ChangeHeading { mark, text, repaired: None }
 }
 
-fn is_remedy(fault: &Addition) -> bool {
+fn is_remedy(fault: &AddedIntervention) -> bool {
     fault.is_repair()
         || matches!(fault.intervention, AnyIntervention::Message(_, MessageFault::Deliver))
 }
 
 /// Says who ends a fault at `event`. Returns `None` if another fault of the reader replaces it.
-fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
-    let is_by_reader = edits.faults.iter().any(|fault| fault.injected == event);
-    if trace.fault_intervals.iter().any(|interval| interval.from == event) {
-        return (!is_by_reader).then_some(Repaired { event, label: "Ended by the chapter" });
+fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<FaultRepair> {
+    let is_by_reader = edits.faults.iter().any(|fault| fault.injection_event == event);
+    if trace.fault_intervals.iter().any(|interval| interval.start_event == event) {
+        return (!is_by_reader).then_some(FaultRepair { event, label: "Ended by the chapter" });
     }
     let label = if is_by_reader {
         "Repaired"
@@ -85,5 +89,5 @@ fn repaired(trace: &Trace, edits: &Edits, event: u32) -> Option<Repaired> {
     } else {
         "Repaired by the system"
     };
-    Some(Repaired { event, label })
+    Some(FaultRepair { event, label })
 }

@@ -3,14 +3,14 @@
 use super::WhatIf;
 use lesson::link::intervention::AnyIntervention;
 use sim::fault::MessageFault;
-use what_if::Addition;
+use what_if::AddedIntervention;
 
 impl WhatIf {
     /// Returns the headings of the columns for the run without the changes, and the one with them.
     pub fn column_labels(&self) -> [String; 2] {
         let labels = |change: &str| [format!("Without {change}"), format!("With {change}")];
         let fault = self.edits.faults.iter().find(|it| !it.is_repair());
-        match (self.edits.rules.len(), fault.filter(|_| self.edits.requests.is_empty())) {
+        match (self.edits.rules_off.len(), fault.filter(|_| self.edits.requests.is_empty())) {
             (1, _) => ["With the rule", "Without the rule"].map(String::from),
             (2.., _) => ["With the rules", "Without the rules"].map(String::from),
             (_, None) => labels("your change"),
@@ -37,7 +37,7 @@ impl WhatIf {
     }
 }
 
-fn kind(fault: &Addition) -> &'static str {
+fn kind(fault: &AddedIntervention) -> &'static str {
     match fault.intervention {
         AnyIntervention::Message(_, MessageFault::Drop) => "loss",
         AnyIntervention::Message(_, MessageFault::Duplicate) => "duplicate",

@@ -8,21 +8,21 @@ use course::catalog::Catalog;
 use lesson::link::Link;
 use lesson::link::intervention::{AnyIntervention, split_time};
 use lesson::run::trace::RecordKind;
-use lesson::telling::ADDED_FAULTS;
+use lesson::telling::FAULT_PART_PREFIX;
 use sim::time::Time;
-use what_if::{Addition, Requests, is_request, numbered};
+use what_if::{AddedIntervention, ConditionalRequests, is_request, numbered};
 
 /// The time from a moved fault to the request that it precedes, in µs.
 const LEAD_US: u64 = 1_000;
 
 impl Session {
     /// Whether a fault stays in this run's story, and gets a **What if** card.
-    pub fn keeps_faults(&self) -> bool {
-        self.follows() && self.place.is_in_chapter()
+    pub fn keeps_faults_in_story(&self) -> bool {
+        self.follows_story() && self.place.is_in_chapter()
     }
 
     /// Whether `intervention` is a fault or a repair that stays in this run's story.
-    pub fn keeps(&self, intervention: &AnyIntervention) -> bool {
+    pub fn keeps_in_story(&self, intervention: &AnyIntervention) -> bool {
         let needs_free_play = matches!(
             intervention,
             AnyIntervention::Repair
@@ -31,7 +31,7 @@ impl Session {
                 | AnyIntervention::ChaosOff
         );
         let is_fault = self.lesson.is_some_and(|lesson| !is_request(lesson, intervention));
-        self.keeps_faults() && is_fault && !needs_free_play
+        self.keeps_faults_in_story() && is_fault && !needs_free_play
     }
 
     /// Returns the link to open in place of `action`, which edits the chapter's interventions.
@@ -40,13 +40,13 @@ impl Session {
         let is_at_cursor = match action {
             Action::AddIntervention(_) | Action::SetClock(..) => true,
             Action::Insert(_)
-            | Action::Arrive(..)
+            | Action::DeliverAt(..)
             | Action::EditIntervention(..)
             | Action::RemoveIntervention(_)
-            | Action::Switch(..) => false,
+            | Action::SwitchLine(..) => false,
             _ => return None,
         };
-        let edited = self.leads_to(action).filter(|_| self.keeps_faults())?;
+        let edited = self.rerun_link(action).filter(|_| self.keeps_faults_in_story())?;
         if is_at_cursor {
             return self
                 .at_addition(catalog, self.keeping_requests(edited, self.intervention_time())?);
@@ -56,18 +56,18 @@ impl Session {
             return None;
         }
         let event = self.lesson?.run(&link).event_at(self.intervention_time());
-        Some(Link { at: Some(event.to_string()), ..link })
+        Some(Link { cursor_event: Some(event.to_string()), ..link })
     }
 
     /// Returns `edited` with the requests that it must keep from `since` on, and without a moment.
     fn keeping_requests(&self, edited: Link, since: Time) -> Option<Link> {
         let (lesson, place) = (self.lesson?, self.place.origin().and_then(Origin::place));
-        let released =
-            Requests::of(lesson, place, &self.link, &self.baselines).release(edited, since);
-        let kept =
-            Requests::of(lesson, place, &released, &self.baselines).keep(lesson, released, since);
-        let Link { embed, clocks, notes, origin, .. } = self.link.clone();
-        Some(self.with_own_origin(Link { embed, clocks, notes, origin, ..kept.experiment() }))
+        let released = ConditionalRequests::of(lesson, place, &self.link, &self.baselines)
+            .unpin_requests_after(edited, since);
+        let kept = ConditionalRequests::of(lesson, place, &released, &self.baselines)
+            .pin_requests_after(lesson, released, since);
+        let Link { embed, show_clocks, notes, origin, .. } = self.link.clone();
+        Some(self.with_own_origin(Link { embed, show_clocks, notes, origin, ..kept.run_inputs() }))
     }
 
     /// Returns the value of `at=` for this run's last part at `event`. In the unchanged chapter, a
@@ -84,34 +84,36 @@ impl Session {
     fn at_addition(&self, catalog: &Catalog, link: Link) -> Option<Link> {
         let next = self.open_next(catalog, link)?;
         let edits = next.place.edits()?;
-        let is_new =
-            |it: &Addition| !self.link.interventions.contains(&next.link.interventions[it.index]);
+        let is_new = |it: &AddedIntervention| {
+            !self.link.interventions.contains(&next.link.interventions[it.index])
+        };
         let (_, chapter) = next.chapter()?;
-        let id = edits.faults.iter().rposition(is_new).map(|number| numbered(ADDED_FAULTS, number));
+        let id =
+            edits.faults.iter().rposition(is_new).map(|number| numbered(FAULT_PART_PREFIX, number));
         let at = match chapter.parts.iter().position(|part| Some(part.id) == id) {
-            Some(index) => chapter.moment_of(index),
+            Some(index) => chapter.at_value_for_part(index),
             None => {
-                let event = edits.additions().find(|it| is_new(it)).map(|it| it.event);
+                let event = edits.additions().find(|it| is_new(it)).map(|it| it.effect_event);
                 event.unwrap_or_else(|| next.trace.event_at(self.intervention_time())).to_string()
             }
         };
-        Some(Link { at: Some(at), ..next.link })
+        Some(Link { cursor_event: Some(at), ..next.link })
     }
 }
 
 impl WhatIf {
     /// Returns the action that takes back the latest change. The repairs of one click count as one.
     pub fn undo(&self, session: &Session) -> Option<Action> {
-        if let Some(rule) = self.edits.rules.last() {
-            return Some(Action::Switch(rule.line, true));
+        if let Some(rule) = self.edits.rules_off.last() {
+            return Some(Action::SwitchLine(rule.line, true));
         }
-        let time_of = |it: &Addition| session.trace.record(it.injected).time;
+        let time_of = |it: &AddedIntervention| session.trace.record(it.injection_event).time;
         let latest = self.edits.additions().max_by_key(|addition| addition.index)?;
-        let is_undone = |it: &&Addition| {
+        let is_undone = |it: &&AddedIntervention| {
             let are_repairs = it.is_repair() && latest.is_repair();
             it.index == latest.index || (are_repairs && time_of(it) == time_of(latest))
         };
-        let undone: Vec<&Addition> = self.edits.additions().filter(is_undone).collect();
+        let undone: Vec<&AddedIntervention> = self.edits.additions().filter(is_undone).collect();
         let interventions = session.link.interventions.iter().enumerate();
         let interventions =
             interventions.filter(|(index, _)| undone.iter().all(|it| it.index != *index));
@@ -122,15 +124,15 @@ impl WhatIf {
         let is_last = undone.len() == self.edits.additions().count();
         let since = if is_last { Time(0) } else { time_of(latest) };
         let link = session.keeping_requests(edited, since)?;
-        let before = undone.iter().map(|it| it.injected).min()?.saturating_sub(1);
+        let before = undone.iter().map(|it| it.injection_event).min()?.saturating_sub(1);
         // The run without the change may end before the time of that change.
-        let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening);
-        Some(Action::Open(Box::new(Link { at: Some(session.own_moment(event)), ..link })))
+        let event = before.min(session.lesson?.run(&link).last()).max(session.trace.opening_event);
+        Some(Action::Open(Box::new(Link { cursor_event: Some(session.own_moment(event)), ..link })))
     }
 
     /// Returns the link that continues in free play at the cursor, but not before the first fault.
-    pub fn continued(&self, session: &Session) -> Link {
-        session.live_until(session.cursor.max(self.edits.onset()))
+    pub fn free_play_link(&self, session: &Session) -> Link {
+        session.live_link_until(session.cursor.max(self.edits.first_effect_event()))
     }
 
     /// Whether one of the reader's faults is in effect at the cursor, and can be repaired.
@@ -139,16 +141,15 @@ impl WhatIf {
     }
 
     /// Returns the link that repairs the reader's faults at the cursor.
-    pub fn repaired(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
+    pub fn link_with_repairs(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
         let now = session.intervention_time();
         let repairs = self.repairs(session);
         let mut edited = session.link.clone();
         // A repair that the reader made at a later moment moves here.
-        let superseded = self
-            .edits
-            .faults
-            .iter()
-            .filter(|it| it.injected > session.cursor && repairs.contains(&it.intervention));
+        let superseded =
+            self.edits.faults.iter().filter(|it| {
+                it.injection_event > session.cursor && repairs.contains(&it.intervention)
+            });
         for later in superseded {
             edited
                 .interventions
@@ -162,7 +163,7 @@ impl WhatIf {
 
     fn repairs(&self, session: &Session) -> Vec<AnyIntervention> {
         let mut all = Vec::new();
-        for fault in self.edits.faults.iter().filter(|fault| fault.event <= session.cursor) {
+        for fault in self.edits.faults.iter().filter(|fault| fault.effect_event <= session.cursor) {
             let is_over = fault.end(&session.trace).is_some_and(|end| end <= session.cursor);
             let Some(repair) = fault.repair(&session.trace) else { continue };
             if !is_over && !all.contains(&repair) {
@@ -173,12 +174,12 @@ impl WhatIf {
     }
 
     /// Whether the latest fault is late, and can move to just before the last request.
-    pub fn can_move_earlier(&self, session: &Session) -> bool {
+    pub fn can_move_fault_earlier(&self, session: &Session) -> bool {
         self.earlier_time(session).is_some()
     }
 
     /// Returns the link in which the latest fault comes just before the last request.
-    pub fn moved_earlier(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
+    pub fn link_with_earlier_fault(&self, catalog: &Catalog, session: &Session) -> Option<Link> {
         let time = self.earlier_time(session)?;
         let index = self.edits.faults.last()?.index;
         let (_, fault) = split_time(&session.link.interventions[index])?;
@@ -187,11 +188,11 @@ impl WhatIf {
     }
 
     fn earlier_time(&self, session: &Session) -> Option<Time> {
-        let latest = self.edits.faults.last().filter(|_| self.is_late)?;
+        let latest = self.edits.faults.last().filter(|_| self.is_fault_late)?;
         if latest.is_repair() || matches!(latest.intervention, AnyIntervention::Message(..)) {
             return None;
         }
-        let earlier = &session.trace.records[..latest.injected as usize];
+        let earlier = &session.trace.records[..latest.injection_event as usize];
         let request = earlier.iter().rfind(|record| record.kind == RecordKind::Command)?;
         Some(Time(request.time.0.checked_sub(LEAD_US)?))
     }

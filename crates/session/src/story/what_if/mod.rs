@@ -13,7 +13,7 @@ mod remarks;
 mod rows;
 mod update;
 
-pub use headings::{Heading, Mark, Repaired};
+pub use headings::{ChangeHeading, ChangeIcon, FaultRepair};
 pub use remarks::Remark;
 pub use rows::{Row, Trend};
 pub use what_if::is_result;
@@ -26,22 +26,22 @@ use lesson::run::trace::{StoryPart, VerdictStatus};
 use std::rc::Rc;
 use what_if::{Comparison, Edits, FaultTexts, broken, first_use, newly_broken};
 
-/// The card of one run. The session says how much of it is [revealed](Session::reveals).
+/// The card of one run. The session says how much of it is [revealed](Session::card_reveals).
 pub struct WhatIf {
-    pub headings: Vec<Heading>,
+    pub headings: Vec<ChangeHeading>,
     /// The name of the run without the changes in `--story`.
-    pub usual_column: &'static str,
+    pub usual_column_label: &'static str,
     pub rows: Vec<Row>,
     /// Whether the latest fault comes after the end of every request.
-    pub is_late: bool,
-    pub broken: Option<Broken>,
-    pub luck: Option<Luck>,
+    pub is_fault_late: bool,
+    pub broken_guarantee: Option<BrokenGuarantee>,
+    pub harmless_rule: Option<HarmlessRuleRemark>,
     pub remarks: Vec<Remark>,
     edits: Rc<Edits>,
 }
 
 /// The most important guarantee that only the changed run breaks.
-pub struct Broken {
+pub struct BrokenGuarantee {
     pub title: &'static str,
     pub event: u32,
     /// The verdict's reason, if no row shows any harm. Otherwise, it says so if even the run
@@ -50,27 +50,31 @@ pub struct Broken {
 }
 
 /// The remark about a rule that is off, although nothing breaks.
-pub struct Luck {
+pub struct HarmlessRuleRemark {
     pub text: &'static str,
     /// A run that needs the rule.
     pub counterexample: Link,
 }
 
 impl WhatIf {
-    /// The remark about a [late](WhatIf::is_late) fault.
-    pub const LATE: &str =
+    /// The remark about a [late](WhatIf::is_fault_late) fault.
+    pub const LATE_FAULT_REMARK: &str =
         "Each request has its result before your last change, so only the final state can differ.";
 
     /// Returns the remark about luck, once it gives no row away.
-    pub fn revealed_luck(&self, session: &Session) -> Option<&Luck> {
-        self.luck.as_ref().filter(|_| self.rows.iter().all(|row| session.reveals(row.event)))
+    pub fn revealed_harmless_rule(&self, session: &Session) -> Option<&HarmlessRuleRemark> {
+        self.harmless_rule
+            .as_ref()
+            .filter(|_| self.rows.iter().all(|row| session.card_reveals(row.event)))
     }
 }
 
 impl Session {
     /// Whether this run has a **What if** card.
     pub fn has_what_if(&self) -> bool {
-        self.is_changed() && self.follows() && self.chapter().is_some_and(|(_, it)| it.has_what_if)
+        self.is_changed()
+            && self.follows_story()
+            && self.chapter().is_some_and(|(_, it)| it.has_user_changes)
     }
 
     /// Returns the card, which does not depend on the cursor.
@@ -82,15 +86,15 @@ impl Session {
         let texts = FaultTexts { story, trace: &self.trace };
         let headings = self.headings(edits, texts);
         let rows = rows::table(comparison, edits, texts, self.chapter()?.1);
-        let broken = now_broken([&self.trace, baseline], edits, &rows);
-        let spared = edits.rules.last().filter(|_| broken.is_none());
+        let broken_guarantee = now_broken([&self.trace, baseline], edits, &rows);
+        let spared = edits.rules_off.last().filter(|_| broken_guarantee.is_none());
         let card = WhatIf {
-            usual_column: usual_column(edits, headings.len()),
+            usual_column_label: usual_column(edits, headings.len()),
             headings,
             rows,
-            is_late: is_late(edits, comparison),
-            luck: spared.map(|rule| self.luck(rule, baseline)),
-            broken,
+            is_fault_late: is_late(edits, comparison),
+            harmless_rule: spared.map(|rule| self.luck(rule, baseline)),
+            broken_guarantee,
             remarks: Vec::new(),
             edits: edits.clone(),
         };
@@ -119,13 +123,14 @@ impl Session {
     }
 
     /// Whether the card shows what `event` decides. The run's last part reveals everything.
-    pub fn reveals(&self, event: u32) -> bool {
+    pub fn card_reveals(&self, event: u32) -> bool {
         let has_later_part = self.trace.parts.iter().any(|part| part.at > Some(self.cursor));
-        let is_told = !(has_later_part || self.has_another_part_here() || self.is_settling());
+        let is_told =
+            !(has_later_part || self.has_another_part_here() || self.is_part_still_moving());
         self.has_shown(event) || is_told
     }
 
-    fn luck(&self, rule: &Rule, baseline: &Trace) -> Luck {
+    fn luck(&self, rule: &Rule, baseline: &Trace) -> HarmlessRuleRemark {
         let is_broken = broken(&self.trace).any(|verdict| verdict.name == rule.breaks);
         let text = if first_use(&self.trace, rule).or(first_use(baseline, rule)).is_none() {
             "The case that this rule guards against never occurs in this run."
@@ -135,20 +140,22 @@ impl Session {
             "The missing rule breaks no guarantee in this run, but it can in others."
         };
         let example = Link::parse(&format!("{}?{}", self.link.pattern, rule.run));
-        Luck { text, counterexample: self.switched_in(example, rule.line, false) }
+        HarmlessRuleRemark { text, counterexample: self.switched_in(example, rule.line, false) }
     }
 }
 
 fn is_late(edits: &Edits, comparison: &Comparison) -> bool {
     match &edits.faults[..] {
         _ if !edits.requests.is_empty() => false,
-        [_, .., latest] if !latest.is_repair() => comparison.is_late(latest.event),
-        _ => comparison.is_late(edits.onset()),
+        [_, .., latest] if !latest.is_repair() => {
+            comparison.requests_end_before(latest.effect_event)
+        }
+        _ => comparison.requests_end_before(edits.first_effect_event()),
     }
 }
 
 fn usual_column(edits: &Edits, headings: usize) -> &'static str {
-    match (edits.rules.len(), headings) {
+    match (edits.rules_off.len(), headings) {
         (0, 1) => "Without it",
         (0, _) => "Without them",
         (1, _) => "With the rule",
@@ -156,16 +163,21 @@ fn usual_column(edits: &Edits, headings: usize) -> &'static str {
     }
 }
 
-fn now_broken([trace, baseline]: [&Trace; 2], edits: &Edits, rows: &[Row]) -> Option<Broken> {
+fn now_broken(
+    [trace, baseline]: [&Trace; 2],
+    edits: &Edits,
+    rows: &[Row],
+) -> Option<BrokenGuarantee> {
     let verdict = newly_broken(trace, baseline)?;
     let VerdictStatus::Broken(event, ref reason) = verdict.status else { return None };
     if rows.iter().all(|row| !row.is_changed) {
         let remark = Some(format!("Reason: {}.", reason.trim_end_matches('.')));
-        return Some(Broken { title: verdict.title, event, remark });
+        return Some(BrokenGuarantee { title: verdict.title, event, remark });
     }
     let usual = baseline.verdicts.iter().find(|other| other.name == verdict.name);
     // Beside a missing rule, the remark would seem to blame a setting that both runs have.
-    let excuse = usual.filter(|_| edits.rules.is_empty()).and_then(|it| it.promised.as_ref().err());
+    let excuse =
+        usual.filter(|_| edits.rules_off.is_empty()).and_then(|it| it.promised.as_ref().err());
     let remark = excuse.map(|why| format!("This is a known limit: {why}."));
-    Some(Broken { title: verdict.title, event, remark })
+    Some(BrokenGuarantee { title: verdict.title, event, remark })
 }

@@ -1,23 +1,24 @@
 //! Prints the **What if** card as text, for `--story`.
 
-use super::{Heading, WhatIf};
+use super::{ChangeHeading, WhatIf};
 
 impl WhatIf {
     pub(crate) fn printed(&self) -> Vec<String> {
         let mut lines: Vec<String> = self.headings.iter().map(printed_heading).collect();
-        if self.is_late {
-            lines.push(format!("  {}", WhatIf::LATE));
+        if self.is_fault_late {
+            lines.push(format!("  {}", WhatIf::LATE_FAULT_REMARK));
         }
-        if let Some(luck) = &self.luck {
+        if let Some(luck) = &self.harmless_rule {
             lines.push(format!("  {}", luck.text));
         }
         lines.extend(self.remarks.iter().map(|it| format!("  {} {}", it.lead, it.text)));
-        if let Some(broken) = &self.broken {
+        if let Some(broken) = &self.broken_guarantee {
             lines.push(format!("  Now broken: {}", broken.title));
             lines.extend(broken.remark.iter().map(|remark| format!("  {remark}")));
         }
         for row in &self.rows {
-            let cells = format!("{}: {}. Now: {}.", self.usual_column, row.usual, row.now);
+            let cells =
+                format!("{}: {}. Now: {}.", self.usual_column_label, row.usual_result, row.now);
             let change = if row.is_changed { "changed" } else { "unchanged" };
             let line =
                 format!("  {} (event {}, {change}). {cells} {}", row.subject, row.event, row.cause);
@@ -27,7 +28,7 @@ impl WhatIf {
     }
 }
 
-fn printed_heading(Heading { text, repaired, .. }: &Heading) -> String {
+fn printed_heading(ChangeHeading { text, repaired, .. }: &ChangeHeading) -> String {
     let repaired = repaired.map(|it| format!(" ({})", it.label)).unwrap_or_default();
     format!("What if: {text}{repaired}")
 }

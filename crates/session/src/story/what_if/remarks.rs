@@ -2,7 +2,7 @@
 
 use super::WhatIf;
 use crate::Session;
-use what_if::{Clashes, FaultTexts, NoChange, limit_notice};
+use what_if::{ClashFinder, FaultTexts, NoChangeExplainer, limit_notice};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remark {
@@ -18,7 +18,7 @@ impl WhatIf {
     pub fn revealed_remarks(&self, session: &Session) -> Vec<&Remark> {
         let is_told =
             |it: &Remark| session.part().is_some_and(|part| part.text.ends_with(&it.text));
-        self.remarks.iter().filter(|it| session.reveals(it.event) && !is_told(it)).collect()
+        self.remarks.iter().filter(|it| session.card_reveals(it.event) && !is_told(it)).collect()
     }
 
     pub(super) fn find_remarks(&self, texts: FaultTexts) -> Vec<Remark> {
@@ -26,7 +26,7 @@ impl WhatIf {
             return vec![Remark { lead: "Incomplete run:", text, event: 0 }];
         }
         let mut all = Vec::from_iter(self.why_no_change(texts));
-        for clash in Clashes::find(texts, &self.edits) {
+        for clash in ClashFinder::find(texts, &self.edits) {
             all.push(Remark { lead: "Side effect:", text: clash.text, event: clash.event });
         }
         all
@@ -34,11 +34,11 @@ impl WhatIf {
 
     fn why_no_change(&self, texts: FaultTexts) -> Option<Remark> {
         let comparison = self.edits.comparison(texts.story, texts.trace);
-        if self.broken.is_some() || self.rows.iter().any(|row| row.is_changed) {
+        if self.broken_guarantee.is_some() || self.rows.iter().any(|row| row.is_changed) {
             return None;
         }
         let baseline = self.edits.baseline.as_deref()?;
-        let text = NoChange { texts, baseline }.explain(&self.edits, comparison)?;
+        let text = NoChangeExplainer { texts, baseline }.explain(&self.edits, comparison)?;
         // It speaks of the whole run, so it waits for the last part.
         Some(Remark { lead: "Why no result changes:", text, event: texts.trace.last() })
     }

@@ -2,7 +2,7 @@
 
 use super::WhatIf;
 use crate::Session;
-use lesson::run::trace::Source;
+use lesson::run::trace::InterventionSource;
 use lesson::telling::{Harm, Outcome, Telling};
 use std::cmp::Ordering;
 use what_if::{Comparison, Edits, FaultTexts, is_lasting, row_in, sent_just_before};
@@ -18,11 +18,11 @@ const NOT_MADE: &str = "Not made";
 pub struct Row {
     pub key: String,
     pub subject: String,
-    pub usual: String,
+    pub usual_result: String,
     pub now: String,
     pub is_changed: bool,
     /// Whether a part tells its result, and leaves the cause to the card.
-    pub is_told: bool,
+    pub is_told_in_part: bool,
     pub trend: Trend,
     /// Whether the result is wrong or missing even without the change.
     pub usually_fails: bool,
@@ -48,7 +48,7 @@ impl Trend {
     /// Compares two results that differ. A lower cost does not make up for a failure.
     fn between(usual: Option<Harm>, now: Harm) -> Trend {
         let Some(usual) = usual else { return Trend::Different };
-        if now.failures > 0 && now.failures == usual.failures {
+        if now.failed_results > 0 && now.failed_results == usual.failed_results {
             return Trend::Different;
         }
         match now.cmp(&usual) {
@@ -75,42 +75,47 @@ pub(super) fn table(
     texts: FaultTexts,
     telling: &Telling,
 ) -> Vec<Row> {
-    let onset = edits.onset();
+    let onset = edits.first_effect_event();
     // A request without an outcome of its own may still be under way after the last one.
-    let since = comparison.now.iter().map(|it| it.event).max().unwrap_or(0).min(onset);
-    let shows_unchanged = !comparison.is_late(onset);
-    let usually_fails = |key: &str| comparison.usual_harm(key).is_some_and(|it| it.failures > 0);
+    let since = comparison.edited_outcomes.iter().map(|it| it.event).max().unwrap_or(0).min(onset);
+    let shows_unchanged = !comparison.requests_end_before(onset);
+    let usually_fails =
+        |key: &str| comparison.baseline_harm(key).is_some_and(|it| it.failed_results > 0);
     let mut rows = Vec::new();
-    for outcome in &comparison.now {
+    for outcome in &comparison.edited_outcomes {
         let Some(row) = &outcome.row else { continue };
         let is_changed = comparison.is_changed(outcome);
-        let is_told = telling.parts.iter().any(|part| part.rows.contains(&row.key));
-        if is_changed || is_told || (shows_unchanged && outcome.event >= since) {
-            let trend = Trend::between(comparison.usual_harm(&row.key), outcome.harm);
+        let is_told_in_part = telling.parts.iter().any(|part| part.rows.contains(&row.key));
+        if is_changed || is_told_in_part || (shows_unchanged && outcome.event >= since) {
+            let trend = Trend::between(comparison.baseline_harm(&row.key), outcome.harm);
             rows.push(Row {
                 key: row.key.clone(),
                 subject: row.subject.clone(),
-                usual: row_in(&comparison.usual, &row.key).map_or(NOT_MADE, |it| &it.cell).into(),
-                now: row.cell.clone(),
+                usual_result: row_in(&comparison.baseline_outcomes, &row.key)
+                    .map_or(NOT_MADE, |it| &it.cell_text)
+                    .into(),
+                now: row.cell_text.clone(),
                 is_changed,
-                is_told,
+                is_told_in_part,
                 trend: if is_changed { trend } else { Trend::Same },
                 usually_fails: usually_fails(&row.key),
-                fails: outcome.harm.failures > 0,
+                fails: outcome.harm.failed_results > 0,
                 event: outcome.event.max(onset),
                 cause: cause_of(outcome, edits, texts),
             });
         }
     }
-    let usual = comparison.usual.iter().filter_map(|outcome| outcome.row.as_ref());
-    for row in usual.filter(|row| !row.is_lasting && row_in(&comparison.now, &row.key).is_none()) {
+    let usual = comparison.baseline_outcomes.iter().filter_map(|outcome| outcome.row.as_ref());
+    for row in usual.filter(|row| {
+        !row.is_final_state && row_in(&comparison.edited_outcomes, &row.key).is_none()
+    }) {
         rows.push(Row {
             key: row.key.clone(),
             subject: row.subject.clone(),
-            usual: row.cell.clone(),
+            usual_result: row.cell_text.clone(),
             now: NOT_MADE.to_string(),
             is_changed: true,
-            is_told: false,
+            is_told_in_part: false,
             trend: Trend::Different,
             usually_fails: usually_fails(&row.key),
             fails: false,
@@ -136,11 +141,12 @@ fn cause_of(outcome: &Outcome, edits: &Edits, texts: FaultTexts) -> String {
 /// Explains a request that only the run without `edits` has.
 fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
     let usual = edits.baseline.iter().flat_map(|baseline| &baseline.interventions);
-    let made = usual.filter(|it| it.event.is_some() && matches!(it.source, Source::Script(_)));
+    let made =
+        usual.filter(|it| it.event.is_some() && matches!(it.source, InterventionSource::Script(_)));
     let mut now =
         made.filter_map(|it| texts.trace.interventions.iter().find(|own| own.source == it.source));
     let change = match &edits.faults[..] {
-        [only] if edits.departure.is_none() => only.noun(),
+        [only] if edits.first_unscripted_event.is_none() => only.noun(),
         _ => "changes",
     };
     if now.any(|line| line.time.is_none() && !line.skipped) {
@@ -152,15 +158,15 @@ fn why_not_made(edits: &Edits, texts: FaultTexts) -> String {
 
 impl Row {
     /// Whether the current part has revealed this row.
-    pub fn is_news(&self, session: &Session) -> bool {
+    pub fn is_newly_revealed(&self, session: &Session) -> bool {
         let since = self.event..session.cursor;
         let mut parts = session.trace.parts.iter().filter_map(|part| part.at);
-        session.reveals(self.event) && !parts.any(|event| since.contains(&event))
+        session.card_reveals(self.event) && !parts.any(|event| since.contains(&event))
     }
 
     /// Whether the reader needs its cause to understand the run.
     pub fn is_essential(&self) -> bool {
-        self.is_changed || self.is_told
+        self.is_changed || self.is_told_in_part
     }
 }
 
@@ -172,7 +178,8 @@ impl WhatIf {
         let room = if session.is_presented() { PRESENTED_ROWS } else { USUAL_ROWS };
         while rows.len() > room {
             let minor = rows.iter().rposition(|row| !row.is_essential());
-            let untold = rows.iter().rposition(|row| session.is_presented() && !row.is_told);
+            let untold =
+                rows.iter().rposition(|row| session.is_presented() && !row.is_told_in_part);
             let Some(index) = minor.or(untold) else { break };
             rows.remove(index);
         }
@@ -181,7 +188,7 @@ impl WhatIf {
 
     /// Counts the changed results among the revealed ones, if there are any.
     pub fn summary(&self, session: &Session) -> Option<String> {
-        let revealed = self.rows.iter().filter(|row| session.reveals(row.event));
+        let revealed = self.rows.iter().filter(|row| session.card_reveals(row.event));
         let total = revealed.clone().count();
         let end = if total < self.rows.len() { " so far" } else { "" };
         match revealed.filter(|row| row.is_changed).count() {
@@ -196,12 +203,12 @@ impl WhatIf {
     /// latest one of the current part.
     pub fn explained_rows(&self, session: &Session) -> Vec<&Row> {
         let mut rows = self.shown_rows(session);
-        rows.retain(|row| session.reveals(row.event) && !row.cause.is_empty());
+        rows.retain(|row| session.card_reveals(row.event) && !row.cause.is_empty());
         if rows.iter().any(|row| row.is_essential()) {
             rows.retain(|row| row.is_essential());
             return rows;
         }
-        let news = rows.into_iter().filter(|row| row.is_news(session));
+        let news = rows.into_iter().filter(|row| row.is_newly_revealed(session));
         Vec::from_iter(news.rev().max_by_key(|row| row.event))
     }
 }

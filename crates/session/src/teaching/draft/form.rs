@@ -6,7 +6,7 @@
 
 use crate::Session;
 use course::exercise::goal::verdict;
-use course::exercise::{Allowed, Goal, plural_noun};
+use course::exercise::{BudgetEntry, Goal, plural_noun};
 use lesson::link::intervention::VERBS;
 use lesson::run::trace::{NodeInfo, Trace};
 use lesson::text::capitalize;
@@ -222,9 +222,9 @@ impl BudgetRow {
     }
 }
 
-impl From<&Allowed> for BudgetRow {
-    fn from(allowed: &Allowed) -> BudgetRow {
-        let count = allowed.most.map(|most| most.to_string()).unwrap_or_default();
-        BudgetRow { verb: allowed.verb.clone(), count, nodes: allowed.only.clone() }
+impl From<&BudgetEntry> for BudgetRow {
+    fn from(allowed: &BudgetEntry) -> BudgetRow {
+        let count = allowed.max_uses.map(|most| most.to_string()).unwrap_or_default();
+        BudgetRow { verb: allowed.verb.clone(), count, nodes: allowed.allowed_targets.clone() }
     }
 }

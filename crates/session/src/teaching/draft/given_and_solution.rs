@@ -79,10 +79,10 @@ impl Draft {
     /// Returns the run in which the students start.
     pub fn start(&self, session: &Session) -> Link {
         if let Some(exercise) = &session.exercise {
-            return exercise.start.experiment();
+            return exercise.start.run_inputs();
         }
         if !self.is_exercise {
-            return session.link.experiment();
+            return session.link.run_inputs();
         }
         let start = Link { interventions: Vec::new(), ..self.solution(session) };
         let set = |link: Link, (name, value): &(String, String)| {
@@ -93,7 +93,7 @@ impl Draft {
 
     /// Returns the author's run as a student would hand it in.
     pub fn solution(&self, session: &Session) -> Link {
-        let mut link = session.link.experiment();
+        let mut link = session.link.run_inputs();
         if !self.makes_exercise(session) {
             return link;
         }

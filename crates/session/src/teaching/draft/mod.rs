@@ -26,7 +26,7 @@ use sync::Recent;
 pub use form::{BudgetRow, GoalKind, GoalRow, budget_verbs};
 pub use given_and_solution::Role;
 pub use notes::DraftNote;
-pub use review::{Review, Runs, Solvability};
+pub use review::{DraftReview, DraftTraces, Solvability};
 pub use sync::Drafts;
 
 /// The contents of the form that prepares a run.
@@ -86,6 +86,6 @@ fn run_of(session: &Session) -> Link {
     Link {
         exercise: exercise.clone(),
         notes: session.link.notes.clone(),
-        ..session.link.experiment()
+        ..session.link.run_inputs()
     }
 }

@@ -40,7 +40,12 @@ impl Anchor {
     fn new(trace: &Trace, event: u32) -> Anchor {
         let event = event.min(trace.last());
         let record = trace.record(event);
-        Anchor { event, chain: record.chain, time_us: record.time.0, text: record.text.clone() }
+        Anchor {
+            event,
+            chain: record.running_digest,
+            time_us: record.time.0,
+            text: record.text.clone(),
+        }
     }
 }
 
@@ -50,7 +55,7 @@ impl DraftNote {
     /// there is none, returns the last event at or before that time.
     pub fn event(&self, trace: &Trace) -> u32 {
         let Anchor { event, chain, time_us, text } = &self.anchor;
-        if *event <= trace.last() && trace.record(*event).chain == *chain {
+        if *event <= trace.last() && trace.record(*event).running_digest == *chain {
             return *event;
         }
         let last = trace.event_at(Time(*time_us));
@@ -75,11 +80,11 @@ impl DraftNote {
 /// Reads the notes in the link of `session`, including those that exceed a limit.
 pub(super) fn read(session: &Session) -> Vec<DraftNote> {
     let notes = session.link.notes.iter().filter_map(|value| Note::parse(value));
-    let draft = |(id, Note { at, text, stops })| DraftNote {
+    let draft = |(id, Note { event, text, stops_playback: stops })| DraftNote {
         id,
         text,
         stops,
-        anchor: Anchor::new(&session.trace, at),
+        anchor: Anchor::new(&session.trace, event),
     };
     (0..).zip(notes).map(draft).collect()
 }
@@ -138,9 +143,9 @@ impl Draft {
     pub(super) fn placed_notes(&self, trace: &Trace) -> Vec<Note> {
         let written = self.notes(trace).into_iter().filter(|note| !note.text.trim().is_empty());
         let to_note = |note: &DraftNote| Note {
-            at: note.event(trace),
+            event: note.event(trace),
             text: note.text.trim().to_string(),
-            stops: note.stops,
+            stops_playback: note.stops,
         };
         written.map(to_note).collect()
     }
@@ -149,6 +154,6 @@ impl Draft {
     /// the story if the draft hides it.
     pub(super) fn note_parts(&self, trace: &Trace) -> Vec<String> {
         let marker = self.hides_story.then(|| NO_STORY.to_string());
-        marker.into_iter().chain(self.placed_notes(trace).iter().map(Note::typed)).collect()
+        marker.into_iter().chain(self.placed_notes(trace).iter().map(Note::to_link_text)).collect()
     }
 }

@@ -15,20 +15,20 @@ use std::rc::Rc;
 /// The traces of [`Draft::start`] and [`Draft::solution`]. The caller can reuse them as long as
 /// those two links stay the same, so that typing in the form does not rerun the simulation.
 #[derive(Clone)]
-pub struct Runs {
+pub struct DraftTraces {
     pub(super) start: Rc<Trace>,
     pub(super) solution: Rc<Trace>,
 }
 
-impl Runs {
+impl DraftTraces {
     /// Simulates the starting run and the solution of `draft`. If one of them is the run that
     /// `session` shows, its trace is reused.
-    pub fn new(catalog: &Catalog, draft: &Draft, session: &Session) -> Runs {
+    pub fn new(catalog: &Catalog, draft: &Draft, session: &Session) -> DraftTraces {
         let run = |link: Link| {
-            let other = Some(link).filter(|link| !link.same_experiment(&session.link));
+            let other = Some(link).filter(|link| !link.same_run(&session.link));
             other.and_then(|it| catalog.run(&it)).map_or_else(|| session.trace.clone(), Rc::new)
         };
-        Runs { start: run(draft.start(session)), solution: run(draft.solution(session)) }
+        DraftTraces { start: run(draft.start(session)), solution: run(draft.solution(session)) }
     }
 }
 
@@ -49,22 +49,22 @@ pub enum Solvability {
 /// The link that a draft produces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Review {
+pub struct DraftReview {
     /// The link to share, or a sentence that says what must be corrected first.
     pub link: Result<Link, String>,
     /// Number of notes in the link.
-    pub notes: usize,
+    pub note_count: usize,
     /// The verdict on the author's solution, if the link defines an exercise.
     pub solvability: Option<Solvability>,
 }
 
 impl Draft {
     /// Builds the link to share. It opens at the start, and does not contain the solution.
-    pub fn review(&self, session: &Session, runs: &Runs) -> Review {
+    pub fn review(&self, session: &Session, runs: &DraftTraces) -> DraftReview {
         let link = self.link(session, runs);
         let exercise = link.as_ref().ok().filter(|_| self.makes_exercise(session));
         let solvability = exercise.map(|link| self.solvability(session, runs, link));
-        Review { link, notes: self.placed_notes(&runs.start).len(), solvability }
+        DraftReview { link, note_count: self.placed_notes(&runs.start).len(), solvability }
     }
 
     /// Returns a sentence that says why the starting value of `param` is invalid, if it is.
@@ -75,7 +75,7 @@ impl Draft {
         Some(format!("{} cannot start at “{text}”: {why}.", param.label))
     }
 
-    fn link(&self, session: &Session, runs: &Runs) -> Result<Link, String> {
+    fn link(&self, session: &Session, runs: &DraftTraces) -> Result<Link, String> {
         if let Some(problem) = self.notes.iter().find_map(|note| note.problem()) {
             return Err(problem);
         }
@@ -85,24 +85,24 @@ impl Draft {
         }
         // By default, a link opens at the story's first part. If a note comes earlier, open at
         // event 0 so that the note is not skipped.
-        let is_skipped = notes.first().is_some_and(|note| note.at < runs.start.opening);
+        let is_skipped = notes.first().is_some_and(|note| note.event < runs.start.opening_event);
         let mut link = Link {
             notes: self.note_parts(&runs.start),
-            at: (is_skipped && !self.hides_story).then(|| "0".to_string()),
-            clocks: session.link.clocks.clone(),
+            cursor_event: (is_skipped && !self.hides_story).then(|| "0".to_string()),
+            show_clocks: session.link.show_clocks.clone(),
             ..self.start(session)
         };
         if let Some(exercise) = &session.exercise {
-            link = exercise.brief(&exercise.run(&Link {
+            link = exercise.hand_in_link(&exercise.run(&Link {
                 goal: session.link.goal.clone(),
-                may: session.link.may.clone(),
+                budget: session.link.budget.clone(),
                 task: session.link.task.clone(),
                 ..link
             }));
         } else if self.is_exercise {
             let unless_empty = |text: String| Some(text).filter(|text| !text.is_empty());
             link.goal = Some(self.goal_text(session, runs)?);
-            link.may = Some(self.budget_text(session)?);
+            link.budget = Some(self.budget_text(session)?);
             link.task = unless_empty(self.task.trim().to_string());
             // Reject a starting link with an invalid part. Every hand-in would inherit the error,
             // and a link with errors is not graded.
@@ -110,13 +110,13 @@ impl Draft {
                 return Err(format!("The students' run has an error: {complaint}."));
             }
         }
-        if link::length(&link.address()) > LENGTH_MAX {
+        if link::length(&link.to_url_safe()) > LENGTH_MAX {
             return Err(format!("A link may have {} KB. Shorten the task.", LENGTH_MAX / 1_024));
         }
         Ok(link)
     }
 
-    fn goal_text(&self, session: &Session, runs: &Runs) -> Result<String, String> {
+    fn goal_text(&self, session: &Session, runs: &DraftTraces) -> Result<String, String> {
         let rows = self.goal_rows(runs);
         if rows.is_empty() {
             return Err("The exercise has no goal yet. Add one.".to_string());
@@ -152,7 +152,7 @@ impl Draft {
         Ok(entries.join("~"))
     }
 
-    fn solvability(&self, session: &Session, runs: &Runs, link: &Link) -> Solvability {
+    fn solvability(&self, session: &Session, runs: &DraftTraces, link: &Link) -> Solvability {
         let (exercise, declared) = (Exercise::from_link(link), &session.declared);
         let judge = |link: &Link, trace: &Trace| {
             let (params, commands) = (&declared.params, &declared.commands);
@@ -163,9 +163,9 @@ impl Draft {
         }
         let solution = self.solution(session);
         let attempt = judge(&solution, &runs.solution);
-        match attempt.missing {
-            None => Solvability::Solved(attempt.spent.count),
-            Some(_) if solution.interventions.is_empty() && attempt.spent.count == 0 => {
+        match attempt.unsolved_reason {
+            None => Solvability::Solved(attempt.budget_used.count),
+            Some(_) if solution.interventions.is_empty() && attempt.budget_used.count == 0 => {
                 Solvability::Untried
             }
             Some(why) => Solvability::Unsolved(why),

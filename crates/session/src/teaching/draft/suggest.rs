@@ -2,7 +2,7 @@
 //! interventions that students may use. Both suggestions are derived from the author's own
 //! solution.
 
-use super::{BudgetRow, Draft, GoalKind, GoalRow, Runs, budget_verbs};
+use super::{BudgetRow, Draft, DraftTraces, GoalKind, GoalRow, budget_verbs};
 use crate::Session;
 use course::exercise::goal::verdict;
 use course::exercise::is_repair;
@@ -11,7 +11,7 @@ use lesson::run::trace::{Trace, Verdict, VerdictStatus};
 
 impl Draft {
     /// Returns the goals: the author's, or else the suggested ones.
-    pub fn goal_rows(&self, runs: &Runs) -> Vec<GoalRow> {
+    pub fn goal_rows(&self, runs: &DraftTraces) -> Vec<GoalRow> {
         self.goals.clone().unwrap_or_else(|| suggested_goal(runs).into_iter().collect())
     }
 
@@ -39,7 +39,7 @@ impl Draft {
 
 /// Returns a goal that the solution meets and the starting run does not. In order of preference, it
 /// is to break a guarantee, to keep one, or to bound a metric.
-fn suggested_goal(Runs { start, solution }: &Runs) -> Option<GoalRow> {
+fn suggested_goal(DraftTraces { start, solution }: &DraftTraces) -> Option<GoalRow> {
     let gained = |kind: GoalKind, is_met: fn(&Verdict) -> bool| {
         let is_new = |it: &&Verdict| is_met(it) && !verdict(start, it.name).is_some_and(is_met);
         let best = solution.statements().most_important(solution.verdicts.iter().filter(is_new))?;
@@ -60,7 +60,7 @@ fn is_kept(verdict: &Verdict) -> bool {
 /// intervention.
 fn changed_metric(start: &Trace, solution: &Trace) -> Option<GoalRow> {
     solution.metrics.iter().find_map(|metric| {
-        solution.statements().quantity(metric.name)?;
+        solution.statements().metric_statement(metric.name)?;
         let before = start.metrics.iter().find(|it| it.name == metric.name)?.value;
         let after = metric.value?;
         let (kind, bound) = match before {

@@ -7,8 +7,8 @@
 
 use super::{BudgetRow, Draft, GoalRow, run_of};
 use crate::Session;
-use course::exercise::altered::goal_without_record;
-use course::exercise::{Allowed, Exercise};
+use course::exercise::altered::goal_without_altered;
+use course::exercise::{BudgetEntry, Exercise};
 use course::unknown_fields::UnknownFields;
 use lesson::link::{Link, intervention};
 use serde::{Deserialize, Serialize};
@@ -79,7 +79,7 @@ impl Drafts {
     pub fn resume(&mut self, session: &Session) {
         let run = &self.current.run;
         let has_lost_notes = !run.notes.is_empty() && session.link.notes.is_empty();
-        if has_lost_notes && !run.same_experiment(&session.link) {
+        if has_lost_notes && !run.same_run(&session.link) {
             self.replace(Draft::new(session));
         }
     }
@@ -98,7 +98,7 @@ impl Drafts {
         if !is_own {
             return self.replace(Draft::new(session));
         }
-        if !run.same_experiment(&draft.run) {
+        if !run.same_run(&draft.run) {
             draft.left.insert(&draft.run.notes);
             draft.update_edited_given(&run);
         }
@@ -114,16 +114,20 @@ impl Drafts {
         self.current.sent.insert(&notes);
         // Pin the current event in the link, because adding notes can change the event at which a
         // link opens.
-        let at = session.link.at.clone().or_else(|| Some(session.cursor.to_string()));
+        let cursor_event =
+            session.link.cursor_event.clone().or_else(|| Some(session.cursor.to_string()));
         let origin = session.link.origin().filter(|_| !self.current.hides_story);
-        Some(Link { notes, at, ..session.link.clone() }.with_origin(origin.map(String::from)))
+        Some(
+            Link { notes, cursor_event, ..session.link.clone() }
+                .with_origin(origin.map(String::from)),
+        )
     }
 
     /// Starts a draft from the exercise of `session`. Returns the link in which to edit it: the
     /// same run without the exercise. Returns `None` if `session` has no exercise.
     pub fn reopen(&mut self, session: &Session) -> Option<Link> {
         let draft = Draft::of_exercise(session, session.exercise.as_ref()?);
-        let link = Link { at: session.link.at.clone(), ..draft.run.clone() };
+        let link = Link { cursor_event: session.link.cursor_event.clone(), ..draft.run.clone() };
         self.replace(draft);
         Some(link)
     }
@@ -192,13 +196,13 @@ impl Draft {
         };
         // Prefer the link's raw text to the parsed exercise, so that invalid parts appear in the
         // form.
-        let goals: Vec<String> = match &goal_without_record(&session.link) {
+        let goals: Vec<String> = match &goal_without_altered(&session.link) {
             Some(text) => entries(text).map(String::from).collect(),
             None => exercise.goals.iter().map(ToString::to_string).collect(),
         };
-        let mut budget: Vec<BudgetRow> = match &session.link.may {
+        let mut budget: Vec<BudgetRow> = match &session.link.budget {
             Some(text) => entries(text).map(BudgetRow::parse).collect(),
-            None => exercise.may.iter().map(BudgetRow::from).collect(),
+            None => exercise.budget.iter().map(BudgetRow::from).collect(),
         };
         budget.retain(|row| row.verb != "set");
         let interventions = given.iter().chain(&session.link.interventions).cloned().collect();
@@ -207,7 +211,12 @@ impl Draft {
             task: exercise.task.clone(),
             goals: Some(goals.iter().map(|text| GoalRow::parse(text, trace)).collect()),
             budget: Some(budget),
-            settings: exercise.may.iter().flat_map(Allowed::settings).filter_map(setting).collect(),
+            settings: exercise
+                .budget
+                .iter()
+                .flat_map(BudgetEntry::settings)
+                .filter_map(setting)
+                .collect(),
             given,
             run: Link { exercise: None, given: Vec::new(), interventions, ..run_of(session) },
             ..Draft::new(session)

@@ -15,7 +15,7 @@ impl Session {
     pub(crate) fn refusal(&self, next: &Session) -> Option<String> {
         let refused = |session: &Session| {
             let attempt = session.attempt()?;
-            attempt.spent.refused.into_iter().next()
+            attempt.budget_used.violations.into_iter().next()
         };
         // Check a custom exercise against its definition before the change. It takes its starting
         // settings from its own link, so `next` would mistake a changed setting for a starting
@@ -26,8 +26,8 @@ impl Session {
             let vocabulary = Vocabulary { params, commands, cast: &next.trace.cast };
             let fixes_link = self.trace.complaints.len() > next.trace.complaints.len();
             exercise
-                .spent(&next.link, &vocabulary)
-                .refused
+                .budget_used(&next.link, &vocabulary)
+                .violations
                 .into_iter()
                 .next()
                 .filter(|_| !fixes_link)
@@ -36,13 +36,13 @@ impl Session {
     }
 
     /// Whether the page should offer interventions with this verb. An exercise may forbid them.
-    pub fn offers(&self, verb: &str) -> bool {
+    pub fn offers_verb(&self, verb: &str) -> bool {
         self.exercise.as_ref().is_none_or(|exercise| exercise.allows(verb))
     }
 
     /// Whether the exercise's budget has room for `intervention`. Outside an exercise, it always
     /// has.
-    pub fn accepts(&self, intervention: &AnyIntervention) -> bool {
+    pub fn budget_allows(&self, intervention: &AnyIntervention) -> bool {
         let Some(exercise) = &self.exercise else { return true };
         // Adjusting a clock or a delay replaces the earlier intervention, which costs nothing.
         let is_adjusted = |_, earlier: &AnyIntervention| match (earlier, intervention) {
@@ -58,16 +58,16 @@ impl Session {
         }
         let (params, commands) = (&self.declared.params, &self.declared.commands);
         let vocabulary = Vocabulary { params, commands, cast: &self.trace.cast };
-        let refusals = |link: &Link| exercise.spent(link, &vocabulary).refused.len();
+        let refusals = |link: &Link| exercise.budget_used(link, &vocabulary).violations.len();
         let text = intervention.text_at(self.intervention_time(), &self.trace.cast);
         refusals(&self.with_appended_intervention(text)) <= refusals(&self.link)
     }
 
     /// Whether the exercise's budget has room for another intervention with this verb.
-    pub fn has_room_for(&self, verb: &str) -> bool {
+    pub fn budget_allows_verb(&self, verb: &str) -> bool {
         self.exercise.as_ref().zip(self.attempt()).is_none_or(|(exercise, attempt)| {
-            let mut entries = exercise.may.iter().zip(attempt.spent.each);
-            entries.any(|(it, used)| it.verb == verb && it.most.is_none_or(|most| used < most))
+            let mut entries = exercise.budget.iter().zip(attempt.budget_used.uses_per_entry);
+            entries.any(|(it, used)| it.verb == verb && it.max_uses.is_none_or(|most| used < most))
         })
     }
 
@@ -75,8 +75,8 @@ impl Session {
     /// as `restart`, may still be possible.
     pub fn is_budget_spent(&self) -> bool {
         self.exercise.as_ref().zip(self.attempt()).is_some_and(|(exercise, attempt)| {
-            let mut entries = exercise.may.iter().zip(attempt.spent.each);
-            entries.all(|(allowed, used)| allowed.most.is_some_and(|most| used >= most))
+            let mut entries = exercise.budget.iter().zip(attempt.budget_used.uses_per_entry);
+            entries.all(|(allowed, used)| allowed.max_uses.is_some_and(|most| used >= most))
         })
     }
 }

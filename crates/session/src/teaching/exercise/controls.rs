@@ -4,10 +4,10 @@
 use crate::{CrashPoint, Session};
 use lesson::CommandSpec;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{Ending, Message};
+use lesson::run::trace::{Message, MessageOutcome};
 use sim::fault::MessageFault;
 use sim::time::TRUE_RATE_PPM;
-use sim::{Loss, NodeId, Span, Status, Time};
+use sim::{LossReason, NodeId, Span, Status, Time};
 use view::Target;
 
 /// Maximum number of listed messages on each side of the current event.
@@ -66,7 +66,7 @@ impl Control {
     }
 
     /// Whether its picks can be put off by one of [`WAITS_MS`].
-    pub fn can_wait(self) -> bool {
+    pub fn can_be_postponed(self) -> bool {
         match self {
             Control::Command(spec) => spec.args.is_empty(),
             other => other == Control::Repair,
@@ -76,7 +76,7 @@ impl Control {
 
 /// One way to use a control.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Pick {
+pub struct ControlChoice {
     /// The heading that it is listed under. May be empty.
     pub heading: &'static str,
     pub label: String,
@@ -89,31 +89,33 @@ pub struct Pick {
 
 /// The sender and the receiver to which a list of messages is limited.
 #[derive(Copy, Clone, Debug, Default, PartialEq, Eq)]
-pub struct Filter {
+pub struct MessageFilter {
     pub from: Option<NodeId>,
     pub to: Option<NodeId>,
 }
 
 /// Returns the controls that the session's exercise allows.
-pub fn allowed(session: &Session) -> Vec<Control> {
+pub fn allowed_controls(session: &Session) -> Vec<Control> {
     use Control::{Clock, Crash, Cut, Delay, Disk, Drop, Duplicate, Hold, Pause, Repair, Split};
     let commands = session.declared.commands.iter().copied().map(Control::Command);
     let others = [Crash, Pause, Split, Cut, Clock, Disk, Drop, Duplicate, Hold, Delay, Repair];
     let is_allowed = |control: &Control| match control.verb() {
-        Some(verb) => session.offers(verb),
-        None => ["restart", "resume", "heal", "deliver"].iter().any(|verb| session.offers(verb)),
+        Some(verb) => session.offers_verb(verb),
+        None => {
+            ["restart", "resume", "heal", "deliver"].iter().any(|verb| session.offers_verb(verb))
+        }
     };
     commands.chain(others).filter(is_allowed).collect()
 }
 
 /// Returns the ways to use `control` now.
-pub fn picks(session: &Session, control: Control, filter: Filter) -> Vec<Pick> {
+pub fn choices(session: &Session, control: Control, filter: MessageFilter) -> Vec<ControlChoice> {
     if let Some(fault) = control.message_fault() {
         return messages(session, fault, filter);
     }
-    let statuses = session.trace.stage().statuses(session.cursor);
+    let statuses = session.trace.state_queries().statuses(session.cursor);
     let nodes = (0..).map(NodeId).zip(statuses);
-    let mut all: Vec<Pick> =
+    let mut all: Vec<ControlChoice> =
         nodes.filter_map(|(node, status)| node_pick(session, control, node, status)).collect();
     match control {
         Control::Crash => all.extend(crashes_in_steps(session, &all)),
@@ -124,17 +126,21 @@ pub fn picks(session: &Session, control: Control, filter: Filter) -> Vec<Pick> {
 }
 
 /// Returns the split that separates `nodes` from all others, if the exercise allows it.
-pub fn split(session: &Session, nodes: &[NodeId]) -> Option<AnyIntervention> {
+pub fn allowed_split(session: &Session, nodes: &[NodeId]) -> Option<AnyIntervention> {
     let has_two_sides = (1..session.trace.cast.len()).contains(&nodes.len());
     Some(AnyIntervention::split(nodes.iter().copied()))
-        .filter(|intervention| has_two_sides && session.accepts(intervention))
+        .filter(|intervention| has_two_sides && session.budget_allows(intervention))
 }
 
 /// Returns the cut of all messages from `senders` to `receivers`, if the exercise allows it.
-pub fn cut(session: &Session, senders: &[NodeId], receivers: &[NodeId]) -> Option<AnyIntervention> {
+pub fn allowed_cut(
+    session: &Session,
+    senders: &[NodeId],
+    receivers: &[NodeId],
+) -> Option<AnyIntervention> {
     let has_connection = senders.iter().any(|from| receivers.iter().any(|to| from != to));
     let intervention = AnyIntervention::cut(senders.to_vec(), receivers.to_vec());
-    (has_connection && session.accepts(&intervention)).then_some(intervention)
+    (has_connection && session.budget_allows(&intervention)).then_some(intervention)
 }
 
 /// Returns the stops of a slider from `least` to `most`. A wide range, such as that of a duration
@@ -161,7 +167,12 @@ pub fn delay_stops() -> Vec<i64> {
     slider_stops(1, 30_000)
 }
 
-fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) -> Option<Pick> {
+fn node_pick(
+    session: &Session,
+    control: Control,
+    node: NodeId,
+    status: Status,
+) -> Option<ControlChoice> {
     let info = &session.trace.cast[node.index()];
     let (verb, intervention) = match (control, status) {
         (Control::Command(spec), Status::Up | Status::Paused) if info.kind == spec.to => {
@@ -177,8 +188,9 @@ fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) 
         (Control::Repair, Status::Paused) => ("Resume ", AnyIntervention::resume(node)),
         _ => return None,
     };
-    let is_complete = control.can_wait() || matches!(control, Control::Crash | Control::Pause);
-    session.accepts(&intervention).then(|| Pick {
+    let is_complete =
+        control.can_be_postponed() || matches!(control, Control::Crash | Control::Pause);
+    session.budget_allows(&intervention).then(|| ControlChoice {
         heading: "",
         label: format!("{verb}{}", info.name),
         target: Some(Target::Node(node)),
@@ -187,7 +199,7 @@ fn node_pick(session: &Session, control: Control, node: NodeId, status: Status) 
 }
 
 /// Returns the crashes before each message of the next steps that the nodes of `crashes` take.
-fn crashes_in_steps(session: &Session, crashes: &[Pick]) -> Vec<Pick> {
+fn crashes_in_steps(session: &Session, crashes: &[ControlChoice]) -> Vec<ControlChoice> {
     let trace = &session.trace;
     let sends = |event: &u32| {
         let record = trace.record(*event);
@@ -210,9 +222,9 @@ fn crashes_in_steps(session: &Session, crashes: &[Pick]) -> Vec<Pick> {
         {
             let [from, to] = [message.name.from, message.name.to].map(|it| trace.name(it));
             let title = trace.message_title(message);
-            all.push(Pick {
+            all.push(ControlChoice {
                 heading: "In the middle of a step",
-                label: format!("{from} at {}, before it sends {title} to {to}", message.sent),
+                label: format!("{from} at {}, before it sends {title} to {to}", message.sent_at),
                 target: Some(Target::Node(message.name.from)),
                 intervention: Some(intervention),
             });
@@ -222,13 +234,13 @@ fn crashes_in_steps(session: &Session, crashes: &[Pick]) -> Vec<Pick> {
 }
 
 /// Returns the messages that have not arrived yet, and then the latest ones that have.
-fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick> {
+fn messages(session: &Session, fault: MessageFault, filter: MessageFilter) -> Vec<ControlChoice> {
     let trace = &session.trace;
     // A budget depends only on the sender, except that a delay can always be adjusted.
     let mut senders: Vec<Option<bool>> = vec![None; trace.cast.len()];
     let own = session.own_interventions();
     let mut is_allowed = |message: &Message| {
-        let accepts = || session.accepts(&AnyIntervention::Message(message.name, fault));
+        let accepts = || session.budget_allows(&AnyIntervention::Message(message.name, fault));
         let is_about_it = |intervention: &AnyIntervention| match intervention {
             AnyIntervention::Message(name, _) => *name == message.name,
             _ => false,
@@ -245,16 +257,16 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
             && can_affect(it, fault)
             && is_allowed(it)
     });
-    let (earlier, coming): (Vec<_>, Vec<_>) = listed.partition(|(_, it)| match it.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => event <= session.cursor,
-        Ending::Open(_) => false,
+    let (earlier, coming): (Vec<_>, Vec<_>) = listed.partition(|(_, it)| match it.outcome {
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => event <= session.cursor,
+        MessageOutcome::InFlight(_) => false,
     });
     let pick = |heading, &(id, message): &(u32, &Message)| {
         let time = session.fault_time(id, message).unwrap_or_else(|| session.intervention_time());
         let needs_length = matches!(fault, MessageFault::Delay(_));
         let intervention =
             (!needs_length).then_some((time, AnyIntervention::Message(message.name, fault)));
-        Pick {
+        ControlChoice {
             heading,
             label: describe(session, message),
             target: Some(Target::Message(id)),
@@ -268,10 +280,13 @@ fn messages(session: &Session, fault: MessageFault, filter: Filter) -> Vec<Pick>
 
 /// Whether `fault` would change what happens to `message`.
 pub fn can_affect(message: &Message, fault: MessageFault) -> bool {
-    match (fault, message.ending) {
-        (MessageFault::Drop, Ending::Lost(..)) => false,
-        (MessageFault::Hold | MessageFault::Delay(_), Ending::Lost(_, Loss::Dropped)) => false,
-        (MessageFault::Hold, _) => message.held.is_none(),
+    match (fault, message.outcome) {
+        (MessageFault::Drop, MessageOutcome::Lost(..)) => false,
+        (
+            MessageFault::Hold | MessageFault::Delay(_),
+            MessageOutcome::Lost(_, LossReason::Dropped),
+        ) => false,
+        (MessageFault::Hold, _) => message.held_at.is_none(),
         _ => true,
     }
 }
@@ -280,23 +295,28 @@ pub fn can_affect(message: &Message, fault: MessageFault) -> bool {
 fn describe(session: &Session, message: &Message) -> String {
     let trace = &session.trace;
     let [from, to] = [message.name.from, message.name.to].map(|it| trace.name(it));
-    format!("{}, {from} to {to}, sent at {}", trace.message_title(message), message.sent)
+    format!("{}, {from} to {to}, sent at {}", trace.message_title(message), message.sent_at)
 }
 
-fn network_repairs(session: &Session) -> Vec<Pick> {
+fn network_repairs(session: &Session) -> Vec<ControlChoice> {
     let trace = &session.trace;
     let now = session.intervention_time();
     let mut all = Vec::new();
     let mut offer = |label, target, intervention| {
-        if session.accepts(&intervention) {
-            all.push(Pick { heading: "", label, target, intervention: Some((now, intervention)) });
+        if session.budget_allows(&intervention) {
+            all.push(ControlChoice {
+                heading: "",
+                label,
+                target,
+                intervention: Some((now, intervention)),
+            });
         }
     };
-    if !trace.stage().cuts(session.cursor).is_empty() {
+    if !trace.state_queries().cuts(session.cursor).is_empty() {
         offer("Heal the network".to_string(), None, AnyIntervention::Heal);
     }
     for (id, message) in trace.in_flight(session.cursor) {
-        if message.held.is_some_and(|since| since <= now) {
+        if message.held_at.is_some_and(|since| since <= now) {
             let intervention = AnyIntervention::Message(message.name, MessageFault::Deliver);
             offer(
                 format!("Deliver {}", describe(session, message)),

@@ -12,7 +12,7 @@ mod solving;
 use crate::Session;
 use crate::reducer::on_demand;
 use course::catalog::Catalog;
-use course::exercise::altered::goal_without_record;
+use course::exercise::altered::goal_without_altered;
 use course::exercise::{Attempt, Exercise, Goal, Vocabulary};
 use lesson::link::Link;
 use lesson::run::trace::VerdictStatus;
@@ -51,7 +51,8 @@ impl Session {
     /// `node` would accept for the command `verb` at the current event.
     pub fn suggested_number_at(&self, node: NodeId, verb: &str, (least, usual): (i64, i64)) -> i64 {
         let node = Some(node).filter(|node| self.has_node(*node));
-        let largest = node.and_then(|it| self.trace.stage().largest_number(self.cursor, it, verb));
+        let largest = node
+            .and_then(|it| self.trace.state_queries().max_command_argument(self.cursor, it, verb));
         self.suggested_number(least, largest.map_or(usual, |it| usual.min(it).max(least)))
     }
 
@@ -79,24 +80,51 @@ impl Session {
 
     /// Returns the link that a student hands in. It holds only the exercise and the student's
     /// changes.
-    pub fn hand_in(&self) -> Link {
+    pub fn hand_in_link(&self) -> Link {
         let Link {
-            pattern, exercise, params, given, interventions, skips, goal, may, task, ..
+            pattern,
+            exercise,
+            params,
+            given,
+            interventions,
+            skipped_script_lines,
+            goal,
+            budget,
+            task,
+            ..
         } = self.address();
         let rest = Link::default();
-        Link { pattern, exercise, params, given, interventions, skips, goal, may, task, ..rest }
+        Link {
+            pattern,
+            exercise,
+            params,
+            given,
+            interventions,
+            skipped_script_lines,
+            goal,
+            budget,
+            task,
+            ..rest
+        }
     }
 
     /// Returns the link to the exercise's starting state.
     pub(crate) fn starting_link(&self) -> Option<Link> {
         let exercise = self.exercise.as_ref()?;
-        Some((on_demand::later().start_of)(self, exercise))
+        Some((on_demand::later().link_to_start)(self, exercise))
     }
 
     pub(crate) fn link_to_start(&self, exercise: &Exercise) -> Link {
-        let (params, interventions, skips) = (Vec::new(), Vec::new(), Vec::new());
-        let (at, goal) = (None, goal_without_record(&self.link));
-        exercise.run(&Link { params, interventions, skips, at, goal, ..self.link.clone() })
+        let (params, interventions, skipped_script_lines) = (Vec::new(), Vec::new(), Vec::new());
+        let (cursor_event, goal) = (None, goal_without_altered(&self.link));
+        exercise.run(&Link {
+            params,
+            interventions,
+            skipped_script_lines,
+            cursor_event,
+            goal,
+            ..self.link.clone()
+        })
     }
 
     /// Undoes all of the learner's changes in the exercise, and moves to the event at which the
@@ -112,15 +140,16 @@ impl Session {
     pub(crate) fn without_exercise(&self) -> Link {
         let Link { given, interventions, .. } = self.link.clone();
         let interventions = given.into_iter().chain(interventions).collect();
-        let (exercise, goal, may, task) = (None, None, None, None);
-        let at = (self.cursor != self.trace.opening).then(|| self.cursor.to_string());
+        let (exercise, goal, budget, task) = (None, None, None, None);
+        let cursor_event =
+            (self.cursor != self.trace.opening_event).then(|| self.cursor.to_string());
         Link {
             interventions,
             given: Vec::new(),
-            at,
+            cursor_event,
             exercise,
             goal,
-            may,
+            budget,
             task,
             ..self.link.clone()
         }

@@ -54,12 +54,12 @@ impl Session {
     }
 
     fn solution_cost(&self) -> Option<u32> {
-        self.attempt().filter(Attempt::is_solved).map(|attempt| attempt.spent.count)
+        self.attempt().filter(Attempt::is_solved).map(|attempt| attempt.budget_used.count)
     }
 
     /// Returns the authorship of `next`, which the learner has made by editing this session.
     pub(crate) fn authorship_of(&self, next: &Session) -> Authorship {
-        let is_untouched = || next.attempt().is_none_or(|attempt| attempt.spent.count == 0);
+        let is_untouched = || next.attempt().is_none_or(|attempt| attempt.budget_used.count == 0);
         match self.authorship {
             _ if next.link.interventions.is_empty() && is_untouched() => Authorship::Own,
             Authorship::Opened => self.solution_cost().map_or(Authorship::Own, Authorship::Adapted),

@@ -4,9 +4,9 @@
 use crate::Session;
 use crate::reducer::on_demand;
 use course::exercise::assignment::{reference_solution, student_of};
-use course::exercise::{Allowed, Exercise};
+use course::exercise::{BudgetEntry, Exercise};
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{RecordKind, Source};
+use lesson::run::trace::{InterventionSource, RecordKind};
 use sim::Time;
 use sim::fault::MessageFault::Delay;
 use sim::time::parse_us;
@@ -22,17 +22,17 @@ impl Session {
     pub(crate) fn opening(&self) -> u32 {
         let exercise = self.exercise.as_deref().filter(|_| !self.link.has_notes_or_origin());
         let setup = exercise.and_then(|it| (on_demand::later().setup_end)(self, it));
-        setup.unwrap_or(if self.hides_story() { 0 } else { self.trace.opening })
+        setup.unwrap_or(if self.hides_story() { 0 } else { self.trace.opening_event })
     }
 
     /// Returns the last event of `exercise` that the learner need not watch, if there is one.
     pub(crate) fn setup_end(&self, exercise: &Exercise) -> Option<u32> {
-        let is_untouched = self.link.same_experiment(&exercise.start);
+        let is_untouched = self.link.same_run(&exercise.start);
         let start = || is_untouched.then(|| self.start_of(exercise));
         let end = self.before_action(exercise).or_else(start)?;
         // A story may open at its first request, which is too late for a fault.
         let needs_lead = is_untouched && !exercise.is_custom() && self.allows_faults(exercise);
-        Some(if needs_lead || self.hides_story() { end } else { end.max(self.trace.opening) })
+        Some(if needs_lead || self.hides_story() { end } else { end.max(self.trace.opening_event) })
     }
 
     /// Returns the times that the task of a student's variant names, as in "at 45 s" or "from 3 s
@@ -77,7 +77,7 @@ impl Session {
             text,
         ) {
             Ok((_, AnyIntervention::Message(name, _))) => {
-                trace.messages.iter().find(|it| it.name == name).map(|it| it.sent)
+                trace.messages.iter().find(|it| it.name == name).map(|it| it.sent_at)
             }
             other => other.ok().map(|(time, _)| time),
         };
@@ -96,7 +96,7 @@ impl Session {
             if self.allows_faults(exercise) { before_commands } else { setup.last().copied() };
 
         let solution = reference_solution(exercise).map_or_else(Vec::new, |it| it.interventions);
-        let only_sets = exercise.may.iter().all(|allowed| allowed.verb == "set");
+        let only_sets = exercise.budget.iter().all(|allowed| allowed.verb == "set");
         let is_over = |event: u32| only_sets && event == self.trace.last();
         let is_early = |event: &u32| !is_over(*event) && !self.is_past(&solution, *event);
         let earlier = [self.before_task_times(), before_commands].into_iter().flatten();
@@ -104,10 +104,10 @@ impl Session {
     }
 
     fn allows_faults(&self, exercise: &Exercise) -> bool {
-        let is_fault = |allowed: &Allowed| {
+        let is_fault = |allowed: &BudgetEntry| {
             allowed.verb != "set" && self.declared.commands.iter().all(|it| it.verb != allowed.verb)
         };
-        exercise.may.iter().any(is_fault)
+        exercise.budget.iter().any(is_fault)
     }
 
     /// Returns the events of the exercise's setup: its given interventions, and the messages and
@@ -115,8 +115,9 @@ impl Session {
     /// learner is meant to act during that delay.
     fn setup_events(&self, exercise: &Exercise) -> Vec<u32> {
         let trace = &self.trace;
-        let is_given =
-            |index: u32| matches!(trace.interventions[index as usize].source, Source::Given(_));
+        let is_given = |index: u32| {
+            matches!(trace.interventions[index as usize].source, InterventionSource::Given(_))
+        };
         let delayed = |text: &String| match AnyIntervention::parse(&[], &trace.cast, text) {
             Ok((_, AnyIntervention::Message(name, Delay(_)))) => Some(name),
             _ => None,

@@ -6,7 +6,7 @@ use super::controls::can_affect;
 use crate::{Action, Session};
 use course::catalog::Catalog;
 use lesson::link::intervention::AnyIntervention;
-use lesson::run::trace::{FaultIntervalKind, Message, Source};
+use lesson::run::trace::{FaultIntervalKind, InterventionSource, Message};
 use sim::Time;
 use sim::fault::{MessageFault, MessageName};
 
@@ -21,7 +21,7 @@ impl Session {
                 let next = self.taken_back(catalog, index).with_messages_of(self, catalog);
                 next.with_playback_after(self, &action)
             }
-            Action::SetClock(node, offset_us, rate_ppm) if !self.has_room_for("clock") => {
+            Action::SetClock(node, offset_us, rate_ppm) if !self.budget_allows_verb("clock") => {
                 let adjustment = self.clock_adjustment(&AnyIntervention::Clock(
                     node.into(),
                     offset_us,
@@ -43,7 +43,7 @@ impl Session {
             return false;
         }
         let has_room =
-            exercise.may.iter().any(|it| it.verb != "set" && self.has_room_for(&it.verb));
+            exercise.budget.iter().any(|it| it.verb != "set" && self.budget_allows_verb(&it.verb));
         has_room || self.needs_repair()
     }
 
@@ -92,7 +92,7 @@ impl Session {
     /// Returns the name in this run of the message `name` of `before`, if it has changed.
     fn new_name(&self, before: &Session, name: MessageName) -> Option<MessageName> {
         let old = before.trace.messages.iter().find(|it| it.name == name)?;
-        let identity = |it: &Message| (it.name.from, it.name.to, it.sent, it.role);
+        let identity = |it: &Message| (it.name.from, it.name.to, it.sent_at, it.role);
         let alike = self.trace.messages.iter().filter(|it| identity(it) == identity(old));
         let names: Vec<MessageName> = alike.map(|it| it.name).collect();
         names.first().copied().filter(|_| !names.contains(&name))
@@ -104,8 +104,8 @@ impl Session {
             return self;
         };
         if let Some(why) = self.futility(before, &intervention) {
-            let refused = Some(format!("that would have no effect, because {why}"));
-            return Session { refused, playing: false, ..before.clone() };
+            let refusal_reason = Some(format!("that would have no effect, because {why}"));
+            return Session { refusal_reason, playing: false, ..before.clone() };
         }
         if !self.needs_further_action() {
             return self;
@@ -116,7 +116,7 @@ impl Session {
 
     /// Returns the reason why `intervention`, which this session adds to `before`, changes nothing.
     fn futility(&self, before: &Session, intervention: &AnyIntervention) -> Option<&'static str> {
-        let source = Source::Link(before.link.interventions.len() as u32);
+        let source = InterventionSource::Link(before.link.interventions.len() as u32);
         let planned = self.trace.interventions.iter().find(|it| it.source == source)?;
         planned.no_effect.or_else(|| match intervention {
             AnyIntervention::Message(name, fault) => {
@@ -125,7 +125,7 @@ impl Session {
             }
             AnyIntervention::Split(_) | AnyIntervention::Cut(..) => {
                 let event = planned.event?;
-                let stage = self.trace.stage();
+                let stage = self.trace.state_queries();
                 let is_same = stage.cuts(event) == stage.cuts(event.saturating_sub(1));
                 is_same.then_some("those connections are already cut")
             }
@@ -139,7 +139,7 @@ impl Session {
         let AnyIntervention::CrashAfter(target, _) = intervention else { return None };
         let down = FaultIntervalKind::Down(target.node()?);
         let crashes = self.trace.fault_intervals.iter().filter(|it| it.kind == down);
-        crashes.map(|it| it.from).find(|event| *event >= self.cursor)
+        crashes.map(|it| it.start_event).find(|event| *event >= self.cursor)
     }
 
     /// Removes an intervention together with its repairs, which are not allowed without it.

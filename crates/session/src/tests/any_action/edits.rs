@@ -12,17 +12,18 @@ const KINDS: usize = 7;
 
 fn is_edit(action: &Action) -> bool {
     use Action::{
-        AddIntervention, Arrive, EditIntervention, Insert, RemoveIntervention, SetClock, Switch,
+        AddIntervention, DeliverAt, EditIntervention, Insert, RemoveIntervention, SetClock,
+        SwitchLine,
     };
     matches!(
         action,
         AddIntervention(_)
             | SetClock(..)
             | Insert(_)
-            | Arrive(..)
+            | DeliverAt(..)
             | EditIntervention(..)
             | RemoveIntervention(_)
-            | Switch(..)
+            | SwitchLine(..)
     )
 }
 
@@ -52,7 +53,10 @@ impl Walk {
         let mut all = vec![self.input().setting(), Action::AddIntervention(self.input().act())];
         let Walk { session, catalog, .. } = &*self;
         let Some(card) = session.what_if() else { return all };
-        let links = [card.repaired(catalog, session), card.moved_earlier(catalog, session)];
+        let links = [
+            card.link_with_repairs(catalog, session),
+            card.link_with_earlier_fault(catalog, session),
+        ];
         all.extend(links.into_iter().flatten().map(|link| Action::Open(link.into())));
         all.extend(card.undo(session));
         all

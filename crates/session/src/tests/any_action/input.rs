@@ -1,11 +1,11 @@
 //! Random input for a session, whose ids may come from another run or be out of any range.
 
-use crate::settings::showing::{Showing, Subject};
+use crate::settings::showing::{DemonstrationSpec, Subject};
 use crate::teaching::notes::Note;
-use crate::{Action, Guess, Kind, Session};
+use crate::{Action, Guess, SelectionKind, Session};
 use lesson::draw::Room;
 use lesson::link::Link;
-use lesson::live::{AnyIntervention, Click, Dice};
+use lesson::live::{AnyIntervention, ClickEffect, Dice};
 use lesson::run::cut::Cut;
 use sim::fault::MessageFault;
 use sim::{NodeId, Span, Time};
@@ -41,39 +41,39 @@ impl Input<'_> {
             Speed(self.any(&[0, 25, 100, u16::MAX])),
             Select(self.maybe(Self::target)),
             Hover(self.maybe(Self::target)),
-            Compare(self.maybe(Self::event)),
-            Beside(self.node(), self.maybe(Self::node)),
-            Origin(self.node(), "log".to_string(), "1".to_string()),
+            CompareEvents(self.maybe(Self::event)),
+            CompareNodes(self.node(), self.maybe(Self::node)),
+            SelectCellOrigin(self.node(), "log".to_string(), "1".to_string()),
             ToggleClocks, SelectHere, CompareHere, Escape,
-            Next(self.any(&each_variant![Kind: Message, Node])),
+            SelectNext(self.any(&each_variant![SelectionKind: Message, Node])),
             Cut(self.maybe(Self::cut)),
             ToggleCut,
             ShowPreviousRun(!self.dice.one_in(4)),
-            Explore, BackToStory, Tell,
+            LeaveStory, BackToStory, NarrateRun,
             Guess(self.part(), self.guess()),
             SetParam(setting, self.maybe(|_| value.clone())),
-            Switch(self.line(), self.dice.one_in(2)),
+            SwitchLine(self.line(), self.dice.one_in(2)),
             AddIntervention(self.act()),
             SetClock(self.node(), self.any(&[i64::MIN, 5_000, i64::MAX]), self.rate()),
             Insert(self.timed_intervention()),
-            Arrive(self.message(), self.time()),
+            DeliverAt(self.message(), self.time()),
             EditIntervention(
                 self.below(self.source.link.interventions.len()),
                 self.timed_intervention()
             ),
             RemoveIntervention(self.below(self.source.link.interventions.len())),
-            Skip(self.below(self.source.trace.interventions.len())),
-            Unskip(self.below(self.source.trace.interventions.len())),
+            SkipScriptLine(self.below(self.source.trace.interventions.len())),
+            UnskipScriptLine(self.below(self.source.trace.interventions.len())),
             SkipScript,
-            Notes(vec![Note { at: self.event(), text: "Why?".to_string(), stops: true }]),
-            Reset, Settle,
+            Notes(vec![Note { event: self.event(), text: "Why?".into(), stops_playback: true }]),
+            Reset, DiscardPreviousRun,
             Open(self.link().into()),
             Advance(self.time()),
             Seek(self.time()),
             Cue(self.part()),
             ShowRows(self.node(), self.any(&[0, 3, usize::MAX])),
             SetParams(vec![self.setting_and_value(), self.setting_and_value()]),
-            Show(self.maybe(Self::showing)),
+            ShowDemonstration(self.maybe(Self::showing)),
             ShowValues(self.maybe(|_| setting)),
             Present(!self.dice.one_in(4)),
         ]
@@ -85,18 +85,20 @@ impl Input<'_> {
         let scene = self.source.scene(Room::Wide)?;
         let items = trace.live_clicks(*cursor, &scene).into_iter().map(|(_, click)| click);
         let buttons = trace.live_buttons(*cursor).into_iter().filter_map(|button| button.action);
-        let all: Vec<Click> =
-            items.chain(buttons.map(|it| Click::Intervention(String::new(), it))).collect();
+        let all: Vec<ClickEffect> =
+            items.chain(buttons.map(|it| ClickEffect::Intervention(String::new(), it))).collect();
         Some(match self.dice.pick(&all)? {
-            Click::Intervention(_, intervention) => self.session.add(intervention),
-            Click::Set(_, name, value) => Action::SetParam(name, Some(value.to_string())),
-            Click::Menu(node) => Action::Select(Some(Target::Node(*node))),
-            Click::Rewind(_, event) => Action::Seek(trace.record(*event).time),
-            Click::Cue(_, cue) => Action::Cue(cue),
-            Click::Rows(_, node, operator) => Action::ShowRows(*node, *operator),
-            Click::Slide(_, name) => {
+            ClickEffect::Intervention(_, intervention) => self.session.add(intervention),
+            ClickEffect::ChangeSetting(_, name, value) => {
+                Action::SetParam(name, Some(value.to_string()))
+            }
+            ClickEffect::Menu(node) => Action::Select(Some(Target::Node(*node))),
+            ClickEffect::Rewind(_, event) => Action::Seek(trace.record(*event).time),
+            ClickEffect::Cue(_, cue) => Action::Cue(cue),
+            ClickEffect::ShowOperatorRows(_, node, operator) => Action::ShowRows(*node, *operator),
+            ClickEffect::DragSetting(_, name) => {
                 let to = lesson::draw::Point::new(self.coordinate(), self.coordinate());
-                Action::SetParam(name, self.session.trace.live_slide(name, Room::Wide, to))
+                Action::SetParam(name, self.session.trace.live_dragged_value(name, Room::Wide, to))
             }
         })
     }
@@ -108,7 +110,7 @@ impl Input<'_> {
 
     /// Returns the action of **Show me** for the source's latest change.
     pub fn demonstration(&mut self) -> Option<Action> {
-        Some(Action::Show(Some(self.source.showing_of(self.subject())?)))
+        Some(Action::ShowDemonstration(Some(self.source.demonstration_spec_for(self.subject())?)))
     }
 
     pub fn target(&mut self) -> Target {
@@ -192,7 +194,7 @@ impl Input<'_> {
         let number = self.any(&[least, least + 1, least + 2]).min(most);
         let text = match param.kind {
             lesson::Kind::Choice(words) => self.any(words).0.to_string(),
-            _ => param.text(param.of(number)),
+            _ => param.text(param.value_from_amount(number)),
         };
         (param.name, if self.dice.one_in(8) { "NaN".to_string() } else { text })
     }
@@ -233,7 +235,7 @@ impl Input<'_> {
     /// Returns a link that the source offers, or its own, to which Back leads.
     fn link(&mut self) -> Link {
         let source = self.source;
-        let branch = source.branch(source.intervention_time(), &self.act());
+        let branch = source.branch_link(source.intervention_time(), &self.act());
         let embedded = Link { embed: Some("story".to_string()), ..source.address() };
         let mut all = vec![source.address(), source.share(), source.story_link(), branch, embedded];
         all.extend(source.free_play_link());
@@ -241,14 +243,15 @@ impl Input<'_> {
     }
 
     fn subject(&mut self) -> Subject {
-        let all =
-            each_variant![Subject: Gain, Price, Effect, OwnRun, One("stale".into(), self.below(9))];
+        let all = each_variant![Subject:
+            Gain, Price, Effect, OwnRun, CountedRun("stale".into(), self.below(9))
+        ];
         self.any(&all)
     }
 
-    fn showing(&mut self) -> Showing {
+    fn showing(&mut self) -> DemonstrationSpec {
         let (name, value) = self.setting_and_value();
         let settings = vec![(name.to_string(), value)];
-        Showing { subject: self.subject(), settings, further: Vec::new() }
+        DemonstrationSpec { subject: self.subject(), settings, further: Vec::new() }
     }
 }

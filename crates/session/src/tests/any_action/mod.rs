@@ -6,10 +6,10 @@ mod edits;
 mod input;
 mod render;
 
-use crate::Viewing;
+use crate::ViewOptions;
 use crate::patterns::catalog;
 use crate::rehearsal::Reducer;
-use crate::{Action, Session, Undo};
+use crate::{Action, Session, UndoHistory};
 use challenges::Challenge;
 use course::catalog::Catalog;
 use input::Input;
@@ -27,12 +27,12 @@ struct Walk {
     session: Session,
     /// The sessions of earlier runs, beginning with one of another pattern.
     earlier: Vec<Session>,
-    undo: Undo,
+    undo: UndoHistory,
     dice: Dice,
     /// The chunks of the links so far. The session may return to one of those links.
     chunks: Vec<String>,
     /// The view of a walk that has the pace of the page.
-    viewing: Option<Viewing>,
+    viewing: Option<ViewOptions>,
     reducer: Reducer,
     /// The actions so far, for the message of a failure.
     log: Vec<String>,
@@ -43,8 +43,8 @@ impl Walk {
         let catalog = catalog();
         let mut dice = Dice::new(seed, 0, 0);
         let other = dice.pick(catalog.listed()).expect("a pattern").about.name;
-        let mut undo = Undo::default();
-        undo.visit(None, &session, None);
+        let mut undo = UndoHistory::default();
+        undo.record_visit(None, &session, None);
         Walk {
             earlier: vec![super::open(other)],
             chunks: chunks_to_open(&catalog, &session.link),
@@ -59,7 +59,10 @@ impl Walk {
     }
 
     fn paced(self) -> Walk {
-        Walk { viewing: Some(Viewing { room: Some(Room::Wide), ..Viewing::default() }), ..self }
+        Walk {
+            viewing: Some(ViewOptions { room: Some(Room::Wide), ..ViewOptions::default() }),
+            ..self
+        }
     }
 
     /// Uses the reducer that the page has once the code for edits has loaded.
@@ -105,18 +108,18 @@ impl Walk {
         let chunks = [self.chunks.clone(), action.chunks()].concat();
         let next = with_only(chunks.clone(), || {
             // The page asks this first, to compute a long run in slices.
-            self.session.leads_to(&action);
+            self.session.rerun_link(&action);
             let next = match self.viewing {
                 Some(it) => {
                     self.session.update_paced(&self.catalog, action.clone(), it, self.reducer)
                 }
                 None => (self.reducer)(&self.session, &self.catalog, action.clone()),
             };
-            self.undo.follow((&self.session, &next), &action, 0.0);
+            self.undo.record_action((&self.session, &next), &action, 0.0);
             next
         });
         let before = std::mem::replace(&mut self.session, next);
-        if !before.link.same_experiment(&self.session.link) {
+        if !before.link.same_run(&self.session.link) {
             self.earlier.truncate(EARLIER_MAX - 1);
             self.earlier.insert(1, before);
         }
@@ -162,14 +165,14 @@ fn in_a_story() {
 
 #[test]
 fn in_an_experiment() {
-    check_patterns(|lesson| Some(lesson.experiments().first()?.opening(lesson.about().name)));
+    check_patterns(|lesson| Some(lesson.experiments().first()?.opening_link(lesson.about().name)));
 }
 
 #[test]
 fn in_an_exercise() {
     check_patterns(|lesson| {
         let name = lesson.about().name;
-        let exercise = course::exercise::declared(name, lesson.exercises()).into_iter().next()?;
+        let exercise = course::exercise::parse_all(name, lesson.exercises()).into_iter().next()?;
         Some(Link { exercise: Some(exercise.id), ..Link::of(name) })
     });
 }
@@ -184,7 +187,7 @@ fn in_free_play() {
 fn in_a_challenge_in_quickjs() {
     script::native::install_from_checkout().expect("an engine");
     let open = |challenge: &Challenge| {
-        let starter = challenges::texts::task(challenge.name()).expect("a task").starter;
+        let starter = challenges::texts::task(challenge.name()).expect("a task").starter_code;
         let link = challenges::opening_link(*challenge, starter);
         Session::open(&catalog(), link).expect("a session")
     };
@@ -194,6 +197,6 @@ fn in_a_challenge_in_quickjs() {
 #[test]
 fn in_an_imported_log() {
     let text = "host,event,msg_id\na,sends,m1\nb,receives,m1\nb,sends,m2\nc,starts,\n";
-    let log = patternscope::logs::guessed(text).expect("a log");
+    let log = patternscope::logs::read_guessing_columns(text).expect("a log");
     check(&vec![Session::of_log(log.executions[0].trace.clone()); 4]);
 }

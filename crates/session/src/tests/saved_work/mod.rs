@@ -20,8 +20,8 @@ impl Memory {
     /// Opens `address` in a new tab of this browser.
     fn open(&self, address: &str) -> Tab {
         let tab = Tab::new(Box::new(self.clone()));
-        tab.enter("", address);
-        tab.arrive();
+        tab.begin_visit("", address);
+        tab.show_current_entry();
         tab
     }
 

@@ -11,7 +11,8 @@ use saved_work::progress::Progress;
 /// Returns the sessions of a reader who presses **Next part** up to the closing page.
 fn reading(link: &str) -> Vec<Session> {
     let catalog = catalog();
-    let next = |it: &Session| (!it.is_closed()).then(|| it.update(&catalog, Action::NextPart));
+    let next =
+        |it: &Session| (!it.shows_closing_page()).then(|| it.update(&catalog, Action::NextPart));
     let first = Session::open(&catalog, Link::parse(link)).expect("a known pattern");
     std::iter::successors(Some(first), next).take(200).collect()
 }

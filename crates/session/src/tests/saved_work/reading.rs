@@ -38,8 +38,8 @@ impl Reader {
         tab.sign_in(&sheet, STUDENT).expect("a valid ID");
         tab.go_to_item(&sheet, Some(at));
         let link = sheet.items[at].link().expect("a link").clone();
-        tab.enter("", &format!("#{link}"));
-        tab.arrive();
+        tab.begin_visit("", &format!("#{link}"));
+        tab.show_current_entry();
         let session = open(link);
         Reader { tab, sheet, session, at }
     }
@@ -64,7 +64,7 @@ impl Reader {
     /// Presses **Next part**, and lets the run play to its next stop.
     fn next_part(&mut self) {
         self.act(Action::NextPart);
-        while self.session.is_running() {
+        while self.session.can_pause() {
             self.act(Action::Tick);
         }
     }

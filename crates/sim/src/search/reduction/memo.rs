@@ -7,7 +7,7 @@
 //! permutation of those nodes.
 
 use super::Rename;
-use crate::random::mix;
+use crate::random::splitmix64_finalize;
 use crate::search::interning::{Index, Interner, hash_key, keys_equal};
 use crate::search::{Space, hash};
 use crate::symmetry::{Renaming, Symmetry};
@@ -146,7 +146,7 @@ impl Profile {
     #[inline]
     pub(super) fn add_to(&self, signatures: &mut [u64], salt: usize) {
         if let Profile::ByNode(by_node) = self {
-            let factor = mix(salt as u64 + 1) | 1;
+            let factor = splitmix64_finalize(salt as u64 + 1) | 1;
             for (signature, (hash, _)) in signatures.iter_mut().zip(by_node) {
                 *signature = signature.wrapping_add(hash.wrapping_mul(factor));
             }

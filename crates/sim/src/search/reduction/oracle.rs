@@ -13,11 +13,11 @@ use std::collections::{BTreeMap, BTreeSet};
 pub fn assert_symmetric<P: Protocol>(checker: Checker<P>) {
     let mut search: Search<_> = checker.reduced_search(&["no property"]);
     let mut reduction = search.reduction.take().expect("a symmetry");
-    search.go(u32::MAX);
+    search.advance(u32::MAX);
     let (width, mut classes) = (search.parts.width(), BTreeMap::new());
     for key in search.keys.chunks(width) {
         let (parts, mut next) = (&mut search.parts, Successors::default());
-        let is_quiescent = search.space.follow(parts, key, &mut next);
+        let is_quiescent = search.space.add_successors(parts, key, &mut next);
         let mut canonical = |key| reduction.canonical(parts, key).to_vec();
         let successors: BTreeSet<Vec<u32>> = next.keys.chunks(width).map(&mut canonical).collect();
         let behavior = (successors, is_quiescent);

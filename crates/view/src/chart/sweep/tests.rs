@@ -5,19 +5,19 @@ use super::*;
 use crate::shapes::Shape;
 
 fn measured(mean: f64, margin: f64) -> Option<Summary> {
-    let band = (mean - margin, mean + margin);
-    Some(Summary { count: 10, mean, band, tail: band.1 })
+    let confidence_interval = (mean - margin, mean + margin);
+    Some(Summary { count: 10, mean, confidence_interval, p999: confidence_interval.1 })
 }
 
 fn example() -> Graph {
     Graph {
         title: "Bytes".to_string(),
         over: "Warehouses".to_string(),
-        values: [2.0, 4.0, 8.0].map(|at| (at.to_string(), Some(at))).to_vec(),
+        x_values: [2.0, 4.0, 8.0].map(|at| (at.to_string(), Some(at))).to_vec(),
         lines: vec![
             GraphLine {
                 name: "dotted".to_string(),
-                dots: vec![
+                data_points: vec![
                     (measured(24.0, 2.0), Some(24.0)),
                     (measured(48.0, 2.0), Some(48.0)),
                     (measured(96.0, 4.0), Some(96.0)),
@@ -25,7 +25,11 @@ fn example() -> Graph {
             },
             GraphLine {
                 name: "one time".to_string(),
-                dots: vec![(measured(12.0, 0.0), None), (None, None), (measured(12.0, 0.0), None)],
+                data_points: vec![
+                    (measured(12.0, 0.0), None),
+                    (None, None),
+                    (measured(12.0, 0.0), None),
+                ],
             },
         ],
         ..Graph::default()
@@ -56,7 +60,7 @@ fn texts(scene: &Drawing, anchored: Anchor) -> Vec<&str> {
 }
 
 fn xs(of: &Graph) -> Vec<f64> {
-    let marks = graph(of, 300.0, 160.0).marks;
+    let marks = graph(of, 300.0, 160.0).marker_positions;
     let first = marks.iter().filter(|(line, ..)| *line == 0);
     first.map(|(.., at)| at.x.round()).collect()
 }
@@ -65,23 +69,23 @@ fn xs(of: &Graph) -> Vec<f64> {
 fn values_are_spaced_as_they_are_declared() {
     let linear = xs(&example());
     assert!((2.0 * (linear[1] - linear[0]) - (linear[2] - linear[1])).abs() <= 2.0, "{linear:?}");
-    let log = xs(&Graph { across: Spacing::Log, ..example() });
+    let log = xs(&Graph { x_spacing: AxisScale::Log, ..example() });
     assert!((log[1] - log[0] - (log[2] - log[1])).abs() <= 1.0, "{log:?}");
     let mut off = example();
-    off.values[2] = ("off".to_string(), None);
+    off.x_values[2] = ("off".to_string(), None);
     let even = xs(&off);
     assert!((even[1] - even[0] - (even[2] - even[1])).abs() <= 1.0, "{even:?}");
     let mut one = example();
-    one.values.truncate(1);
-    one.lines.iter_mut().for_each(|line| line.dots.truncate(1));
+    one.x_values.truncate(1);
+    one.lines.iter_mut().for_each(|line| line.data_points.truncate(1));
     assert_eq!(xs(&one).len(), 1);
 }
 
 #[test]
 fn a_line_has_a_band_theory_and_a_mark_for_each_mean() {
     let plotted = graph(&example(), 300.0, 160.0);
-    let scene = &plotted.scene;
-    assert_eq!(plotted.marks.len(), 5, "where nothing was measured there is no mark");
+    let scene = &plotted.drawing;
+    assert_eq!(plotted.marker_positions.len(), 5, "where nothing was measured there is no mark");
     let points = |d: &str| d.matches(['M', 'L']).count();
     assert_eq!(paths(scene, 0, "band").iter().map(|d| points(d)).collect::<Vec<_>>(), [6]);
     assert_eq!(paths(scene, 0, "curve-theory").iter().map(|d| points(d)).sum::<usize>(), 3);
@@ -97,14 +101,14 @@ fn a_line_has_a_band_theory_and_a_mark_for_each_mean() {
 
 #[test]
 fn a_logarithmic_y_axis_spans_whole_decades() {
-    let mut log = Graph { upward: Spacing::Log, ..example() };
-    log.lines[1].dots[0] = (measured(0.02, 0.03), None);
-    log.lines[1].dots[2] = (measured(0.0, 0.0), None);
+    let mut log = Graph { y_spacing: AxisScale::Log, ..example() };
+    log.lines[1].data_points[0] = (measured(0.02, 0.03), None);
+    log.lines[1].data_points[2] = (measured(0.0, 0.0), None);
     let plotted = graph(&log, 300.0, 160.0);
-    assert_eq!(texts(&plotted.scene, Anchor::End), ["0.01", "0.1", "1", "10", "100"]);
+    assert_eq!(texts(&plotted.drawing, Anchor::End), ["0.01", "0.1", "1", "10", "100"]);
     let floor = 160.0 - MARGIN_BOTTOM;
     let at = |line: usize, value: usize| {
-        let found = plotted.marks.iter().find(|(l, v, _)| (*l, *v) == (line, value));
+        let found = plotted.marker_positions.iter().find(|(l, v, _)| (*l, *v) == (line, value));
         found.expect("a mark").2.y
     };
     assert_eq!(at(1, 2), floor, "nothing is at the lower end");
@@ -116,10 +120,10 @@ fn a_logarithmic_y_axis_spans_whole_decades() {
 fn value_labels_do_not_overlap() {
     let mut many = example();
     let value = |at: u32| (format!("{at}.25s"), Some(f64::from(at)));
-    many.values = (1..=12).map(value).collect();
+    many.x_values = (1..=12).map(value).collect();
     many.lines.truncate(1);
-    many.lines[0].dots = (1..=12).map(|at| (measured(f64::from(at), 0.5), None)).collect();
-    let scene = graph(&many, 200.0, 160.0).scene;
+    many.lines[0].data_points = (1..=12).map(|at| (measured(f64::from(at), 0.5), None)).collect();
+    let scene = graph(&many, 200.0, 160.0).drawing;
     let spans: Vec<(f64, f64)> = scene
         .shapes
         .iter()

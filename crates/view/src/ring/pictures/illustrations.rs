@@ -3,8 +3,8 @@
 //!
 //! Each illustration shows a node's state, and is scaled to the space available on the node's card.
 
-use crate::labels::{Face, SMALL, fit, text_width};
-use crate::ring::Stage;
+use crate::labels::{FONT_SIZE_MIN, Face, text_width, truncate_to_width};
+use crate::ring::RingContext;
 use crate::shapes::{Anchor, Dial, Group, Point, Shape, Track};
 use crate::svg::path::PathData;
 use lesson::Picture;
@@ -49,7 +49,7 @@ impl Area {
 }
 
 /// Draws the illustration of `node`.
-pub fn draw(stage: &Stage<'_>, node: NodeId, picture: &Picture, area: Area) -> Vec<Shape> {
+pub fn draw(stage: &RingContext<'_>, node: NodeId, picture: &Picture, area: Area) -> Vec<Shape> {
     match picture {
         Picture::Chart { note: text, is_blank } => {
             let height = if area.has_two_lines() { 30.0 } else { area.height.min(26.0) };
@@ -89,12 +89,12 @@ fn numeral(text: &str, at: Point, max_width: f64, max: MaxSize, anchor: Anchor) 
     };
     let fits = |(size, _): &&(f64, &str)| text_width(text, *size, Face::Sans) * 1.06 <= max_width;
     let (size, class) = sizes.iter().find(fits).unwrap_or(&SIZES[2]);
-    let text = fit(text, max_width, *size, Face::Sans);
+    let text = truncate_to_width(text, max_width, *size, Face::Sans);
     Shape::text(Point::new(at.x, at.y + size * 0.36), anchor, text, *class)
 }
 
 /// Draws the clip of a clipboard. `half` is half its width.
-pub fn clip(top: f64, half: f64) -> Vec<Shape> {
+pub fn clipboard_clip(top: f64, half: f64) -> Vec<Shape> {
     vec![Shape::Rect {
         at: Point::new(-half, top - 5.0),
         width: 2.0 * half,
@@ -121,14 +121,14 @@ pub fn person(at: Point) -> Vec<Shape> {
 /// the text does not fit, only the sign is drawn.
 fn note((note, is_blank): (&str, bool), at: Point, width: f64, height: f64) -> Shape {
     const SIGN: f64 = 24.0;
-    let size = if width > 100.0 { NOTE_SIZE } else { SMALL };
+    let size = if width > 100.0 { NOTE_SIZE } else { FONT_SIZE_MIN };
     let max_width = width - 12.0;
     let text_length = text_width(note, size, Face::Sans);
     let text = if is_blank && text_length > max_width {
         // Shorten "allergies: none" to "none" if it does not fit.
         note.rsplit(": ").next().unwrap_or(note).to_string()
     } else {
-        fit(note, max_width, size, Face::Sans)
+        truncate_to_width(note, max_width, size, Face::Sans)
     };
     let is_icon_only = !is_blank && text_length > max_width;
     let has_icon = is_icon_only || !is_blank && text_length + SIGN <= max_width;
@@ -189,7 +189,7 @@ fn money((amount, change): (&str, Option<&str>), is_locked: bool, area: Area) ->
         Anchor::Start,
     )];
     if let Some(change) = change {
-        let text = fit(change, max_width, SMALL, Face::Mono);
+        let text = truncate_to_width(change, max_width, FONT_SIZE_MIN, Face::Mono);
         let at = Point::new(area.at.x, area.bottom() - 4.0);
         shapes.push(Shape::text(at, Anchor::Start, text, "thing-note"));
     }
@@ -308,7 +308,7 @@ fn crates(piles: &[i64], area: Area) -> Vec<Shape> {
 /// Draws a price. If the caption `time` is given, also draws a countdown bar. The bar shows how
 /// long the node may still change the price.
 fn price_tag(
-    stage: &Stage<'_>,
+    stage: &RingContext<'_>,
     node: NodeId,
     (price, time): (&str, Option<&str>),
     area: Area,
@@ -343,7 +343,7 @@ fn price_tag(
         }));
     }
     if !is_thin {
-        let text = fit(time, area.width - 8.0, SMALL, Face::Sans);
+        let text = truncate_to_width(time, area.width - 8.0, FONT_SIZE_MIN, Face::Sans);
         let at = Point::new(at.x + 5.0, at.y + bar - 2.5);
         shapes.push(Shape::text(at, Anchor::Start, text, "fuse-text"));
     }
@@ -392,7 +392,7 @@ fn data((value, about): (&str, &str), area: Area) -> Vec<Shape> {
         (false, false) => vec![(value, "thing-value", 4.0)],
     };
     for (text, class, down) in lines {
-        let text = fit(text, max_width, SMALL, Face::Mono);
+        let text = truncate_to_width(text, max_width, FONT_SIZE_MIN, Face::Mono);
         shapes.push(Shape::text(Point::new(left, at.y + down), Anchor::Start, text, class));
     }
     shapes

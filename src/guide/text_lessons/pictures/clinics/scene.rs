@@ -7,7 +7,8 @@ use super::super::{SCENE, network};
 use super::{CLINICS, chart, doctor, lost};
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{
-    CapsuleContent, Color, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Sign, Track,
+    CapsuleContent, Color, DeliveryProgress, Item, Point, Rect, Room, Scene, SceneMessage, Shape,
+    Sign, Track,
 };
 use lesson::run::Trace;
 use lesson::{SentMessage, Shot};
@@ -31,7 +32,7 @@ pub(in super::super) fn scene(shot: &Shot<'_, Quorum>, history: &History) -> Sce
         let name = shot.trace.name(id);
         let value = chart(&shot.world.node(id).copy);
         let next = CLINICS[(id.index() + 1) % CLINICS.len()];
-        scene.add(track(id, next, None).idle(format!("track-{}", id.0)));
+        scene.add(track(id, next, None).dotted_item(format!("track-{}", id.0)));
         scene.add(clinic(shot, history, id).child(sheet(id, &value, &lost)));
         scene.items.extend(doctor(id).bubble(history, shot.event, middle(id)));
         sentences.push(format!("{name} has {}.", value.phrase()));
@@ -62,7 +63,7 @@ fn clinic(shot: &Shot<'_, Quorum>, history: &History, id: NodeId) -> Item {
     let doctor = doctor(id);
     let mood = doctor.mood(history, shot.event);
     Item::new(format!("clinic-{}", id.0), frame)
-        .shape(Shape::rect(frame.part(3.0, 25.0, 102.0, 101.0), 0.0).fill(Color::WALL))
+        .shape(Shape::rect(frame.sub_rect(3.0, 25.0, 102.0, 101.0), 0.0).fill(Color::WALL))
         .shape(Shape::path(frame.at(0.0, 25.0), "M0 0l3-18 51-7 51 7 3 18z").fill(Color::ROOF))
         .shape(Shape::label(frame.at(54.0, 15.0), shot.trace.name(id), MIN_SIZE))
         .shapes(doctor.figure(frame.at(54.0, 80.0), mood, 0.92))
@@ -118,10 +119,10 @@ fn track(from: NodeId, to: NodeId, crack: Option<f64>) -> Track {
 fn matters(
     shot: &Shot<'_, Quorum>,
     history: &History,
-    flight: Flight,
+    flight: SceneMessage,
     sent: &SentMessage<'_, Quorum>,
 ) -> bool {
-    if flight.progress == Progress::Lost {
+    if flight.progress == DeliveryProgress::Lost {
         return shot.is_cut(sent.from, sent.to);
     }
     let (Message::Read { op, .. } | Message::Has { op, .. } | Message::Ack { op, .. }) =
@@ -130,13 +131,13 @@ fn matters(
         return true;
     };
     let ended_by = if flight.is_in_transit() { shot.event } else { shot.event - 1 };
-    history.latest(op.at, sent.sent_by).is_some_and(|it| !it.has_ended(ended_by))
+    history.latest(op.node, sent.send_event).is_some_and(|it| !it.has_ended(ended_by))
 }
 
 fn add_message(
     scene: &mut Scene,
     shot: &Shot<'_, Quorum>,
-    flight: Flight,
+    flight: SceneMessage,
     sent: &SentMessage<'_, Quorum>,
 ) {
     let plain = |label: &str| CapsuleContent::new(label, label);
@@ -160,16 +161,17 @@ fn add_message(
         track(sent.from, sent.to, crack_x(shot).filter(|_| shot.is_cut(sent.from, sent.to)));
     if flight.is_reply {
         let half = track.length() / 2.0;
-        scene.send(flight, track.resting_before_end(half), content);
+        scene.send(flight, track.pin_messages_before_end(half), content);
     } else {
-        scene.deliver(flight, track, content);
+        scene.add_absorbed_message(flight, track, content);
     }
 }
 
 /// Whether a message takes many times as long as the quickest.
-fn is_slow(trace: &Trace, flight: Flight) -> bool {
-    let delay =
-        |id: usize| Some(trace.end_time(&trace.messages[id])?.since(trace.messages[id].sent).0);
+fn is_slow(trace: &Trace, flight: SceneMessage) -> bool {
+    let delay = |id: usize| {
+        Some(trace.message_end_time(&trace.messages[id])?.since(trace.messages[id].sent_at).0)
+    };
     let quickest = (0..trace.messages.len()).filter_map(delay).min();
     delay(flight.id as usize) > quickest.map(|it| 5 * it)
 }

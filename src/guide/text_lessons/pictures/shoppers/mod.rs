@@ -24,7 +24,7 @@ fn shopper(trace: &Trace, node: NodeId) -> Person {
 }
 
 pub(super) fn history(_: &LeaderFollower, shot: &Shot<'_, LeaderFollower>) -> Option<History> {
-    if ["B", "C"].map(|code| shot.trace.node(code)) != [Some(FOLLOWER), None] {
+    if ["B", "C"].map(|code| shot.trace.node_by_code(code)) != [Some(FOLLOWER), None] {
         return None;
     }
     let mut history = History { stop: shot.event, ..History::default() };

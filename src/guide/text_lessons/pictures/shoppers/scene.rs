@@ -11,8 +11,8 @@ use leader_follower::guide::{self, Address, Message, Note};
 use lesson::Shot;
 use lesson::draw::text::MIN_SIZE;
 use lesson::draw::{
-    Anchor, CapsuleContent, Color, Flight, Item, Point, Progress, Rect, Room, Scene, Shape, Sign,
-    Track, things,
+    Anchor, CapsuleContent, Color, DeliveryProgress, Item, Point, Rect, Room, Scene, SceneMessage,
+    Shape, Sign, Track, things,
 };
 use sim::NodeId;
 
@@ -40,9 +40,9 @@ pub(in super::super) fn scene(
     let view = View { shot, history, shows_positions };
     let mut scene = Scene::new(Room::Narrow);
     let mut sentences = Vec::new();
-    scene.add(track(LEADER, FOLLOWER).idle("copies"));
+    scene.add(track(LEADER, FOLLOWER).dotted_item("copies"));
     for (user, node, name) in [(USERS[0], LEADER, "Leader A"), (USERS[1], FOLLOWER, "Follower B")] {
-        scene.add(track(user, node).idle(format!("track-{}", user.0)));
+        scene.add(track(user, node).dotted_item(format!("track-{}", user.0)));
         view.add_user(&mut scene, user);
         scene.add(view.replica(node, name));
         sentences.push(format!("{name} has {}.", guide::state(shot.world, node).0));
@@ -54,7 +54,7 @@ pub(in super::super) fn scene(
         sentences.push("Leader A is cut off.".to_string());
     }
     view.add_messages(&mut scene);
-    if scene.capsules.iter().any(|it| it.flight.progress == Progress::Lost) {
+    if scene.capsules.iter().any(|it| it.message.progress == DeliveryProgress::Lost) {
         sentences.push("A message is lost.".to_string());
     }
     scene.summary = sentences.join(" ");
@@ -73,7 +73,7 @@ fn track(from: NodeId, to: NodeId) -> Track {
     let end = at(to, 92.0, NODE_TOP);
     let track = Track::from(start).curve_to(start.offset(0.0, 50.0), end.offset(0.0, -50.0), end);
     let half = track.length() / 2.0;
-    track.resting_before_end(half)
+    track.pin_messages_before_end(half)
 }
 
 impl View<'_> {
@@ -94,7 +94,7 @@ impl View<'_> {
         let frame = Rect::around(at(id, 92.0, PHONE_BOTTOM - 29.0), 42.0, 58.0);
         let phone = Item::new(key("phone"), frame)
             .shape(Shape::rect(frame, 7.0).fill(Color::METAL))
-            .shape(Shape::rect(frame.part(4.0, 7.0, 34.0, 46.0), 3.0).solid(Color::Panel));
+            .shape(Shape::rect(frame.sub_rect(4.0, 7.0, 34.0, 46.0), 3.0).solid(Color::Panel));
         scene.add(phone.shapes(self.screen(id, address, frame.center())));
         if self.shows_positions {
             let center = at(id, 144.0, 74.0);
@@ -119,7 +119,7 @@ impl View<'_> {
         let (address, position) = guide::state(self.shot.world, id);
         let value = Value::Address(address.clone(), position);
         let frame = Rect::around(at(id, 61.0, NODE_TOP + 31.0), 114.0, 62.0);
-        let record = frame.part(6.0, 27.0, 102.0, 29.0);
+        let record = frame.sub_rect(6.0, 27.0, 102.0, 29.0);
         let title = frame.at(if self.shows_positions { 45.0 } else { 57.0 }, 14.0);
         let coin = self.shows_positions.then(|| guide::coin(frame.at(86.0, 14.0), position));
         Item::new(format!("replica-{}", id.0), frame)
@@ -134,7 +134,11 @@ impl View<'_> {
         let held: Vec<u32> = USERS.iter().filter_map(|user| self.held_read(*user)).collect();
         for &id in &held {
             let name = self.shot.trace.messages[id as usize].name;
-            let flight = Flight { id, is_reply: false, progress: Progress::Waiting };
+            let flight = SceneMessage {
+                id,
+                is_reply: false,
+                progress: DeliveryProgress::QueuedAtPausedNode,
+            };
             let content = self.content(&self.shot.payloads[id as usize]);
             scene.send(flight, track(name.from, name.to), content);
         }
@@ -147,7 +151,7 @@ impl View<'_> {
             if USERS.contains(&sent.to) {
                 scene.send(flight, track, content);
             } else {
-                scene.deliver(flight, track, content);
+                scene.add_absorbed_message(flight, track, content);
             }
         }
     }

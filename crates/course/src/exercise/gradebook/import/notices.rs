@@ -2,7 +2,7 @@
 //! gets a notice in place of points.
 
 use super::warnings::number;
-use super::{Import, Row, Skip, Targets, earlier, is_excuse};
+use super::{Import, Row, Skip, TargetColumns, earlier, is_excuse};
 use crate::exercise::gradebook::{Gradebook, Grader, Student};
 use crate::exercise::hand_in::joining::EXTENSION;
 
@@ -10,7 +10,11 @@ const NO_WORK: &str = "No work of yours was found here.";
 
 impl Grader {
     /// Returns, for each student, the sentence that replaces the points in their feedback, if any.
-    pub fn notices(&self, book: &Gradebook, targets: &Targets) -> Vec<Option<&'static str>> {
+    pub fn feedback_notices(
+        &self,
+        book: &Gradebook,
+        targets: &TargetColumns,
+    ) -> Vec<Option<&'static str>> {
         let Ok(import) = self.import(book, targets, &|_| String::new()) else {
             return self.notices_without_import(book);
         };

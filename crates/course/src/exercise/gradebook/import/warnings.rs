@@ -4,7 +4,7 @@
 use super::{Import, Row, Skip, earlier, is_excuse};
 use crate::exercise::gradebook::{Gradebook, Student, points_text};
 use crate::exercise::hand_in::people::{abridged, quoted};
-use export::csv::needs_guard;
+use export::csv::needs_formula_escape;
 
 const SKIPS: [(Skip, &str); 7] = [
     (Skip::Locked, "the list says that their grade cannot be changed, so unlock it in Moodle"),
@@ -84,7 +84,7 @@ impl Import<'_> {
     fn range_warning(&self) -> Option<String> {
         let column = self.total_column?;
         let heading = self.table.heading(column);
-        let possible = self.book.possible();
+        let possible = self.book.max_points();
         let stated = self.table.stated_range(column);
         if let Some(maximum) = stated.and_then(number).filter(|it| *it != f64::from(possible)) {
             return Some(format!(
@@ -119,7 +119,7 @@ impl Import<'_> {
     /// Names the rows whose cell in `column` cannot be written as it was read.
     fn guard_warning(&self, column: usize) -> Option<String> {
         let kept = self.written_rows().filter(|row| !self.gets_result(row, column));
-        let guarded = kept.filter(|row| needs_guard(row.listed.original_cell(column)));
+        let guarded = kept.filter(|row| needs_formula_escape(row.listed.original_cell(column)));
         let labels: Vec<String> = guarded.map(|row| row.student.label()).collect();
         (!labels.is_empty() && !self.is_html(column)).then(|| {
             format!(

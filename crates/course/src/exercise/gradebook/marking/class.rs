@@ -6,7 +6,7 @@ use crate::exercise::hand_in::HandIn;
 use crate::exercise::hand_in::names::Name;
 use crate::exercise::hand_in::roster::Sender;
 use lesson::link::Link;
-use lesson::run::digest::{CHAIN_START, chain};
+use lesson::run::digest::{HASH_START, extend_hash};
 use sim::sorted::SortedMap;
 
 /// A student, in terms that do not depend on the order of the list.
@@ -160,7 +160,7 @@ impl<'b> Class<'b> {
 }
 
 fn hash(texts: impl Iterator<Item = String>) -> String {
-    format!("{:016x}", texts.fold(CHAIN_START, |hash, text| chain(hash, &text)))
+    format!("{:016x}", texts.fold(HASH_START, |hash, text| extend_hash(hash, &text)))
 }
 
 /// Hashes what was handed in. The rest of a challenge's link depends on the test.

@@ -6,7 +6,7 @@ use crate::exercise::gradebook::{Grade, Grader, Student};
 const PAIRS_MAX: usize = 5;
 
 /// A student's answer, and a classmate's that it may be copied from or to.
-pub struct Pair<'g> {
+pub struct SuspectedCopy<'g> {
     pub own: &'g Grade,
     pub other: &'g Grade,
     /// The classmate, as the flag names them.
@@ -15,7 +15,7 @@ pub struct Pair<'g> {
 
 impl Grader {
     /// Returns the flagged pairs that involve the answer of `student` to the item with this index.
-    pub fn flagged_pairs(&self, student: &Student, item: usize) -> Vec<Pair<'_>> {
+    pub fn flagged_pairs(&self, student: &Student, item: usize) -> Vec<SuspectedCopy<'_>> {
         let entry_in = |line: u32| self.list.hand_ins.iter().position(|it| it.line == line);
         let grade = |at: usize| {
             let attempt = self.entries[at].attempts.iter().find(|it| it.task == item)?;
@@ -34,7 +34,11 @@ impl Grader {
                     && is_own(one)
                     && pairs.len() < PAIRS_MAX
                 {
-                    pairs.push(Pair { own, other: theirs, classmate: self.student_label(other) });
+                    pairs.push(SuspectedCopy {
+                        own,
+                        other: theirs,
+                        classmate: self.student_label(other),
+                    });
                 }
             }
         }

@@ -35,7 +35,7 @@ pub trait Store {
 
 /// How much of this tab's marking the device has.
 #[derive(Copy, Clone, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum SaveStatus {
     All,
     /// The storage is full or blocked, or the hand-ins are too large.
     NoRoom,
@@ -49,23 +49,23 @@ pub enum Kept {
 
 /// One tab's marking, and its view of the store.
 #[derive(Clone, Default)]
-pub struct Desk {
+pub struct MarkingSession {
     pub marking: Marking,
     /// The stored inputs that this tab last loaded or wrote, and may therefore replace.
     own_inputs: Option<String>,
     /// The stored marks that this tab last merged or wrote.
     merged_marks: Option<String>,
-    conflict: Option<Kept>,
+    conflict: Option<SaveStatus>,
     has_unsaved_inputs: bool,
     has_unsaved_marks: bool,
     /// The results of tests by link, so that grading again tests only new code.
     tests: SortedMap<String, Tested>,
 }
 
-impl Desk {
+impl MarkingSession {
     /// Loads the device's marking, or the one that an earlier version has left in `tab`.
-    pub fn open(device: &dyn Store, tab: &dyn Store) -> Desk {
-        let mut desk = Desk::load(device);
+    pub fn open(device: &dyn Store, tab: &dyn Store) -> MarkingSession {
+        let mut desk = MarkingSession::load(device);
         let old = |key| serde_json::from_str::<Value>(&tab.get(key)?).ok();
         if let Some(marks) = old(OLD_POINTS).as_ref().and_then(Marks::from_json) {
             desk.marking.marks.merge(marks);
@@ -78,21 +78,21 @@ impl Desk {
             desk.marking.inputs = inputs;
             desk.store_inputs(device);
         }
-        if desk.kept() == Kept::All {
-            Desk::forget_old(tab);
+        if desk.save_status() == SaveStatus::All {
+            MarkingSession::remove_legacy_marking(tab);
         }
         desk
     }
 
     /// Removes what an earlier version has left in `tab`.
-    pub fn forget_old(tab: &dyn Store) {
+    pub fn remove_legacy_marking(tab: &dyn Store) {
         tab.set(OLD_INPUTS, None);
         tab.set(OLD_POINTS, None);
     }
 
     /// Loads the device's marking.
-    pub fn load(device: &dyn Store) -> Desk {
-        let mut desk = Desk::default();
+    pub fn load(device: &dyn Store) -> MarkingSession {
+        let mut desk = MarkingSession::default();
         desk.refresh(device);
         let tests = device.get(TESTS).unwrap_or_default();
         let lines = tests.strip_prefix(TESTS_HEAD).unwrap_or_default().lines();
@@ -102,9 +102,9 @@ impl Desk {
         desk
     }
 
-    pub fn kept(&self) -> Kept {
+    pub fn save_status(&self) -> SaveStatus {
         let is_unsaved = self.has_unsaved_inputs || self.has_unsaved_marks;
-        self.conflict.unwrap_or(if is_unsaved { Kept::NoRoom } else { Kept::All })
+        self.conflict.unwrap_or(if is_unsaved { SaveStatus::NoRoom } else { SaveStatus::All })
     }
 
     /// Takes in what other tabs have stored. Returns whether the marks or the inputs have changed.
@@ -115,7 +115,7 @@ impl Desk {
         if inputs != self.own_inputs {
             let parse = |text: &str| Inputs::from_document(&read(text).ok()?);
             match inputs.as_deref().map(parse) {
-                Some(None) => self.conflict = Some(Kept::Unreadable),
+                Some(None) => self.conflict = Some(SaveStatus::Unreadable),
                 Some(Some(other)) if other == self.marking.inputs => {
                     (self.own_inputs, self.has_unsaved_inputs) = (inputs, false);
                 }
@@ -125,25 +125,25 @@ impl Desk {
                 {
                     (self.marking.inputs, self.own_inputs, has_changed) = (other, inputs, true);
                 }
-                Some(_) => self.conflict = Some(Kept::Replaced),
-                None => self.conflict = Some(Kept::Cleared),
+                Some(_) => self.conflict = Some(SaveStatus::Replaced),
+                None => self.conflict = Some(SaveStatus::Cleared),
             }
         }
         if marks != self.merged_marks {
             let parse = |text: &str| Marks::from_document(&read(text).ok()?);
             match marks.as_deref().map(parse) {
-                Some(None) => self.conflict = Some(Kept::Unreadable),
+                Some(None) => self.conflict = Some(SaveStatus::Unreadable),
                 Some(Some(other)) => {
                     self.marking.marks.merge(other.clone());
                     // The other tab may have opened a file, or written at the same moment.
                     if self.marking.marks.all != other.all {
-                        self.conflict.get_or_insert(Kept::Replaced);
+                        self.conflict.get_or_insert(SaveStatus::Replaced);
                     } else {
                         self.merged_marks = marks;
                     }
                     has_changed = true;
                 }
-                None => self.conflict = self.conflict.or(Some(Kept::Cleared)),
+                None => self.conflict = self.conflict.or(Some(SaveStatus::Cleared)),
             }
         }
         has_changed
@@ -169,7 +169,7 @@ impl Desk {
     pub fn store_marks(&mut self, device: &dyn Store) {
         self.refresh(device);
         self.has_unsaved_marks = true;
-        if !matches!(self.conflict, Some(Kept::Unreadable | Kept::Cleared)) {
+        if !matches!(self.conflict, Some(SaveStatus::Unreadable | SaveStatus::Cleared)) {
             let marks = &self.marking.marks;
             let text = (*marks != Marks::default()).then(|| marks.to_document());
             if set(device, MARKS, text.as_deref()) {
@@ -180,7 +180,7 @@ impl Desk {
     }
 
     /// Ends a conflict by storing this tab's inputs. The other tabs' marks stay.
-    pub fn keep(&mut self, device: &dyn Store) {
+    pub fn resolve_with_own_inputs(&mut self, device: &dyn Store) {
         self.refresh(device);
         self.replace(device, self.marking.clone());
     }
@@ -222,7 +222,7 @@ impl Desk {
                 text.extend([&line, "\n"]);
             }
         }
-        if self.kept() == Kept::All {
+        if self.save_status() == SaveStatus::All {
             device.set(TESTS, Some(&text));
         }
     }

@@ -98,10 +98,10 @@ impl Inputs {
             Err(why) => json!([path, null, why]),
         };
         let files: Vec<Value> = self.files.iter().map(file).collect();
-        let column = if let Ids::Column(heading) = &self.ids { Some(heading) } else { None };
+        let column = if let Ids::Column(heading) = &self.id_source { Some(heading) } else { None };
         json!({
             "tasks": self.tasks,
-            "pasted": &*self.pasted,
+            "pasted": &*self.pasted_hand_ins,
             "files": files,
             "column": column,
             "repeats": self.repeats.name(),
@@ -116,9 +116,9 @@ impl Inputs {
         };
         Some(Inputs {
             tasks: text(&json["tasks"])?,
-            pasted: json["pasted"].as_str()?.into(),
+            pasted_hand_ins: json["pasted"].as_str()?.into(),
             files: json["files"].as_array()?.iter().map(file).collect::<Option<_>>()?,
-            ids: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
+            id_source: text(&json["column"]).map_or(Ids::Detect, Ids::Column),
             repeats: json["repeats"].as_str()?.parse().ok()?,
             unknown: UnknownFields::default(),
         })

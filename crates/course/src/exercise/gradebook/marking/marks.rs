@@ -42,10 +42,10 @@ pub struct Marks {
 }
 
 /// A gradebook with the lecturer's marks applied.
-pub struct Marked {
+pub struct MarkedGradebook {
     pub book: Gradebook,
     /// Number of marks that belong to no answer in the gradebook.
-    pub unused: usize,
+    pub unmatched_marks: usize,
     /// The key of the mark for each student and item.
     keys: Vec<Vec<Key>>,
     /// Marks for other answers than those that count, by the indexes of the student and the item.
@@ -77,11 +77,11 @@ impl Marks {
     }
 
     /// Returns the grades of a finished `grader`, with these marks applied.
-    pub fn apply(&mut self, grader: &Grader, repeats: Repeats) -> Marked {
+    pub fn apply(&mut self, grader: &Grader, repeats: Repeats) -> MarkedGradebook {
         let book = grader.gradebook(repeats);
         let name = |(number, item): &(usize, Item)| match &grader.plan.fingerprint {
             Some(sheet) => format!("{sheet} {number}"),
-            None => item.link().map(Link::address).unwrap_or_default(),
+            None => item.link().map(Link::to_url_safe).unwrap_or_default(),
         };
         let items: Vec<String> = book.items.iter().map(name).collect();
         let class = Class::new(grader, &book);
@@ -94,10 +94,10 @@ impl Marks {
             answers.iter().zip(&items).map(key).collect()
         };
         let mut keys: Vec<Vec<Key>> = class.answers.iter().zip(&class.owners).map(keys).collect();
-        let (mut unused, mut outdated, mut shared) = (0, SortedMap::new(), Vec::new());
+        let (mut unmatched_marks, mut outdated, mut shared) = (0, SortedMap::new(), Vec::new());
         for (key, mark) in self.all.iter().filter(|(_, mark)| !mark.is_empty()) {
             let Some(item) = items.iter().position(|it| *it == key.item) else {
-                unused += 1;
+                unmatched_marks += 1;
                 continue;
             };
             let students = class.find(&key.owner, item, &key.answer);
@@ -107,23 +107,23 @@ impl Marks {
                 let count = shared.len();
                 let fitting = members.filter(|it| is_same_answer(&it.answer, &key.answer));
                 shared.extend(fitting.map(|member| (member, mark.clone())));
-                unused += usize::from(shared.len() == count);
+                unmatched_marks += usize::from(shared.len() == count);
                 continue;
             };
             let current = &mut keys[student][item];
             if !is_same_answer(&current.answer, &key.answer) {
-                unused += 1;
+                unmatched_marks += 1;
                 outdated.insert((student, item), mark.clone());
             } else if self.all.get(current).is_none_or(Mark::is_empty) {
                 current.clone_from(key);
             } else if current != key {
-                unused += 1;
+                unmatched_marks += 1;
             }
         }
         for (member, mark) in shared {
             self.all.entry(member).or_insert(mark);
         }
-        let mut marked = Marked { book, unused, keys, outdated };
+        let mut marked = MarkedGradebook { book, unmatched_marks, keys, outdated };
         for student in 0..marked.keys.len() {
             for item in 0..items.len() {
                 if !self.old.is_empty()
@@ -135,12 +135,13 @@ impl Marks {
                 marked.give(self, student, item);
             }
         }
-        marked.unused += self.old.values().filter(|points| !points.trim().is_empty()).count();
+        marked.unmatched_marks +=
+            self.old.values().filter(|points| !points.trim().is_empty()).count();
         marked
     }
 }
 
-impl Marked {
+impl MarkedGradebook {
     /// Returns the mark for the student and the item with these indexes.
     pub fn mark<'m>(&self, marks: &'m Marks, student: usize, item: usize) -> Option<&'m Mark> {
         marks.all.get(&self.keys[student][item])
@@ -179,7 +180,7 @@ impl Marked {
     fn give(&mut self, marks: &Marks, student: usize, item: usize) {
         let typed = self.mark(marks, student, item).map_or("", |mark| &mark.points);
         let points = parse_points(typed, &self.book.items[item].1);
-        self.book.students[student].grades[item].give(points);
+        self.book.students[student].grades[item].set_manual_points(points);
     }
 }
 

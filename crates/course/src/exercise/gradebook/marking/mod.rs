@@ -14,9 +14,9 @@ use super::{Ids, Repeats};
 use crate::unknown_fields::UnknownFields;
 use std::rc::Rc;
 
-pub use copies::Pair;
-pub use desk::{Desk, Kept, Store};
-pub use marks::{COMMENT_MAX, Mark, Marked, Marks, parse_points};
+pub use copies::SuspectedCopy;
+pub use desk::{MarkingSession, SaveStatus, Store};
+pub use marks::{COMMENT_MAX, Mark, MarkedGradebook, Marks, parse_points};
 
 /// The content of a marking's file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,9 +30,9 @@ pub struct Marking {
 pub struct Inputs {
     /// The worksheet, or the links of the exercises.
     pub tasks: String,
-    pub pasted: Rc<str>,
+    pub pasted_hand_ins: Rc<str>,
     pub files: Vec<Attachment>,
-    pub ids: Ids,
+    pub id_source: Ids,
     pub repeats: Repeats,
     pub unknown: UnknownFields,
 }
@@ -57,7 +57,7 @@ impl Inputs {
     pub fn size(&self) -> usize {
         let size = |it: &Attachment| it.path.len() + it.text.as_deref().map_or(0, str::len);
         let files: usize = self.files.iter().map(size).sum();
-        self.tasks.len() + self.pasted.len() + files
+        self.tasks.len() + self.pasted_hand_ins.len() + files
     }
 
     /// Whether there are both tasks and hand-ins.

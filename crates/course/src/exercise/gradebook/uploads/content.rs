@@ -94,7 +94,7 @@ pub(in crate::exercise::gradebook) fn is_web_page(text: &str) -> bool {
 }
 
 pub(super) fn is_binary(text: &str) -> bool {
-    text.contains('\0') || super::super::grader::check_text("", text).is_err()
+    text.contains('\0') || super::super::grader::check_is_plain_text("", text).is_err()
 }
 
 /// Whether `text` registers a handler.

@@ -80,5 +80,5 @@ fn latest(run: &Run, event: u32, is_wanted: fn(Note) -> bool) -> Option<u32> {
 
 /// A crashed cache counts as empty.
 fn cache_before(run: &Run, event: u32) -> Cache {
-    run.before(event, |world| cache(world).cloned().unwrap_or_default())
+    run.with_world_before(event, |world| cache(world).cloned().unwrap_or_default())
 }

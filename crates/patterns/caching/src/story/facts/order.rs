@@ -27,7 +27,7 @@ impl Order {
         let mut all: Vec<Order> = Vec::new();
         let mut visits = visits(run.end);
         let writes = writes(run.end);
-        for listed @ telling::Order { intervention, .. } in &run.orders() {
+        for listed @ telling::PlannedCommand { intervention, .. } in &run.orders() {
             let Some(mut order) = Order::new(run, listed) else { continue };
             while all.iter().any(|other| other.key == order.key) {
                 order.key.push('+');
@@ -41,8 +41,8 @@ impl Order {
         all
     }
 
-    fn new(run: &Run, listed: &telling::Order<Caching>) -> Option<Order> {
-        let telling::Order { intervention, node: server, command, .. } = *listed;
+    fn new(run: &Run, listed: &telling::PlannedCommand<Caching>) -> Option<Order> {
+        let telling::PlannedCommand { intervention, node: server, command, .. } = *listed;
         let due = intervention.time.filter(|_| [SERVER_A, SERVER_B].contains(&server))?;
         let size = match *command {
             Command::Write(_) => 0,

@@ -7,7 +7,7 @@ use crate::engine::database::FIRST_PRICE;
 use crate::engine::message::Source;
 use crate::engine::protocol::{SERVER_A, SERVER_B};
 use crate::story::Run;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 
 /// The number of the message from Server A to the cache that the script delays.
 const DELAYED_MESSAGE: u32 = 2;
@@ -95,8 +95,9 @@ impl BensRead {
                 Sees::Database(missed.map_or(Contents::Empty, |at| Contents::before(run, at)))
             }
         };
-        let is_loss = |ending| matches!(ending, Ending::Lost(lost, _) if lost <= read.ended);
-        let has_loss = run.trace.messages.iter().any(|message| is_loss(message.ending));
+        let is_loss =
+            |ending| matches!(ending, MessageOutcome::Lost(lost, _) if lost <= read.ended);
+        let has_loss = run.trace.messages.iter().any(|message| is_loss(message.outcome));
         let is_faultless = run.settings.off.is_empty() && !has_loss;
         Some(BensRead { at: read.ended, sees, is_faultless })
     }

@@ -105,7 +105,7 @@ impl Read {
         let is_end = |note| matches!(note, Note::Shown(it, ..) | Note::Failed(it) if it == id);
         let ended = match result {
             Ok(_) | Err(ReadFailure::TimedOut) => first_event(end, began, &is_end),
-            Err(ReadFailure::Crashed) => first_crash(end, id.at, began),
+            Err(ReadFailure::Crashed) => first_crash(end, id.node, began),
             Err(ReadFailure::Open) => None,
         };
         Read { id, began, ended: ended.unwrap_or(end.event), result }
@@ -132,7 +132,7 @@ impl Write {
 }
 
 fn is_in_transit(end: &End<'_>, write: OpId) -> bool {
-    end.flights().iter().any(|(flight, sent)| {
+    end.visible_messages().iter().any(|(flight, sent)| {
         flight.is_in_transit() && matches!(*sent.message, Message::Write(id, _) if id == write)
     })
 }
@@ -151,5 +151,5 @@ pub(crate) fn first_event(
 pub(crate) fn first_crash(end: &End<'_>, node: NodeId, from: u32) -> Option<u32> {
     let outages =
         end.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
-    outages.map(|outage| outage.from).find(|crash| *crash >= from)
+    outages.map(|outage| outage.start_event).find(|crash| *crash >= from)
 }

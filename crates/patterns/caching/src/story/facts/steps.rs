@@ -6,7 +6,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::Note;
 use crate::settings::OnWrite;
 use crate::story::Run;
-use lesson::run::trace::{Ending, RecordKind};
+use lesson::run::trace::{MessageOutcome, RecordKind};
 use sim::NodeId;
 
 /// Returns the read of the request to `server` with this index. A request that finds the server
@@ -42,9 +42,9 @@ impl Fill {
         // The step that shows a price sends nothing but a Set.
         let index = *run.trace.record(read.ended).sent.first()?;
         let set = run.trace.messages.get(index as usize)?;
-        let arrived = match set.ending {
-            Ending::Arrived(event) => Some(event),
-            Ending::Lost(..) | Ending::Open(_) => None,
+        let arrived = match set.outcome {
+            MessageOutcome::Arrived(event) => Some(event),
+            MessageOutcome::Lost(..) | MessageOutcome::InFlight(_) => None,
         };
         let is_store = |note| matches!(note, Note::Stored(price, _) if price == page.price);
         let is_stored = arrived.is_some_and(|at| first_event(run.end, at, &is_store) == Some(at));

@@ -5,7 +5,7 @@ use crate::story::Run;
 use crate::story::facts::order::Order;
 use lesson::run::trace::{self, FaultIntervalKind};
 use lesson::telling::Obstacle;
-use pieces::causes::{self, hindrance, messages};
+use pieces::causes::{self, message_obstacle, messages};
 use sim::{NodeId, Span, Time};
 
 /// The change in a wait above which a shopper notices it.
@@ -16,7 +16,9 @@ fn clause(run: &Run, obstacle: Obstacle, message: &trace::Message, event: u32) -
     let label = &message.label;
     match obstacle {
         Obstacle::Lost(..) => format!("the network loses “{label}”"),
-        Obstacle::Late(..) if message.held.is_some() => format!("the network holds back “{label}”"),
+        Obstacle::Late(..) if message.held_at.is_some() => {
+            format!("the network holds back “{label}”")
+        }
         Obstacle::Late(..) => format!("the network delays “{label}”"),
         _ => causes::clause(run, obstacle, event),
     }
@@ -24,13 +26,13 @@ fn clause(run: &Run, obstacle: Obstacle, message: &trace::Message, event: u32) -
 
 /// Says why `server` cannot get an answer from `store` after `event`.
 pub(super) fn outage(run: &Run, server: NodeId, store: NodeId, event: u32) -> Option<String> {
-    Some(causes::clause(run, causes::barrier(run, server, store, event)?, event))
+    Some(causes::clause(run, causes::connection_obstacle(run, server, store, event)?, event))
 }
 
 /// Says why the server of `order` has not taken it by `event`, or has not gone on with it.
 pub(super) fn stopped_server(run: &Run, order: &Order, event: u32) -> String {
-    let stoppage = run.stoppage(order.server, order.event.min(event));
-    let stoppage = stoppage.or(run.stoppage(order.server, event));
+    let stoppage = run.crash_or_pause(order.server, order.event.min(event));
+    let stoppage = stoppage.or(run.crash_or_pause(order.server, event));
     causes::clause(run, stoppage.unwrap_or(Obstacle::Down(order.server)), event)
 }
 
@@ -41,7 +43,8 @@ pub(super) fn undelivered(
     is_wanted: &dyn Fn(Message) -> bool,
 ) -> Option<String> {
     messages(run, event, &|_, it| is_wanted(*it)).into_iter().find_map(|(message, _)| {
-        let obstacle = run.obstacle_of(message, event).and(hindrance(run, message, event))?;
+        let obstacle =
+            run.obstacle_of(message, event).and(message_obstacle(run, message, event))?;
         Some(clause(run, obstacle, message, event))
     })
 }
@@ -55,7 +58,7 @@ pub(super) fn delay(
 ) -> Option<String> {
     let messages = messages(run, event, &|_, it| is_wanted(*it));
     for pause in &run.trace.fault_intervals {
-        let (FaultIntervalKind::Paused(node), Some(end)) = (&pause.kind, pause.to) else {
+        let (FaultIntervalKind::Paused(node), Some(end)) = (&pause.kind, pause.end_event) else {
             continue;
         };
         let is_needed = messages.iter().any(|(it, _)| it.name.from == *node || it.name.to == *node);

@@ -41,7 +41,7 @@ fn stuck_query(run: &Run, read: &Read, event: u32) -> Option<String> {
     if first_crash(run.end, DATABASE, queued).is_some_and(|crash| crash < event) {
         return Some("the database crashes and loses its queries".to_string());
     }
-    outage(run, read.id.at, DATABASE, event)
+    outage(run, read.id.node, DATABASE, event)
 }
 
 pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
@@ -52,7 +52,7 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
     let bypass = during(run, read, &|it| it == Note::Bypasses(read.id));
     let miss = during(run, read, &|it| it == Note::Missed(read.id)).filter(|_| bypass.is_none());
     let has_waited = during(run, read, &|it| it == Note::Waits(read.id)).is_some();
-    let obstacle = match obstacle.or_else(|| outage(run, read.id.at, DATABASE, read.ended)) {
+    let obstacle = match obstacle.or_else(|| outage(run, read.id.node, DATABASE, read.ended)) {
         Some(obstacle) if miss.is_some() || has_waited => {
             format!("the read finds no copy and {obstacle}")
         }
@@ -62,7 +62,7 @@ pub(super) fn why_timed_out(run: &Run, read: &Read) -> String {
     };
     let cause = capitalize(&format!("{obstacle}, so the server gives up after {READ_TIMEOUT}."));
     match (bypass, miss.map(|miss| last_removal(run, miss))) {
-        (Some(at), _) if run.is_cut_off(read.id.at, CACHE, at) => {
+        (Some(at), _) if run.is_cut_off(read.id.node, CACHE, at) => {
             format!("The cut blocks the way to the cache. {cause}")
         }
         (Some(_), _) => format!("No reply comes from the cache. {cause}"),
@@ -217,7 +217,7 @@ fn route(run: &Run, orders: &[Order], order: &Order, read: &Read) -> String {
 fn has_stale_copy(run: &Run, event: u32) -> bool {
     let copy = run
         .at(event, |shot| cache(shot.world)?.entry.filter(|it| *it != database(shot.world).price));
-    copy.is_some() && run.stoppage(CACHE, event) != Some(Obstacle::Down(CACHE))
+    copy.is_some() && run.crash_or_pause(CACHE, event) != Some(Obstacle::Down(CACHE))
 }
 
 /// Explains why a read of `order` finds no copy at the event `miss`.
@@ -249,7 +249,8 @@ fn last_removal(run: &Run, miss: u32) -> (u32, &'static str) {
     }
     let crashes =
         run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(CACHE));
-    let restart = crashes.filter_map(|it| it.to).rfind(|event| (last.0..miss).contains(event));
+    let restart =
+        crashes.filter_map(|it| it.end_event).rfind(|event| (last.0..miss).contains(event));
     restart.map_or(last, |event| (event, "The cache answers again, but has restarted empty."))
 }
 

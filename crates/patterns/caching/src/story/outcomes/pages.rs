@@ -40,7 +40,7 @@ pub(super) fn outcome(run: &Run, orders: &[Order], order: &Order) -> Outcome {
         format!("No page for {failed} of {}", order.size)
     };
     let (event, cause) = failure(run, order, reads);
-    let outcome = Outcome::new(event, result).because(cause).failures(failed + stale);
+    let outcome = Outcome::new(event, result).because(cause).failed_results(failed + stale);
     outcome.row(&order.key, &subject(orders, order), &cell)
 }
 
@@ -99,13 +99,13 @@ fn served(run: &Run, orders: &[Order], order: &Order, pages: &[(&Read, Page)]) -
     let event = pages.iter().map(|(read, _)| read.ended).max()?;
     let mut outcome = Outcome::new(event, result).because(cause);
     if slowest.is_stale {
-        outcome.holdups = holdups(run, order.due, event);
+        outcome.fault_delays = holdups(run, order.due, event);
     }
     let within = if pages.len() > 1 && !slowest.is_stale { "within" } else { "in" };
     let outcome =
         outcome.row(&order.key, &subject(orders, order), &format!("{brief} {within} {wait}"));
     let stale = if slowest.is_stale { pages.len() } else { 0 };
-    Some(outcome.failures(stale).measured(span.0, NOTICEABLE.0).compared_as(&brief))
+    Some(outcome.failed_results(stale).measured(span.0, NOTICEABLE.0).compared_as(&brief))
 }
 
 /// Returns the event and the cause of the last failure among the reads of `order`.
@@ -119,7 +119,7 @@ fn failure(run: &Run, order: &Order, reads: &[Read]) -> (u32, String) {
         return (crash, format!("{} crashes before it answers.", run.trace.name(order.server)));
     }
     let running =
-        (order.event..run.trace.last()).rfind(|at| run.stoppage(order.server, *at).is_none());
+        (order.event..run.trace.last()).rfind(|at| run.crash_or_pause(order.server, *at).is_none());
     let event = begun.and(running).map_or(order.event, |running| running + 1);
     let obstacle = stopped_server(run, order, event);
     let mut cause = capitalize(&format!("{obstacle}, and its shoppers do not switch servers."));

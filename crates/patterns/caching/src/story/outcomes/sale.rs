@@ -5,9 +5,9 @@ use crate::engine::message::Message;
 use crate::story::Run;
 use crate::story::facts::order::Order;
 use crate::story::facts::requests::Write;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::Outcome;
-use pieces::causes::timed;
+use pieces::causes::with_wait_and_holdups;
 
 const SUBJECT: &str = "The sale";
 
@@ -32,7 +32,7 @@ pub(super) fn outcome(run: &Run, order: &Order) -> Outcome {
     let outcome = Outcome::new(confirmed, format!("The price changes to ${dollars}."))
         .because(format!("Saving the price takes only {server} and the database."))
         .row(&order.key, SUBJECT, "Saved");
-    let mut outcome = timed(run, outcome, order.due, NOTICEABLE);
+    let mut outcome = with_wait_and_holdups(run, outcome, order.due, NOTICEABLE);
     let is_own_notice = |it| is_notice(order, it);
     let event = loss(run, &is_own_notice).unwrap_or(confirmed).max(confirmed);
     if let Some(obstacle) = undelivered(run, event, &is_own_notice).filter(|_| told.is_none()) {
@@ -71,8 +71,8 @@ pub(super) fn is_notice(order: &Order, message: Message) -> bool {
 
 /// Returns the event at which a wanted message is first lost.
 fn loss(run: &Run, is_wanted: &dyn Fn(Message) -> bool) -> Option<u32> {
-    run.trace.messages.iter().zip(run.end.payloads).find_map(|(it, payload)| match it.ending {
-        Ending::Lost(event, _) if is_wanted(*payload) => Some(event),
+    run.trace.messages.iter().zip(run.end.payloads).find_map(|(it, payload)| match it.outcome {
+        MessageOutcome::Lost(event, _) if is_wanted(*payload) => Some(event),
         _ => None,
     })
 }

@@ -60,7 +60,7 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     }
     let failures = [a, b].into_iter().filter(|it| *it >= Pages::Stale).count();
     let slow = [a, b].into_iter().filter(|it| *it == Pages::Slow).count();
-    outcome.because(cause).failures(failures).costing(slow as u64)
+    outcome.because(cause).failed_results(failures).costing(slow as u64)
 }
 
 /// Returns the event and the price of an expiry with which the run ends.
@@ -109,7 +109,7 @@ fn pages(run: &Run, server: NodeId) -> (Pages, Vec<String>) {
         (Some(copy), _) if copy == database(world).price => (Pages::Current, Vec::new()),
         (Some(_), _) => (Pages::Stale, vec!["the cache's old copy never expires".into()]),
         (None, Some(outage)) => {
-            let no_cache = no_cache.filter(|_| run.stoppage(server, end).is_none());
+            let no_cache = no_cache.filter(|_| run.crash_or_pause(server, end).is_none());
             (Pages::Missing, no_cache.into_iter().chain([outage]).collect())
         }
         _ if is_leased => (Pages::Missing, vec!["an unused lease blocks every fill".into()]),

@@ -20,7 +20,10 @@ pub(super) const ROLES: [&str; 2] = ["prober", "target"];
 pub(super) fn next_ping(detector: &FailureDetector, world: &Cluster) -> Option<[NodeId; 2]> {
     let members = healthy(detector, world);
     let is_intact = |[a, b]: &[NodeId; 2]| {
-        a != b && members.contains(b) && world.reaches(*a, *b) && world.reaches(*b, *a)
+        a != b
+            && members.contains(b)
+            && world.is_link_intact(*a, *b)
+            && world.is_link_intact(*b, *a)
     };
     let planned = members.iter().filter_map(|id| match world.node(*id) {
         Node::Member(it) => Some((it.due, [*id, *it.round.ahead().first()?])),
@@ -57,13 +60,16 @@ impl Connection {
         (from, to): (NodeId, NodeId),
         journal: &mut Journal,
     ) -> Option<Connection> {
-        let entry = journal.action()?;
+        let entry = journal.current_action_entry()?;
         if now.protocol.swim.probe == Order::Everybody {
-            journal.tell(entry, "Heartbeats across the cut are lost, which looks like a crash.");
+            journal.add_sentence(
+                entry,
+                "Heartbeats across the cut are lost, which looks like a crash.",
+            );
             return None;
         }
-        journal.tell(entry, "A direct ping between the two now gets no ack.");
-        journal.pend(entry, "No ping between them");
+        journal.add_sentence(entry, "A direct ping between the two now gets no ack.");
+        journal.set_pending(entry, "No ping between them");
         Some(Connection { entry, prober: from, target: to, stage: Stage::Unused })
     }
 
@@ -77,7 +83,7 @@ impl Connection {
         let is_healed = matches!(now.step.event, Some(Event::Fault(Fault::Heal)));
         let is_stopped = !now.world.is_up(self.prober) || !now.world.is_up(self.target);
         if is_stopped || is_healed && self.stage != Stage::Suspected {
-            journal.settle(self.entry);
+            journal.clear_pending(self.entry);
             return false;
         }
         now.notes().all(|(by, note)| match note {
@@ -94,7 +100,7 @@ impl Connection {
             Note::Probes { target: to, .. } if stage == Stage::Unused => {
                 if [(prober, target), (target, prober)].contains(&(by, to)) {
                     *self = Connection { entry, prober: by, target: to, stage: Stage::Pinged };
-                    journal.pend(entry, &format!("{} has had no ack", member(by)));
+                    journal.set_pending(entry, &format!("{} has had no ack", member(by)));
                 }
                 return true;
             }
@@ -121,7 +127,7 @@ impl Connection {
                 (format!("An ack came through another member, so {whom} is not suspected."), None)
             }
             Note::Probes { .. } if is_probing => {
-                journal.settle(entry);
+                journal.clear_pending(entry);
                 return false;
             }
             Note::Refutes { .. } if stage == Stage::Suspected && by == target => {
@@ -132,10 +138,10 @@ impl Connection {
             }
             _ => return true,
         };
-        journal.tell(entry, &text);
+        journal.add_sentence(entry, &text);
         let Some((stage, state)) = next else { return false };
         self.stage = stage;
-        journal.pend(entry, state);
+        journal.set_pending(entry, state);
         true
     }
 }

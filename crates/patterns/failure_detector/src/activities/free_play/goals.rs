@@ -2,15 +2,15 @@
 
 use crate::engine::swim::Order;
 use crate::{Action, Detector, FailureDetector};
-use lesson::live::{ScoreName, Task};
+use lesson::live::{ScoreSpec, Task};
 
-pub(super) const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Requests answered" };
-pub(super) const DETECTION: ScoreName = ScoreName { id: "detection", label: "Time to detect" };
-pub(super) const ALERTS: ScoreName = ScoreName { id: "alerts", label: "Alerts" };
-pub(super) const FALSE_ALARMS: ScoreName = ScoreName { id: "false-alarms", label: "False alarms" };
-pub(super) const NEEDLESS: ScoreName = ScoreName { id: "needless", label: "Needless restarts" };
-pub(super) const LOAD: ScoreName = ScoreName { id: "load", label: "Messages per period" };
-pub(super) const SUSPICIONS: ScoreName = ScoreName { id: "suspicions", label: "Suspicions" };
+pub(super) const ANSWERED: ScoreSpec = ScoreSpec { id: "answered", label: "Requests answered" };
+pub(super) const DETECTION: ScoreSpec = ScoreSpec { id: "detection", label: "Time to detect" };
+pub(super) const ALERTS: ScoreSpec = ScoreSpec { id: "alerts", label: "Alerts" };
+pub(super) const FALSE_ALARMS: ScoreSpec = ScoreSpec { id: "false-alarms", label: "False alarms" };
+pub(super) const NEEDLESS: ScoreSpec = ScoreSpec { id: "needless", label: "Needless restarts" };
+pub(super) const LOAD: ScoreSpec = ScoreSpec { id: "load", label: "Messages per period" };
+pub(super) const SUSPICIONS: ScoreSpec = ScoreSpec { id: "suspicions", label: "Suspicions" };
 
 pub(super) const DETECT: Task = Task {
     id: "detect",
@@ -30,7 +30,7 @@ pub(super) const RIDE_OUT: Task = Task {
         the monitor neither alerts the on-call team nor suspects the service.",
 };
 
-pub(super) const MONITOR_SCORES: &[ScoreName] =
+pub(super) const MONITOR_SCORES: &[ScoreSpec] =
     &[ANSWERED, DETECTION, ALERTS, FALSE_ALARMS, NEEDLESS];
 pub(super) const MONITOR_TASKS: &[Task] = &[DETECT, RIDE_OUT, RESTART];
 const SWIM_TASKS: &[Task] = &[
@@ -50,7 +50,7 @@ const SWIM_TASKS: &[Task] = &[
 ];
 
 /// Returns the figures that can fill and the tasks that can be done with these settings.
-pub(super) fn select(detector: &FailureDetector) -> (&'static [ScoreName], &'static [Task]) {
+pub(super) fn select(detector: &FailureDetector) -> (&'static [ScoreSpec], &'static [Task]) {
     let (scores, tasks, restarts): (&[_], _, _) = match detector.detector {
         Detector::Phi => {
             let timeout_scores = &[ANSWERED, DETECTION, FALSE_ALARMS, NEEDLESS];

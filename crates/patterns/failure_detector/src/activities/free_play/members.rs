@@ -53,12 +53,12 @@ impl Members {
             let (members, period) = (now.protocol.swim.members, duration(now.protocol.swim.period));
             let text =
                 format!("{members} members check on each other once per period of {period}.");
-            journal.tell(Journal::GREETING, &text);
+            journal.add_sentence(Journal::GREETING, &text);
             let others = u32::from(members) - 2;
             if now.protocol.swim.k > others {
                 let text =
                     format!("In a group of this size, at most {others} can ping indirectly.");
-                journal.tell(Journal::GREETING, &text);
+                journal.add_sentence(Journal::GREETING, &text);
             }
         }
         if let (Some(Event::Fault(fault)), Outcome::Done) =
@@ -88,9 +88,9 @@ impl Members {
     fn score(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let history = &now.world.history().swim;
         self.false_deaths = history.false_deaths;
-        journal.count(goals::SUSPICIONS, history.suspicions.into(), Tone::Warn);
-        journal.count(goals::FALSE_ALARMS, self.false_deaths.into(), Tone::Bad);
-        journal.count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
+        journal.set_count(goals::SUSPICIONS, history.suspicions.into(), Tone::Warn);
+        journal.set_count(goals::FALSE_ALARMS, self.false_deaths.into(), Tone::Bad);
+        journal.set_count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
         let (seen, copies) = self.messages;
         let copies =
             copies + now.envelopes[seen..].iter().filter(|it| it.copy_of.is_some()).count();
@@ -98,7 +98,7 @@ impl Members {
         let sent = (now.envelopes.len() - copies) as u64;
         if let Some(tenths) = (sent * 10 + history.periods / 2).checked_div(history.periods) {
             let text = format!("{}.{} each", tenths / 10, tenths % 10);
-            journal.score(goals::LOAD, Figure::Text(text), Tone::Plain);
+            journal.set_score(goals::LOAD, Figure::Text(text), Tone::Plain);
         }
     }
 
@@ -111,13 +111,13 @@ impl Members {
                     "Another fault came before the group had decided."
                 }
             };
-            journal.tell(case.entry, text);
+            journal.add_sentence(case.entry, text);
         }
-        let (entry, since) = (journal.action(), now.step.time);
+        let (entry, since) = (journal.current_action_entry(), now.step.time);
         if kind != Kind::Join && is_written_off(now, member) {
-            return journal.tell(entry, "Most members already list it as dead or gone.");
+            return journal.add_sentence(entry, "Most members already list it as dead or gone.");
         }
-        journal.pend(entry, if kind == Kind::Join { "Joining" } else { "Not suspected" });
+        journal.set_pending(entry, if kind == Kind::Join { "Joining" } else { "Not suspected" });
         self.cases.push(Case { entry, member, kind, since, is_suspected: false, repaired: None });
     }
 
@@ -131,7 +131,7 @@ impl Members {
 
     fn finish_join(&mut self, id: NodeId, outcome: &str, journal: &mut Journal) {
         for case in self.close(id, |case| case.kind == Kind::Join) {
-            journal.tell(case.entry, &format!("{} {outcome}.", member(id)));
+            journal.add_sentence(case.entry, &format!("{} {outcome}.", member(id)));
         }
     }
 
@@ -174,7 +174,7 @@ impl Members {
             Fault::Clock(..) => "Each member measures its timeouts on its own clock.",
             Fault::Disk(..) => "A member waits for its disk only when it starts a new instance.",
         };
-        journal.tell(journal.action(), text);
+        journal.add_sentence(journal.current_action_entry(), text);
     }
 
     fn on_note(&mut self, now: &Now<'_>, by: NodeId, note: &Note, journal: &mut Journal) {
@@ -193,14 +193,14 @@ impl Members {
                 self.finish_join(by, "got no answer, so it starts a new group", journal);
             }
             Note::Leaves { .. } => {
-                self.close(by, |_| true).iter().for_each(|case| journal.settle(case.entry));
+                self.close(by, |_| true).iter().for_each(|case| journal.clear_pending(case.entry));
             }
             Note::Begins { .. } if state(now, by).is_some_and(|it| it.phase == Phase::In) => {
                 self.needless += 1;
                 self.done.push(goals::RESTART);
                 let text =
                     format!("{} was declared dead, so it starts a new instance.", member(by));
-                journal.incident("A live member had to restart.", &text);
+                journal.add_incident("A live member had to restart.", &text);
             }
             _ => {}
         }
@@ -211,7 +211,7 @@ impl Members {
             || self.connections.iter().any(|it| it.covers(by, about));
         if !is_explained && now.world.is_up(about) {
             let text = format!("{} got no ack from {} in time.", member(by), member(about));
-            journal.incident("A live member was suspected.", &text);
+            journal.add_incident("A live member was suspected.", &text);
         }
         let is_first = |case: &&mut Case| {
             case.member == about && case.kind != Kind::Join && !case.is_suspected
@@ -219,8 +219,9 @@ impl Members {
         for case in self.cases.iter_mut().filter(is_first) {
             case.is_suspected = true;
             let after = duration(now.step.time.since(case.since));
-            journal.tell(case.entry, &format!("{} suspected it after {after}.", member(by)));
-            journal.pend(case.entry, "Suspected");
+            journal
+                .add_sentence(case.entry, &format!("{} suspected it after {after}.", member(by)));
+            journal.set_pending(case.entry, "Suspected");
         }
     }
 
@@ -231,14 +232,14 @@ impl Members {
             let text = format!("{} declared it dead after {}.", member(by), duration(after));
             if case.kind == Kind::Crash {
                 self.done.push(record_detection(after, journal));
-                journal.tell(case.entry, &text);
+                journal.add_sentence(case.entry, &text);
             } else {
-                journal.tell(case.entry, &format!("False alarm: {text}"));
+                journal.add_sentence(case.entry, &format!("False alarm: {text}"));
             }
         }
         if now.world.history().swim.false_deaths > self.false_deaths && cases.is_empty() {
             let text = format!("{} did not hear from {} in time.", member(by), member(about));
-            journal.incident("A live member was declared dead.", &text);
+            journal.add_incident("A live member was declared dead.", &text);
         }
     }
 
@@ -255,7 +256,7 @@ impl Members {
                 && now.world.nodes().all(|(other, _)| trusts(other))
         };
         for case in self.close(id, is_over) {
-            journal.tell(case.entry, "It was back in time, so no member declared it dead.");
+            journal.add_sentence(case.entry, "It was back in time, so no member declared it dead.");
             self.done.extend((case.kind == Kind::Pause).then_some(goals::RIDE_OUT));
         }
     }

@@ -16,8 +16,8 @@ use crate::settings::PHI_TENTHS;
 use crate::{Action, Detector, FailureDetector};
 use lesson::draw::{Point, Room};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Request, Setup, Style, Target, Task,
-    duration, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, ScoredRequest, Setup,
+    Target, Task, duration, fault_and_repair,
 };
 use lesson::{Arg, Lesson, Moment, Shot, Tone, Value};
 use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -38,14 +38,14 @@ pub(crate) struct FreePlay {
 impl Play<FailureDetector> for FreePlay {
     const SETUP: Setup = Setup {
         // `period` and `suspicion` fit SWIM to the long delay.
-        query: "workload=empty&delay=400ms&sigma_min=200ms&period=3s&suspicion=2",
+        opening_query: "workload=empty&delay=400ms&sigma_min=200ms&period=3s&suspicion=2",
         opens_at: Time(10_500_000),
         slowdown_tenths: 25,
         greeting: "The failure detector is running.",
         traffic: None,
         tasks: goals::MONITOR_TASKS,
         scores: goals::MONITOR_SCORES,
-        requests: "Time to detect each crash",
+        request_bars_label: "Time to detect each crash",
     };
 
     const FAULTS: &'static [(&'static str, lesson::live::FaultName)] = &[
@@ -69,27 +69,29 @@ impl Play<FailureDetector> for FreePlay {
                 let service = shot.world.node(*node).service().filter(|_| shot.world.is_up(*node));
                 service.is_some_and(|it| {
                     it.process == Process::Running
-                        && (style != Style::Split || it.weather != LinkQuality::Jittery)
+                        && (style != ActionStyle::Split || it.weather != LinkQuality::Jittery)
                 })
             };
             let target = healthy.first().copied();
             let target = target.or_else(|| shot.world.nodes().map(|(id, _)| id).find(is_running));
             let button = Button::new(id, label, style);
             match target {
-                Some(it) => button.does(fault(it), shot.trace.name(it)),
+                Some(it) => button.with_action(fault(it), shot.trace.name(it)),
                 None => button.unavailable("none is healthy"),
             }
         };
         match detector.detector {
             Detector::Phi => vec![
-                button("crash", "Crash a service", Style::Crash, |it| command(it, "stop")),
-                button("pause", "Pause a service", Style::Pause, |it| collect(it, 2_000)),
-                button("jitter", "Add network jitter", Style::Split, |it| command(it, "jitter")),
+                button("crash", "Crash a service", ActionStyle::Crash, |it| command(it, "stop")),
+                button("pause", "Pause a service", ActionStyle::Pause, |it| collect(it, 2_000)),
+                button("jitter", "Add network jitter", ActionStyle::Split, |it| {
+                    command(it, "jitter")
+                }),
             ],
             Detector::Swim => vec![
-                button("crash", "Crash a member", Style::Crash, AnyIntervention::crash),
-                button("pause", "Pause a member", Style::Pause, AnyIntervention::pause),
-                button("split", "Cut off a member", Style::Split, |it| {
+                button("crash", "Crash a member", ActionStyle::Crash, AnyIntervention::crash),
+                button("pause", "Pause a member", ActionStyle::Pause, AnyIntervention::pause),
+                button("split", "Cut off a member", ActionStyle::Split, |it| {
                     AnyIntervention::split([it])
                 }),
                 cut_button(detector, shot.world),
@@ -97,12 +99,19 @@ impl Play<FailureDetector> for FreePlay {
         }
     }
 
-    fn click(detector: &FailureDetector, shot: &Shot<FailureDetector>, key: &str) -> Option<Click> {
+    fn click_effect(
+        detector: &FailureDetector,
+        shot: &Shot<FailureDetector>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         match key {
             "cuts" => {
-                return Some(Click::Intervention("Heal the network".into(), AnyIntervention::Heal));
+                return Some(ClickEffect::Intervention(
+                    "Heal the network".into(),
+                    AnyIntervention::Heal,
+                ));
             }
-            "on-call" => return Some(Click::Menu(MONITOR)),
+            "on-call" => return Some(ClickEffect::Menu(MONITOR)),
             _ if detector.detector == Detector::Swim => return None,
             _ => {}
         }
@@ -118,7 +127,7 @@ impl Play<FailureDetector> for FreePlay {
         };
         let service = shot.world.slots().get(id.index())?.node.service()?;
         let intervention = |tooltip: &str, verb| {
-            Click::Intervention(format!("{tooltip} {}", name(id)), command(id, verb))
+            ClickEffect::Intervention(format!("{tooltip} {}", name(id)), command(id, verb))
         };
         match kind {
             "client" | "wait" => show_gaps(id),
@@ -135,30 +144,39 @@ impl Play<FailureDetector> for FreePlay {
         }
     }
 
-    fn menu(detector: &FailureDetector, _: &Shot<FailureDetector>, node: NodeId) -> Vec<Click> {
+    fn node_menu_items(
+        detector: &FailureDetector,
+        _: &Shot<FailureDetector>,
+        node: NodeId,
+    ) -> Vec<ClickEffect> {
         Vec::from_iter(show_gaps(node).filter(|_| detector.detector == Detector::Phi))
     }
 
-    fn slide(detector: &FailureDetector, setting: &str, room: Room, to: Point) -> Option<String> {
+    fn dragged_value(
+        detector: &FailureDetector,
+        setting: &str,
+        room: Room,
+        to: Point,
+    ) -> Option<String> {
         let param = FailureDetector::params().get(setting)?.clone();
         let most = if setting == "alert" { i64::from(detector.phi) } else { PHI_TENTHS.1 };
         let tenths = (phi_at(detector, room, to)? * 10.0 + 0.5) as i64;
         Some(param.text(Value::Number(tenths.clamp(PHI_TENTHS.0, most))))
     }
 
-    fn role(detector: &FailureDetector, world: &Cluster, role: &str) -> Option<NodeId> {
+    fn node_with_role(detector: &FailureDetector, world: &Cluster, role: &str) -> Option<NodeId> {
         let index = connections::ROLES.iter().position(|it| *it == role)?;
         let pair = connections::next_ping(detector, world)?;
         Some(pair[index]).filter(|_| detector.detector == Detector::Swim)
     }
 
-    fn style(command: &Command) -> Style {
+    fn command_style(command: &Command) -> ActionStyle {
         match command {
-            Command::Stop => Style::Crash,
-            Command::Collect(_) => Style::Pause,
-            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => Style::Split,
-            Command::Restore | Command::Link(LinkQuality::Calm) => Style::Repair,
-            Command::Leave | Command::Join => Style::Request,
+            Command::Stop => ActionStyle::Crash,
+            Command::Collect(_) => ActionStyle::Pause,
+            Command::Link(LinkQuality::Slow | LinkQuality::Jittery) => ActionStyle::Split,
+            Command::Restore | Command::Link(LinkQuality::Calm) => ActionStyle::Repair,
+            Command::Leave | Command::Join => ActionStyle::Request,
         }
     }
 
@@ -198,7 +216,7 @@ impl Play<FailureDetector> for FreePlay {
         world.nodes().filter_map(sentence).collect()
     }
 
-    fn title(
+    fn feed_title(
         detector: &FailureDetector,
         _: &Cluster,
         action: &Intervention<FailureDetector>,
@@ -228,7 +246,7 @@ impl Play<FailureDetector> for FreePlay {
         })
     }
 
-    fn chaos(
+    fn chaos_episode(
         detector: &FailureDetector,
         world: &Cluster,
         dice: &mut Dice,
@@ -244,7 +262,7 @@ impl Play<FailureDetector> for FreePlay {
                 .clone();
             return fault_and_repair(&Self::SETUP, fault, dice);
         }
-        let later = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
+        let later = Self::SETUP.span_of_screen_ms(dice.between(8_000, 12_000));
         let at = |delay, verb| (delay, command(id, verb));
         match kind {
             // The orchestrator restarts a crashed service, unless the monitor only alerts.
@@ -260,25 +278,25 @@ impl Play<FailureDetector> for FreePlay {
     fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if now.step.message_fault.is_some() {
             let text = "A failure detector cannot tell a late or lost message from a crash.";
-            journal.tell(journal.action(), text);
+            journal.add_sentence(journal.current_action_entry(), text);
         }
         let done = match now.protocol.detector {
             Detector::Phi => self.services.observe(now, journal),
             Detector::Swim => self.members.observe(now, journal),
         };
-        let [_, is_chaos_on] = journal.switches_at(now.step.time);
+        let [_, is_chaos_on] = journal.traffic_and_chaos_at(now.step.time);
         self.has_acted = !is_chaos_on && (self.has_acted || now.step.intervention.is_some());
-        done.into_iter().for_each(|task| journal.task(task, self.has_acted));
+        done.into_iter().for_each(|task| journal.complete_task_if(task, self.has_acted));
     }
 }
 
 /// Returns the button that cuts the connection of the next ping. Its roles find such a connection
 /// again when the run is replayed with other settings.
 fn cut_button(detector: &FailureDetector, world: &Cluster) -> Button {
-    let button = Button::new("cut", "Cut one connection", Style::Split);
+    let button = Button::new("cut", "Cut one connection", ActionStyle::Split);
     let [from, to] = connections::ROLES.map(Target::role);
     match connections::next_ping(detector, world) {
-        Some(_) => button.does(AnyIntervention::cut([from], [to]), "between two members"),
+        Some(_) => button.with_action(AnyIntervention::cut([from], [to]), "between two members"),
         None => button.unavailable("none is left"),
     }
 }
@@ -293,7 +311,7 @@ fn collect(service: NodeId, ms: i64) -> AnyIntervention {
 }
 
 /// Returns the effect of a click on a part of the monitor: a service's row or a threshold.
-fn monitor_click(detector: &FailureDetector, part: &str) -> Option<Click> {
+fn monitor_click(detector: &FailureDetector, part: &str) -> Option<ClickEffect> {
     if let Some(number) = part.strip_prefix("row-") {
         return show_gaps(NodeId(number.parse::<u16>().ok()?.checked_add(FIRST - 1)?));
     }
@@ -303,19 +321,22 @@ fn monitor_click(detector: &FailureDetector, part: &str) -> Option<Click> {
         "failover" | "restart" | "suspect" => "phi",
         _ => return None,
     };
-    detector.model.is_graded().then(|| Click::Slide(format!("Move the {name} threshold"), setting))
+    detector
+        .model
+        .is_graded()
+        .then(|| ClickEffect::DragSetting(format!("Move the {name} threshold"), setting))
 }
 
 /// Returns the effect that puts the service `id` into the inset.
-fn show_gaps(id: NodeId) -> Option<Click> {
+fn show_gaps(id: NodeId) -> Option<ClickEffect> {
     let cue = cue::service(id)?;
-    Some(Click::Cue(format!("Show the gaps of {}", name(id)), cue))
+    Some(ClickEffect::Cue(format!("Show the gaps of {}", name(id)), cue))
 }
 
 /// Records that a crash was detected after `wait`, and returns the task that this completes.
 fn record_detection(wait: Span, journal: &mut Journal) -> Task {
-    journal.request(Request { wait, is_bad: false });
-    journal.score(goals::DETECTION, journal.typical_wait(), Tone::Plain);
+    journal.record_request(ScoredRequest { wait, is_bad: false });
+    journal.set_score(goals::DETECTION, journal.median_wait(), Tone::Plain);
     goals::DETECT
 }
 
@@ -326,13 +347,13 @@ fn healthy(detector: &FailureDetector, world: &Cluster) -> Vec<NodeId> {
             let watch = world.node(MONITOR).monitor().and_then(|it| it.watches.get(id));
             service.process == Process::Running
                 && service.weather == LinkQuality::Calm
-                && world.reaches(*id, MONITOR)
+                && world.is_link_intact(*id, MONITOR)
                 && watch.is_none_or(|watch| watch.level != Level::Suspected)
                 && world.history().accounts.get(id).is_none_or(|it| it.site == Site::Own)
         }
         Node::Member(member) => {
             let mut others = (0..detector.swim.members).map(NodeId).filter(|other| other != id);
-            member.phase == Phase::In && others.any(|other| world.reaches(*id, other))
+            member.phase == Phase::In && others.any(|other| world.is_link_intact(*id, other))
         }
         _ => false,
     };

@@ -51,7 +51,7 @@ impl Services {
         if now.step.index == 0 {
             let interval = duration(now.protocol.heartbeat);
             let text = format!("Each service sends the monitor a heartbeat every {interval}.");
-            journal.tell(Journal::GREETING, &text);
+            journal.add_sentence(Journal::GREETING, &text);
         }
         if let (Some(Event::Fault(fault)), Outcome::Done) =
             (&now.step.event, now.step.applied.outcome)
@@ -69,9 +69,9 @@ impl Services {
             }
         }
         self.cases.retain_mut(|case| case.follow_crash(now, journal));
-        journal.count(goals::ALERTS, self.alerts.into(), Tone::Warn);
-        journal.count(goals::FALSE_ALARMS, self.false_alarms.into(), Tone::Bad);
-        journal.count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
+        journal.set_count(goals::ALERTS, self.alerts.into(), Tone::Warn);
+        journal.set_count(goals::FALSE_ALARMS, self.false_alarms.into(), Tone::Bad);
+        journal.set_count(goals::NEEDLESS, self.needless.into(), Tone::Bad);
         score_answers(now, journal);
         std::mem::take(&mut self.done)
     }
@@ -84,26 +84,35 @@ impl Services {
                 Stage::Paused(_) | Stage::Starting | Stage::Accused => true,
                 Stage::Undetected | Stage::Unserved(_) | Stage::Disturbed => false,
             };
-            self.close(service, is_obsolete).into_iter().for_each(|entry| journal.settle(entry));
+            self.close(service, is_obsolete)
+                .into_iter()
+                .for_each(|entry| journal.clear_pending(entry));
         }
         match stage {
             Stage::Undetected => {
                 tell_limit(now, service, journal);
-                journal.pend(journal.action(), "Not suspected");
+                journal.set_pending(journal.current_action_entry(), "Not suspected");
             }
             Stage::Paused(_) => {
-                journal.tell(journal.action(), "It is alive, but its heartbeats stop.");
+                journal.add_sentence(
+                    journal.current_action_entry(),
+                    "It is alive, but its heartbeats stop.",
+                );
                 tell_limit(now, service, journal);
-                journal.pend(journal.action(), "No new heartbeat");
+                journal.set_pending(journal.current_action_entry(), "No new heartbeat");
             }
             Stage::Starting => {
                 let text = format!("A new instance of {} starts.", name(service));
-                journal.tell(journal.action(), &text);
-                journal.pend(journal.action(), "Starting");
+                journal.add_sentence(journal.current_action_entry(), &text);
+                journal.set_pending(journal.current_action_entry(), "Starting");
             }
             Stage::Unserved(_) | Stage::Disturbed | Stage::Accused => {}
         }
-        self.cases.extend(journal.action().map(|entry| Case { entry, service, stage }));
+        self.cases.extend(journal.current_action_entry().map(|entry| Case {
+            entry,
+            service,
+            stage,
+        }));
     }
 
     /// Closes the service's cases in the selected stages, and returns their entries.
@@ -146,13 +155,14 @@ impl Services {
             Fault::Clock(..) => "The monitor measures each silence on its own clock.",
             Fault::Disk(..) => "No node in this run waits for its disk.",
         };
-        journal.tell(journal.action(), text);
+        journal.add_sentence(journal.current_action_entry(), text);
     }
 
     fn begin_pause(&mut self, now: &Now<'_>, id: NodeId, journal: &mut Journal) {
         let Some(service) = now.world.node(id).service() else { return };
         if now.world.history().is_dead(id) {
-            return journal.tell(journal.action(), "Its process has already crashed.");
+            return journal
+                .add_sentence(journal.current_action_entry(), "Its process has already crashed.");
         }
         self.begin(now, id, Stage::Paused((service.generation, service.beats)), journal);
     }
@@ -161,7 +171,9 @@ impl Services {
         self.cases.retain(|case| {
             let service = now.world.node(case.service).service();
             let is_calm = service.is_some_and(|it| it.weather == LinkQuality::Calm);
-            case.stage != Stage::Disturbed || !is_calm || !now.world.reaches(case.service, MONITOR)
+            case.stage != Stage::Disturbed
+                || !is_calm
+                || !now.world.is_link_intact(case.service, MONITOR)
         });
     }
 
@@ -172,7 +184,7 @@ impl Services {
             Note::Link { weather: LinkQuality::Calm } => {
                 self.forget_repaired_connections(now);
                 let text = format!("The heartbeats of {} have their normal delay again.", name(id));
-                journal.tell(journal.action(), &text);
+                journal.add_sentence(journal.current_action_entry(), &text);
             }
             Note::Link { weather } => {
                 let text = if *weather == LinkQuality::Slow {
@@ -181,7 +193,7 @@ impl Services {
                     let mean = duration(now.protocol.jitter);
                     format!("Each heartbeat gets a random extra delay, {mean} on average.")
                 };
-                journal.tell(journal.action(), &text);
+                journal.add_sentence(journal.current_action_entry(), &text);
                 self.begin(now, id, Stage::Disturbed, journal);
             }
             Note::Starting { .. } => {
@@ -201,7 +213,7 @@ impl Services {
             }
             Note::Started { .. } => {
                 for entry in self.close(id, |stage| stage == Stage::Starting) {
-                    journal.tell(entry, &format!("{} is running again.", name(id)));
+                    journal.add_sentence(entry, &format!("{} is running again.", name(id)));
                 }
             }
             _ => {}
@@ -232,7 +244,7 @@ impl Services {
                         Level::Alerted => "Its next heartbeat came, so the alert was needless.",
                         Level::Suspected => "The monitor hears it again.",
                     };
-                    journal.tell(entry, text);
+                    journal.add_sentence(entry, text);
                 }
             }
             _ => {}
@@ -248,13 +260,16 @@ impl Services {
             self.cases.iter().filter(is_silent).map(|it| it.entry).collect();
         let silence = duration(silence);
         for entry in &entries {
-            feed.tell(*entry, &format!("The on-call team was alerted after {silence} of silence."));
-            feed.pend(*entry, "Alerted, but not suspected");
+            feed.add_sentence(
+                *entry,
+                &format!("The on-call team was alerted after {silence} of silence."),
+            );
+            feed.set_pending(*entry, "Alerted, but not suspected");
         }
         // With equal thresholds, the suspicion follows at once and is reported instead.
         if entries.is_empty() && now.protocol.alert < now.protocol.phi {
             let text = format!("{} was silent for {silence}.", name(service));
-            feed.incident("The on-call team was alerted.", &text);
+            feed.add_incident("The on-call team was alerted.", &text);
         }
     }
 
@@ -290,7 +305,9 @@ impl Case {
             let text = match (failure.found, failure.ended) {
                 (None, None) => return true,
                 (None, Some(_)) => "It was back before the monitor suspected it.".to_string(),
-                (Some(at), _) if at == failure.at || journal.action() == Some(self.entry) => {
+                (Some(at), _)
+                    if at == failure.at || journal.current_action_entry() == Some(self.entry) =>
+                {
                     "The monitor already suspects it.".to_string()
                 }
                 (Some(at), _) => {
@@ -300,9 +317,9 @@ impl Case {
                     format!("The monitor suspected it after {after}.")
                 }
             };
-            journal.tell(self.entry, &text);
+            journal.add_sentence(self.entry, &text);
             let Some(since) = account.down else { return false };
-            journal.pend_since(self.entry, "Clients without answers", since);
+            journal.set_pending_since(self.entry, "Clients without answers", since);
             self.stage = Stage::Unserved(since);
         }
         let (Stage::Unserved(since), None) = (self.stage, account.down) else { return true };
@@ -311,7 +328,7 @@ impl Case {
             Site::Standby => "the standby took over",
         };
         let waited = duration(now.step.time.since(since));
-        journal.tell(self.entry, &format!("Its clients waited {waited}, until {server}."));
+        journal.add_sentence(self.entry, &format!("Its clients waited {waited}, until {server}."));
         false
     }
 }
@@ -323,7 +340,7 @@ fn tell_limit(now: &Now<'_>, service: NodeId, journal: &mut Journal) {
     if let Some(watch) = watch.filter(|it| it.level != Level::Suspected) {
         let limit = duration(now.protocol.crossing(&watch.gaps, now.protocol.threshold()));
         let text = format!("The monitor allows about {limit} between two heartbeats.");
-        journal.tell(journal.action(), &text);
+        journal.add_sentence(journal.current_action_entry(), &text);
     }
 }
 
@@ -333,9 +350,9 @@ fn account<'m>(now: &Now<'m>, service: NodeId) -> Option<&'m ServiceHistory> {
 
 /// Tells `text` under each of `entries`, or as an incident if there is none.
 fn report(entries: &[EntryId], incident: &str, text: &str, journal: &mut Journal) {
-    entries.iter().for_each(|entry| journal.tell(*entry, text));
+    entries.iter().for_each(|entry| journal.add_sentence(*entry, text));
     if entries.is_empty() {
-        journal.incident(incident, text);
+        journal.add_incident(incident, text);
     }
 }
 
@@ -351,5 +368,5 @@ fn score_answers(now: &Now<'_>, journal: &mut Journal) {
     };
     let is_failing = accounts.values().any(|account| account.down.is_some());
     let tone = if is_failing { Tone::Warn } else { Tone::Plain };
-    journal.score(goals::ANSWERED, Figure::Text(text), tone);
+    journal.set_score(goals::ANSWERED, Figure::Text(text), tone);
 }

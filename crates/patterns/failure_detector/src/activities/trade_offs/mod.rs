@@ -13,8 +13,8 @@ use crate::engine::phi;
 use crate::{FailureDetector, Model, scene};
 use lesson::algorithm::off;
 use lesson::kit::trade_offs::{
-    Change, Effect, Effects, Figure, Happening, Outcome, Played, Screen, Setting, TradeOffs, Unit,
-    has_fact,
+    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, SceneAfterChange, Setting,
+    TradeOffs, Unit, has_fact,
 };
 use lesson::run::Trace;
 use lesson::run::trace::FaultIntervalKind;
@@ -30,18 +30,18 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("detector", swim::detector, pictures::detector),
         Setting::new("model", model, pictures::model),
         Setting::new("alert", alert, pictures::alert),
-        Setting::new("members", swim::members, pictures::members).input(),
+        Setting::new("members", swim::members, pictures::members).as_condition(),
     ],
     happenings: &[
-        Happening {
-            is_at: replaces_healthy,
-            happens: "a healthy service is replaced",
-            absent: "no healthy service is replaced",
+        BadEvent {
+            occurs_at: replaces_healthy,
+            occurred_text: "a healthy service is replaced",
+            absent_text: "no healthy service is replaced",
         },
-        Happening {
-            is_at: alerts_needlessly,
-            happens: "a live service causes an alert",
-            absent: "no live service causes an alert",
+        BadEvent {
+            occurs_at: alerts_needlessly,
+            occurred_text: "a live service causes an alert",
+            absent_text: "no live service causes an alert",
         },
     ],
 };
@@ -59,7 +59,7 @@ fn is(values: &Values, name: &str, word: &'static str) -> bool {
 }
 
 fn is_off(values: &Values, line: Line) -> bool {
-    off::<Line>(&RULES, values).meets(line.into())
+    off::<Line>(&RULES, values).intersects(line.into())
 }
 
 /// Writes microseconds for a link.
@@ -172,7 +172,7 @@ fn late_heartbeat(played: &Played<'_>) -> u32 {
     let (trace, fault) = (played.trace, last_fault(played.trace));
     let is_heard = |at: &u32| {
         let sender = trace.record(*at).message.map(|it| trace.messages[it as usize].sent_by);
-        sender.is_some_and(|it| it > fault && trace.record(it).node == trace.node("S1"))
+        sender.is_some_and(|it| it > fault && trace.record(it).node == trace.node_by_code("S1"))
     };
     let mut heard = (fault..=played.end()).filter(is_heard);
     // Without a fault, the second heartbeat ends the first silence.
@@ -195,7 +195,11 @@ const AFTER_STEADY: &str = "once heartbeats have been steady";
 
 /// Completes the claim about a lower or a higher limit with the silences that the scene's service
 /// is allowed. Returns `None` if its gaps move the limit in another way than steady ones do.
-fn with_limits(screen: &Screen<'_>, threshold: &str, [lower, higher]: [&str; 2]) -> Option<String> {
+fn with_limits(
+    screen: &SceneAfterChange<'_>,
+    threshold: &str,
+    [lower, higher]: [&str; 2],
+) -> Option<String> {
     let sides = [screen.change.before, screen.change.now];
     let gaps = screen.read(|_: &FailureDetector, shot| scene::shown_gaps(shot))??;
     let [before, now] = sides.map(|values| {
@@ -220,7 +224,7 @@ fn crash(silence: &Silence) -> Effect {
     .better(format!("{SOONER} {AFTER_STEADY}."))
     .worse(format!("{SLOWER} {AFTER_STEADY}."))
     .on_screen(|screen| with_limits(screen, "phi", [SOONER, SLOWER]))
-    .answering(&["crash"])
+    .spoiling_parts(&["crash"])
 }
 
 fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
@@ -245,7 +249,7 @@ fn false_alarm(change: &Change<'_>, silence: &Silence) -> Effect {
         "**Fewer false alarms**: a {kind} service can be silent for longer before it is {fate}."
     ))
     .worse(format!("**More false alarms**: a {kind} service is {fate} after a shorter silence."))
-    .answering(LATE)
+    .spoiling_parts(LATE)
 }
 
 /// The effects of any setting that moves the limit for a failover.
@@ -274,7 +278,7 @@ fn timeout(change: &Change<'_>) -> Effects {
 }
 
 fn model(change: &Change<'_>) -> Effects {
-    if !(change.involves("model", "normal") && change.involves("model", "logistic")) {
+    if !(change.either_side_is("model", "normal") && change.either_side_is("model", "logistic")) {
         return patience(change);
     }
     // The approximation is not a way to detect crashes sooner, so only its error counts.
@@ -304,7 +308,7 @@ fn alert(change: &Change<'_>) -> Effects {
             "**Fewer needless alerts**: a healthy service can be silent for longer without one.",
         )
         .worse("**More needless alerts**: a healthy service causes one after a shorter silence.")
-        .answering(LATE);
+        .spoiling_parts(LATE);
     let title = format!("{} crashes between two heartbeats.", silence.name);
     let figure = Figure { unit: Unit::Number, ..Figure::wait_for("alerts") };
     let warning = Effect::new("warning", title, &silence.crash, figure, |it| {
@@ -320,7 +324,7 @@ fn alert(change: &Change<'_>) -> Effects {
 
 /// Returns the node that the note `fact` at `event` is about.
 fn subject_of(trace: &Trace, event: u32, fact: &str) -> Option<NodeId> {
-    let flag = trace.record(event).notes.iter().find(|it| it.fact == fact)?.flag.as_ref()?;
+    let flag = trace.record(event).notes.iter().find(|it| it.fact_id == fact)?.flag.as_ref()?;
     // "Service 12" contains "Service 1", so the last match counts.
     trace.cast.iter().rposition(|it| flag.contains(&it.name)).map(|index| NodeId(index as u16))
 }
@@ -328,9 +332,9 @@ fn subject_of(trace: &Trace, event: u32, fact: &str) -> Option<NodeId> {
 /// Returns the first event after the crash of Service 1 or Member 2 at which the monitor suspects
 /// it, or a member reports one of `facts` about it.
 fn found(trace: &Trace, facts: &[&str]) -> Option<u32> {
-    let (node, facts) = match trace.node("S1") {
+    let (node, facts) = match trace.node_by_code("S1") {
         Some(service) => (service, &["suspects"][..]),
-        None => (trace.node("M2")?, facts),
+        None => (trace.node_by_code("M2")?, facts),
     };
     let is_found = |at: &u32| facts.iter().any(|it| subject_of(trace, *at, it) == Some(node));
     (last_fault(trace)..=trace.last()).find(is_found)
@@ -346,11 +350,11 @@ fn missed(played: &Played<'_>) -> Outcome {
 /// Whether the process of `service` is running or paused, just before `event`.
 fn is_alive(trace: &Trace, service: NodeId, event: u32) -> bool {
     let notes = trace.records[..event as usize].iter().rev().flat_map(|it| it.notes.iter().rev());
-    let mut facts = notes.filter(|it| it.node == service).map(|it| it.fact);
+    let mut facts = notes.filter(|it| it.node == service).map(|it| it.fact_id);
     let is_down = trace.fault_intervals.iter().any(|it| {
         it.kind == FaultIntervalKind::Down(service)
-            && it.from < event
-            && it.to.is_none_or(|to| event <= to)
+            && it.start_event < event
+            && it.end_event.is_none_or(|to| event <= to)
     });
     !is_down
         && facts.find(|it| ["crashes", "starts", "runs"].contains(it)).is_none_or(|it| it == "runs")

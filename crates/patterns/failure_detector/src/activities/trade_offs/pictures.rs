@@ -34,7 +34,7 @@ fn under_jitter(metric: &'static str, label: &'static str, values: &Values) -> C
     let length = values.span("heartbeat").0 * BEATS;
     // The crash of the monitor ends the count.
     let query = format!("{ALONE}&workload=empty&do=0.jitter.S1~{}.crash.M", time(length));
-    let figure = Figure::metric(metric, Unit::Number).times(60e6 / length as f64);
+    let figure = Figure::metric(metric, Unit::Number).scaled_by(60e6 / length as f64);
     Column::new(metric, label, query, runs(values), figure)
 }
 
@@ -46,7 +46,7 @@ fn tell_first(played: &Played<'_>, fact: &str, mark: &str, fate: &str) -> Outcom
 }
 
 fn false_alarms(values: &Values) -> Column {
-    under_jitter("false_alarms", "False alarms a minute", values).failing(
+    under_jitter("false_alarms", "False alarms a minute", values).with_failure_demo(
         |count| count > 0.0,
         JITTERY,
         |it| tell_first(it, "suspects", "suspected", "the monitor suspects it"),
@@ -57,7 +57,7 @@ fn detection(values: &Values) -> Column {
     // Restoring the service lets the run end at once.
     let after = time(values.span("heartbeat").0 * WARM_UP);
     let query = format!("{ALONE}&workload=probe&after={after}&do=3600s.restore.S1");
-    let figure = Figure::metric("detection_ms", SECONDS).times(0.001);
+    let figure = Figure::metric("detection_ms", SECONDS).scaled_by(0.001);
     Column::new("detection", "Average seconds to detect a crash", query, runs(values), figure)
 }
 
@@ -105,32 +105,32 @@ pub(super) fn phi(values: &Values) -> Picture {
             ["Sudden slowdowns", "phi=16", reason],
         ]
     };
-    with_needs(model(values).values(THRESHOLDS), values, needs)
+    with_needs(model(values).setting_values(THRESHOLDS), values, needs)
 }
 
 pub(super) fn timeout(values: &Values) -> Picture {
     let reason = "A pause adds to the 1\u{a0}s gap, and the silence still ends in time.";
     let needs = [[FAST, "timeout=1.5s", AT_A_PRICE], ["Survive a 3 s pause", "timeout=5s", reason]];
-    with_needs(model(values).values("500ms 1s 1.5s 2s 3s 5s 10s 30s"), values, &needs)
+    with_needs(model(values).setting_values("500ms 1s 1.5s 2s 3s 5s 10s 30s"), values, &needs)
 }
 
 pub(super) fn margin(values: &Values) -> Picture {
     let needs = [[FAST, "margin=10%", AT_A_PRICE], [CALM, "margin=100%", RARE]];
-    with_needs(model(values).values("0 10 25 50 100 200 500 1000 2000"), values, &needs)
+    with_needs(model(values).setting_values("0 10 25 50 100 200 500 1000 2000"), values, &needs)
 }
 
 pub(super) fn alert(values: &Values) -> Picture {
     let columns = |values: &Values| {
         // Without jitter, a crash halfway between two heartbeats takes the average time.
         let (query, wait) = (Silence::of(values).crash, Figure::wait_for("alerts"));
-        let alerts = under_jitter("alerts", "Needless alerts a minute", values).failing(
+        let alerts = under_jitter("alerts", "Needless alerts a minute", values).with_failure_demo(
             |count| count > 0.0,
             JITTERY,
             |it| tell_first(it, "alerts", "alert", "the on-call team is alerted"),
         );
         vec![Column::new("warning", "Time from a crash to its alert", query, 1, wait), alerts]
     };
-    with_jitter(columns, values).values(THRESHOLDS)
+    with_jitter(columns, values).setting_values(THRESHOLDS)
 }
 
 pub(super) fn detector(values: &Values) -> Picture {
@@ -142,13 +142,13 @@ pub(super) fn detector(values: &Values) -> Picture {
         } else {
             (Figure::metric("detected", Unit::Share), |it| it == 0.0)
         };
-        let wait = Figure { unit: SECONDS, ..Figure::wait_for(fact).times(0.001) };
+        let wait = Figure { unit: SECONDS, ..Figure::wait_for(fact).scaled_by(0.001) };
         let load = Figure::metric("messages", Unit::Number);
         vec![
             Column::new("detection", "Time to detect a crash", one_crash(values).0, runs, wait),
             Column::new("missed", "Missed if a watcher is down", two_crashes(values), runs, figure)
                 .statistic(Statistic::Share(is_missed))
-                .failing(is_missed, TWO_CRASHES, |it| tell_found(it, NOTICED)),
+                .with_failure_demo(is_missed, TWO_CRASHES, |it| tell_found(it, NOTICED)),
             Column::new("load", "Messages per node and round", quiet(values), 1, load),
         ]
     };
@@ -177,7 +177,7 @@ pub(super) fn members(values: &Values) -> Picture {
     };
     let assumes =
         format!("one crash, no lost messages, and probes for {} periods.", periods(values));
-    Picture::new(columns, assumes).values("3 5 8 12 20 50 100")
+    Picture::new(columns, assumes).setting_values("3 5 8 12 20 50 100")
 }
 
 pub(super) fn indirect_pings(values: &Values) -> Picture {
@@ -186,22 +186,23 @@ pub(super) fn indirect_pings(values: &Values) -> Picture {
         let [wrong, load] = [metric, "messages"].map(|name| Figure::metric(name, Unit::Number));
         let title = "No member crashes, but messages are lost.";
         vec![
-            Column::new("false_alarms", "False alarms in 20 periods", &query, 20, wrong).failing(
-                |count| count > 0.0,
-                title,
-                |it| {
-                    let [_, fact, fate] = accusation(it.values);
-                    tell_first(it, fact, fate, &format!("it is {fate}"))
-                },
-            ),
+            Column::new("false_alarms", "False alarms in 20 periods", &query, 20, wrong)
+                .with_failure_demo(
+                    |count| count > 0.0,
+                    title,
+                    |it| {
+                        let [_, fact, fate] = accusation(it.values);
+                        tell_first(it, fact, fate, &format!("it is {fate}"))
+                    },
+                ),
             Column::new("load", "Messages per member and period", query, 20, load),
         ]
     };
     let size = values.number("members").min(GROUP_MAX);
     let assumes = format!("{size} healthy members on a network that loses messages.");
     let picture = Picture::new(columns, assumes)
-        .base("workload=empty&loss=10%")
-        .values("0 1 2 3 4 6 8 10")
+        .base_query("workload=empty&loss=10%")
+        .setting_values("0 1 2 3 4 6 8 10")
         .assuming("loss", "Loss", LOSSES);
     let can_help = size >= 5
         && values.span("delay").times(7) <= values.span("period")

@@ -44,33 +44,33 @@ fn time_to_find(trace: &Trace) -> Option<f64> {
 
 pub(super) fn tell_found(played: &Played<'_>, facts: &[&str]) -> Outcome {
     let Some(at) = found(played.trace, facts) else { return missed(played) };
-    let name = if played.trace.node("S1").is_some() { "Service 1" } else { "Member 2" };
+    let name = if played.trace.node_by_code("S1").is_some() { "Service 1" } else { "Member 2" };
     let (mark, deed) = if has_fact(played.trace, at, "suspects") {
         ("suspected", format!("Suspecting {name}"))
     } else {
         ("declared dead", format!("Declaring {name} dead"))
     };
-    Outcome::new(at, mark, format!("{deed} takes {}.", played.wait(at)))
+    Outcome::new(at, mark, format!("{deed} takes {}.", played.wait_text(at)))
 }
 
 pub(super) fn detector(change: &Change<'_>) -> Effects {
     let sides = |query: fn(&Values) -> String| [change.before, change.now].map(query);
     let is_found = Figure::of(|it| found(it, NOTICED).map(|_| 1.0), Unit::Number);
     let watcher = Effect::new("watcher", TWO_CRASHES, "", is_found, |it| tell_found(it, NOTICED))
-        .per_side(sides(two_crashes))
+        .queries_per_side(sides(two_crashes))
         .better("Members watch each other, so finding a crash **depends on no single node**.")
         .worse("While **the one monitor** is down, no crash is detected.");
     let (title, wait) = ("Service 1 or Member 2 crashes.", Figure::of(time_to_find, Unit::Millis));
     let speed = Effect::new("speed", title, "", wait, |it| tell_found(it, DECLARED))
-        .per_side(sides(|it| one_crash(it).0))
+        .queries_per_side(sides(|it| one_crash(it).0))
         .better("A crashed node **counts as dead sooner**.")
         .worse("It **takes longer** until a crashed node counts as dead.")
-        .answering(&["crash"]);
+        .spoiling_parts(&["crash"]);
     let figure = Figure::metric("messages", Unit::Number);
     let load = Effect::new("load", "No node crashes.", "", figure, |it| {
         Outcome::new(last_message(it), "", format!("Messages per node and round: {}.", it.text()))
     })
-    .per_side(sides(quiet))
+    .queries_per_side(sides(quiet))
     .either("Messages per node and round go from {before} to **{now}**.");
     Effects::of([watcher, speed, load])
 }

@@ -13,7 +13,7 @@ use crate::engine::swim::all_to_all::MAX_SILENT_PERIODS;
 use crate::engine::swim::member::{Member, Phase};
 use crate::engine::swim::member_status::MemberStatus;
 use crate::engine::swim::{Config, Order, suspicion};
-use lesson::kit::guarantees::{FinalFinding, Unmet, require};
+use lesson::kit::guarantees::{FinalGuaranteeResult, Unmet, require};
 use sim::time::TRUE_RATE_PPM;
 use sim::{NodeId, Span, Status, World};
 
@@ -230,7 +230,10 @@ fn lists_as_living(member: &Member, who: NodeId) -> bool {
     member.roster.get(&who).copied().is_some_and(MemberStatus::is_living)
 }
 
-pub(crate) fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn all_know_of_crashes(
+    protocol: &FailureDetector,
+    world: &Cluster,
+) -> FinalGuaranteeResult {
     let mut finding = Ok(());
     for who in crashed(world) {
         if members(world).next().is_none() {
@@ -254,7 +257,10 @@ pub(crate) fn all_know_of_crashes(protocol: &FailureDetector, world: &Cluster) -
 
 /// Checks that the news of each crash spreads in time. If each member passes an update to
 /// one other member per period, the update reaches n members in about log₂ n periods.
-pub(crate) fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn death_spreads_in_time(
+    protocol: &FailureDetector,
+    world: &Cluster,
+) -> FinalGuaranteeResult {
     let (history, config) = (&world.history().swim, &protocol.swim);
     if let Some(crash) = history.crash.as_ref().filter(|_| history.disseminations.is_empty()) {
         return Err(Unmet::NotJudged(unless::undeclared(crash.who)));
@@ -275,11 +281,11 @@ pub(crate) fn death_spreads_in_time(protocol: &FailureDetector, world: &Cluster)
     finding
 }
 
-pub(crate) fn reunited(_: &FailureDetector, world: &Cluster) -> FinalFinding {
+pub(crate) fn reunited(_: &FailureDetector, world: &Cluster) -> FinalGuaranteeResult {
     let mut has_pair = false;
     for (one, member) in members(world) {
         for (other, _) in members(world).filter(|(other, _)| *other != one) {
-            let connected = world.reaches(one, other) && world.reaches(other, one);
+            let connected = world.is_link_intact(one, other) && world.is_link_intact(other, one);
             if connected && !lists_as_living(member, other) {
                 return Err(Unmet::Broken(broken::reunited(one, other)));
             }

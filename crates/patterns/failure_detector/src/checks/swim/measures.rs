@@ -8,7 +8,7 @@ use crate::engine::swim::Order;
 use crate::story::swim_script::CRASH_AFTER;
 use crate::text::swim as text;
 use crate::{FailureDetector, Latency, Mistake, Workload};
-use lesson::{Metric, Run, Theory};
+use lesson::{Metric, Run, TheoreticalMean};
 use sim::{Span, Time};
 
 /// Computes the metrics of a run.
@@ -49,7 +49,7 @@ pub(crate) fn metrics(protocol: &FailureDetector, run: &Run<'_, FailureDetector>
 ///
 /// - The mean number of periods until the crashed member is first probed.
 /// - The percentage of probes that fail due to message loss.
-pub(crate) fn expected(protocol: &FailureDetector) -> Vec<Theory> {
+pub(crate) fn expected(protocol: &FailureDetector) -> Vec<TheoreticalMean> {
     let members = u32::from(protocol.swim.members);
     let (mean, source) = match protocol.swim.probe {
         Order::Random => (first_probe_random(members), text::RANDOM_FORMULA),
@@ -60,7 +60,7 @@ pub(crate) fn expected(protocol: &FailureDetector) -> Vec<Theory> {
     };
     let mut all = Vec::new();
     if protocol.workload != Workload::Empty {
-        all.push(Theory { metric: "first_probe", mean, source });
+        all.push(TheoreticalMean { metric: "first_probe", mean, source });
     }
     all.extend(expected_probe_failures(protocol));
     all
@@ -69,7 +69,7 @@ pub(crate) fn expected(protocol: &FailureDetector) -> Vec<Theory> {
 /// Returns the percentage of probes that fail due to message loss alone. Returns `None` if the
 /// formula does not apply, because acks can be late, messages can be duplicated, or a rule is
 /// broken.
-fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
+fn expected_probe_failures(protocol: &FailureDetector) -> Option<TheoreticalMean> {
     let config = &protocol.swim;
     let slowest = match protocol.latency {
         Latency::Constant => protocol.delay,
@@ -84,5 +84,5 @@ fn expected_probe_failures(protocol: &FailureDetector) -> Option<Theory> {
     let delivered = 1.0 - f64::from(config.loss) / 1_000.0;
     let relays = config.k.min(u32::from(config.members) - 2);
     let mean = 100.0 * unanswered(delivered, 1.0, relays);
-    Some(Theory { metric: "unanswered", mean, source: text::LOSS_FORMULA })
+    Some(TheoreticalMean { metric: "unanswered", mean, source: text::LOSS_FORMULA })
 }

@@ -69,7 +69,7 @@ mod tests {
     use super::*;
     use crate::engine::swim::probe_order::Round;
     use sim::NodeId;
-    use sim::random::{Random, Tag};
+    use sim::random::{Random, StreamPurpose};
     use std::f64::consts::E;
 
     #[test]
@@ -113,7 +113,7 @@ mod tests {
     /// Compares the formula with a Monte Carlo simulation of the real `Round`.
     #[test]
     fn the_formula_matches_simulated_rounds() {
-        let mut random = Random::Seeded(Random::stream(11, Tag::Test, [0; 3]));
+        let mut random = Random::Seeded(Random::stream(11, StreamPurpose::Test, [0; 3]));
         for (members, elapsed) in [(3, 0), (3, 1), (5, 2), (8, 0), (8, 5)] {
             let living: Vec<NodeId> = (0..members as u16 - 1).map(NodeId).collect();
             let runs = 20_000;

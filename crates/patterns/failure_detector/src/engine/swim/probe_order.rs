@@ -97,14 +97,14 @@ pub(crate) fn pick(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use sim::random::{Random, Tag};
+    use sim::random::{Random, StreamPurpose};
 
     fn ids(range: std::ops::Range<u16>) -> Vec<NodeId> {
         range.map(NodeId).collect()
     }
 
     fn seeded_rng(seed: u64) -> Random {
-        Random::Seeded(Random::stream(seed, Tag::Test, [0; 3]))
+        Random::Seeded(Random::stream(seed, StreamPurpose::Test, [0; 3]))
     }
 
     #[test]

@@ -64,7 +64,7 @@ pub(super) fn board(fleet: &Fleet<'_>, row: &Row<'_>, canvas: Canvas) -> Option<
 
 fn frame(canvas: Canvas) -> Rect {
     let (area, line) = (canvas.area, canvas.line());
-    area.part(0.0, 2.0 * line + 10.0, area.width, area.height - 4.4 * line - 12.0)
+    area.sub_rect(0.0, 2.0 * line + 10.0, area.width, area.height - 4.4 * line - 12.0)
 }
 
 /// Returns the geometry of the curve of `gaps` on the monitor's board.

@@ -99,7 +99,10 @@ pub(super) fn canvas(fleet: &Fleet<'_>) -> Canvas {
     let (frame, (margin, _, size)) = (fleet.layout.monitor, sizes(fleet));
     let lines = if fleet.layout.framing == Framing::Board { 1.0 } else { 2.0 };
     let (below, width) = (headline_y(fleet, lines) + margin / 2.0, frame.width - 2.0 * margin);
-    Canvas { area: frame.part(margin, below, width, frame.height - below - 0.75 * margin), size }
+    Canvas {
+        area: frame.sub_rect(margin, below, width, frame.height - below - 0.75 * margin),
+        size,
+    }
 }
 
 pub(super) fn monitor(fleet: &Fleet<'_>, subject: &Row<'_>, followed: &[&Row<'_>]) -> Item {

@@ -76,7 +76,7 @@ fn outline(fleet: &Fleet<'_>, key: &str, frame: Rect, id: NodeId) -> Item {
         MIN_SIZE,
     );
     let plate = Shape::rect(frame, 8.0);
-    let (plate, ink) = match things::outage(fleet.shot.status(id)) {
+    let (plate, ink) = match things::outage_label(fleet.shot.status(id)) {
         Some((_, color, _)) => (plate.tinted(color), color),
         None => (plate.stroke(Color::Edge, 1.0), Color::Soft),
     };
@@ -89,8 +89,12 @@ fn add_traffic(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
     if followed.iter().any(|row| row.alarm() == Some(Color::Bad)) || fleet.shot.has_cue(cue::OUTAGE)
     {
         for id in [GATEWAY, ORCHESTRATOR] {
-            scene
-                .add(fleet.layout.track(MONITOR, id).idle(format!("track-{}-{}", MONITOR.0, id.0)));
+            scene.add(
+                fleet
+                    .layout
+                    .track(MONITOR, id)
+                    .dotted_item(format!("track-{}-{}", MONITOR.0, id.0)),
+            );
         }
     }
     for row in followed {
@@ -155,7 +159,7 @@ fn add_helpers(fleet: &Fleet<'_>, scene: &mut Scene) {
         (ORCHESTRATOR, "orchestrator", layout.orchestrator, is_replacing || is_starting),
     ] {
         scene.add(if is_active && layout.framing == Framing::Traffic {
-            let outage = things::outage(shot.status(id));
+            let outage = things::outage_label(shot.status(id));
             machines::blade(key, frame, shot.trace.name(id), Color::Ink, outage).node(id)
         } else {
             outline(fleet, key, frame, id)
@@ -172,7 +176,7 @@ fn add_heartbeat_track(fleet: &Fleet<'_>, row: &Row<'_>, scene: &mut Scene) {
     let track = fleet.layout.track(row.id, MONITOR);
     let is_slow = row.link_quality != LinkQuality::Calm;
     if is_slow {
-        let mut band = track.idle(row.key("slow"));
+        let mut band = track.dotted_item(row.key("slow"));
         band.shapes = vec![track.trail(1.0, Color::Warn).stroke(Color::Warn.tint(), 16.0)];
         scene.add(band);
     }
@@ -181,7 +185,7 @@ fn add_heartbeat_track(fleet: &Fleet<'_>, row: &Row<'_>, scene: &mut Scene) {
         scene.add_cut(&key, &track);
         return;
     }
-    scene.add(track.idle(key));
+    scene.add(track.dotted_item(key));
     let is_second = row.id.0 == FIRST + 1;
     let (text, color) = match row.outage {
         _ if is_slow => ("slow network", Color::Warn),
@@ -203,21 +207,21 @@ fn add_heartbeat_track(fleet: &Fleet<'_>, row: &Row<'_>, scene: &mut Scene) {
 /// Adds the heartbeats of the followed services and, with the traffic, the orders about them.
 fn add_messages(fleet: &Fleet<'_>, followed: &[&Row<'_>], scene: &mut Scene) {
     let layout = &fleet.layout;
-    for (flight, sent) in fleet.shot.flights() {
+    for (flight, sent) in fleet.shot.visible_messages() {
         let track = || layout.track(sent.from, sent.to);
         let content = || messages::capsule_content(layout, sent.message);
         match sent.message {
             Message::Heartbeat { .. } if followed.iter().any(|row| row.id == sent.from) => {
-                scene.deliver(flight, track(), CapsuleContent::new("Heartbeat", "♥"));
+                scene.add_absorbed_message(flight, track(), CapsuleContent::new("Heartbeat", "♥"));
             }
             Message::Heartbeat { .. } | Message::Routed { .. } | Message::Started { .. } => {}
             _ if layout.framing == Framing::Board => {}
             // At the end of its track, the arrowhead of this order would point into the bend.
             Message::Route { .. } => {
                 let middle = track().length() / 2.0;
-                scene.send(flight, track().resting_before_end(middle), content());
+                scene.send(flight, track().pin_messages_before_end(middle), content());
             }
-            _ => scene.deliver(flight, track(), content()),
+            _ => scene.add_absorbed_message(flight, track(), content()),
         }
     }
 }

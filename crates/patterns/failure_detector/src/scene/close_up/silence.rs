@@ -31,7 +31,7 @@ pub(super) fn board(fleet: &Fleet<'_>, followed: &[&Row<'_>], canvas: Canvas) ->
     let mut area = canvas.area;
     // The large board leaves room for only one line of its headline.
     if fleet.layout.framing == Framing::Board && headline.0.contains('\n') {
-        area = area.part(0.0, canvas.line(), area.width, area.height - canvas.line());
+        area = area.sub_rect(0.0, canvas.line(), area.width, area.height - canvas.line());
     }
     let mut picture = Item::new("timelines", area);
     if fleet.shot.has_cue(cue::LONG_TIMEOUT) {
@@ -70,7 +70,7 @@ fn spared(fleet: &Fleet<'_>, row: &Row<'_>) -> Option<(Span, Span)> {
 /// Returns whether the service is starting, or an order to restart it can get through.
 fn can_replace(fleet: &Fleet<'_>, row: &Row<'_>) -> bool {
     let reaches =
-        |from, to| fleet.shot.status(to) == Status::Up && fleet.shot.world.reaches(from, to);
+        |from, to| fleet.shot.status(to) == Status::Up && fleet.shot.world.is_link_intact(from, to);
     row.is_starting() || (reaches(MONITOR, ORCHESTRATOR) && reaches(ORCHESTRATOR, row.id))
 }
 
@@ -100,7 +100,7 @@ fn headline(fleet: &Fleet<'_>, row: &Row<'_>) -> (String, Color) {
         None if view.alarm() == Some(Color::Bad) => {
             (format!("{service} is declared dead\nand is being replaced."), Color::Bad)
         }
-        None if row.outage == things::outage(Status::Paused) => {
+        None if row.outage == things::outage_label(Status::Paused) => {
             ("The monitor cannot see a pause.\nIt sees only silence.".to_string(), Color::Ink)
         }
         None if row.outage.is_some() => {
@@ -125,7 +125,7 @@ fn orders_failover(fleet: &Fleet<'_>) -> bool {
 /// Returns the headline above the timelines of two services.
 fn comparison(fleet: &Fleet<'_>, rows: &[&Row<'_>]) -> (String, Color) {
     let dead = fleet.rows.iter().filter(|row| row.alarm() == Some(Color::Bad)).count();
-    let has_outage = |status| rows.iter().any(|row| row.outage == things::outage(status));
+    let has_outage = |status| rows.iter().any(|row| row.outage == things::outage_label(status));
     let (text, color) = if fleet.shot.has_cue(cue::PREVIEW) {
         ("Can it tell a crash from a pause?", Color::Ink)
     } else if rows.iter().any(|row| spared(fleet, row).is_some()) {
@@ -151,7 +151,7 @@ fn timeline(fleet: &Fleet<'_>, row: &Row<'_>, view: &MonitorView<'_>, canvas: Ca
     let (period, spared) = (fleet.detector.heartbeat.0 as f64, spared(fleet, row));
     let limit = spared.map_or_else(|| limit(fleet, view), |(_, limit)| limit);
     let end = (FUTURE * period).max(limit.0 as f64 + (0.5 * period).max(0.2 * limit.0 as f64));
-    let body = area.part(0.0, line + 2.0, area.width, area.height - line - 2.0);
+    let body = area.sub_rect(0.0, line + 2.0, area.width, area.height - line - 2.0);
     let (axis, thickness) = (0.36 * body.height, (0.3 * body.height).clamp(20.0, 46.0));
     let at = |us: f64| body.at(body.width * (us + PAST * period) / (end + PAST * period), axis);
     let (start, deadline) = (at(0.0), at(limit.0 as f64).x);

@@ -53,13 +53,13 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     };
     let height = 30.0 + pitch * f64::from((members - 1).div_ceil(per_row));
     let (frame, first, step, header) = if is_narrow {
-        (space, space.part(4.0, 22.0, 113.0, 61.0), (116.5, 0.0), 18.0)
+        (space, space.sub_rect(4.0, 22.0, 113.0, 61.0), (116.5, 0.0), 18.0)
     } else {
         let frame = Rect::around(space.center(), space.width, 3.0 * (height + 3.0) + 49.0);
-        (frame, frame.part(8.0, 29.0, frame.width - 16.0, height), (0.0, height + 3.0), 26.0)
+        (frame, frame.sub_rect(8.0, 29.0, frame.width - 16.0, height), (0.0, height + 3.0), 26.0)
     };
     let title = format!("Who thinks {} is", member_name(subject));
-    let mut inset = things::inset(INSET, frame, &title, Color::Edge);
+    let mut inset = things::titled_panel(INSET, frame, &title, Color::Edge);
     if is_narrow {
         inset.shapes[1] = label(frame.at(8.0, 11.0), title, Color::Soft).anchor(Anchor::Start);
     }
@@ -72,7 +72,7 @@ pub(super) fn inset(group: &Group<'_>, subject: NodeId) -> Item {
     let mut member_icons = Vec::new();
     for (index, ((word, color, icon), ids)) in (0_u8..).zip(lanes) {
         let shift = f64::from(index);
-        let lane = first.part(step.0 * shift, step.1 * shift, first.width, first.height);
+        let lane = first.sub_rect(step.0 * shift, step.1 * shift, first.width, first.height);
         let word = if has_left && color == Color::Bad { "gone" } else { word };
         let at = lane.at(14.0, header / 2.0 + 1.0);
         let nobody = caption(lane.at(8.0, header + pitch / 2.0), "nobody");

@@ -22,8 +22,8 @@ use crate::engine::swim::member_status::State;
 use crate::engine::swim::{Member, Message, Note};
 use crate::text::swim::{message_name, message_title};
 use lesson::draw::{
-    Capsule, CapsuleContent, Color, Dash, Form, Item, Point, Progress, Rect, Room, Scene, Shape,
-    Sign, things,
+    Capsule, CapsuleContent, CapsuleDetail, Color, Dash, DeliveryProgress, Item, Point, Rect, Room,
+    Scene, Shape, Sign, things,
 };
 use probe::Probe;
 use ring::Ring;
@@ -69,13 +69,13 @@ pub(super) fn draw(
         group.add_decision(id, decision, &mut scene);
     }
     let mut busy = Vec::new();
-    for (flight, sent) in shot.flights() {
+    for (flight, sent) in shot.visible_messages() {
         let message::Message::Swim(message) = sent.message else { continue };
         let ends = (sent.from, sent.to);
-        let is_probe = probe.as_ref().is_some_and(|it| it.includes(sent.sent_by, ends, message));
+        let is_probe = probe.as_ref().is_some_and(|it| it.includes(sent.send_event, ends, message));
         // In free play, events follow too quickly for a label that lasts for one event.
         let is_current = !group.is_live()
-            && (sent.sent_by == shot.event
+            && (sent.send_event == shot.event
                 || shot.trace.record(shot.event).message == Some(flight.id));
         let is_labeled = match message {
             Message::Heartbeat { .. } => false,
@@ -85,15 +85,15 @@ pub(super) fn draw(
             Message::Join { .. } | Message::Welcome { .. } | Message::Leave { .. } => true,
         };
         let track = group.ring.track(sent.from, sent.to);
-        if is_labeled || flight.progress == Progress::Held {
+        if is_labeled || flight.progress == DeliveryProgress::Held {
             busy.push(ends);
             scene.send(
                 flight,
                 track,
                 CapsuleContent::new(message_title(message), message_name(message)),
             );
-        } else if !(is_introduction || is_probe && flight.progress == Progress::Lost) {
-            scene.deliver(flight, track, CapsuleContent::default());
+        } else if !(is_introduction || is_probe && flight.progress == DeliveryProgress::Lost) {
+            scene.add_absorbed_message(flight, track, CapsuleContent::default());
         }
     }
     if let Some(probe) = &probe {
@@ -118,7 +118,8 @@ fn swim_note(note: &message::Note) -> Option<&Note> {
 fn add_chip(scene: &mut Scene, key: &str, candidates: &[Point], (text, color, icon): Chip<'_>) {
     let is_free = |chip: &Item| {
         let solid = scene.items.iter().filter(|item| !item.is_backdrop).map(|item| item.bounds);
-        let labeled = scene.visible_capsules().filter(|capsule| capsule.form != Form::Dot);
+        let labeled =
+            scene.visible_capsules().filter(|capsule| capsule.detail != CapsuleDetail::Dot);
         let mut occupied = solid.chain(labeled.map(Capsule::bounds));
         scene.room.area().contains(chip.bounds)
             && !occupied.any(|bounds| bounds.grown(2.0).overlaps(chip.bounds))
@@ -186,7 +187,7 @@ impl<'s> Group<'s> {
     }
 
     fn outage(&self, id: NodeId, member: &Member) -> Option<Outage> {
-        things::outage(self.shot.status(id)).or(match member.phase {
+        things::outage_label(self.shot.status(id)).or(match member.phase {
             Phase::In => None,
             Phase::Starting | Phase::Joining(_) => Some(("joining", Color::Request, Sign::Wait)),
             Phase::Out => Some(("left", Color::Soft, Sign::Cross)),

@@ -6,7 +6,7 @@ use super::{Group, swim_note};
 use crate::engine::message;
 use crate::engine::swim::{Message, Note};
 use lesson::draw::{Color, Dash, Item, Point, Scene, Shape, Sign, Track};
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::NodeId;
 
 /// Candidate positions for an arrow's label, as fractions of the arrow's length.
@@ -76,18 +76,18 @@ impl<'s> Probe<'s> {
             shot.deliveries().rev().take_while(|it| it.0 > self.event).collect();
         for (event, sent) in deliveries.iter().rev() {
             let message::Message::Swim(message) = sent.message else { continue };
-            if !self.includes(sent.sent_by, (sent.from, sent.to), message) {
+            if !self.includes(sent.send_event, (sent.from, sent.to), message) {
                 continue;
             }
             let color =
                 if matches!(message, Message::Ack { .. }) { Color::Answer } else { Color::Request };
             add(hop(sent.from, sent.to, super::message_name(message), color));
             let is_lost = |id: &u32| {
-                let ending = shot.trace.messages[*id as usize].ending;
-                matches!(ending, Ending::Lost(at, _) if at <= shot.event)
+                let ending = shot.trace.messages[*id as usize].outcome;
+                matches!(ending, MessageOutcome::Lost(at, _) if at <= shot.event)
             };
             // A relay received the request, but its own ping to the target was lost.
-            if sent.sent_by == self.event && shot.trace.record(*event).sent.iter().any(is_lost) {
+            if sent.send_event == self.event && shot.trace.record(*event).sent.iter().any(is_lost) {
                 add(hop(sent.to, self.target, "Ping", Color::Bad));
             }
         }
@@ -130,5 +130,5 @@ fn arrow(key: &str, track: &Track, color: Color) -> Item {
         let head = Shape::polygon(&[tip, corner(6.0), corner(-6.0)]).solid(color);
         [track.trail(before_end(8.0), color).stroke(color, 2.0), head]
     };
-    Item { shapes: shapes.into(), ..track.idle(key) }
+    Item { shapes: shapes.into(), ..track.dotted_item(key) }
 }

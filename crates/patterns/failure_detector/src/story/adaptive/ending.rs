@@ -6,10 +6,10 @@ use crate::FailureDetector;
 use crate::checks::guarantees::ACCURATE;
 use crate::checks::history::{History, Truth};
 use crate::engine::message::Site;
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::{NodeId, Span};
 
-pub(crate) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, FailureDetector>) -> Epilogue {
     let (history, mut epilogue) = (run.world.history(), Epilogue::default());
     let (mut downtimes, mut false_alarms) = (Vec::new(), Vec::new());
     for (service, it) in history.accounts.iter() {
@@ -19,13 +19,13 @@ pub(crate) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
         false_alarms.extend(wrong.map(|_| *service));
     }
     if !downtimes.is_empty() {
-        epilogue.failed(text::downtime(&downtimes));
+        epilogue.add_failed_requests(text::downtime(&downtimes));
     }
-    epilogue.harm(&[ACCURATE], &text::false_alarms(&false_alarms));
+    epilogue.set_violation_text(&[ACCURATE], &text::false_alarms(&false_alarms));
     if let Some(sentence) = detection(history) {
-        epilogue.state(sentence);
+        epilogue.add_final_state(sentence);
     }
-    epilogue.state(final_state(history));
+    epilogue.add_final_state(final_state(history));
     epilogue
 }
 

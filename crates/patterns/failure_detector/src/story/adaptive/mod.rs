@@ -57,10 +57,10 @@ pub(crate) fn narration() -> Narration<FailureDetector> {
         .question("slows", questions::first_event)
         .question("crash", questions::detection_time)
         .question("suspected", questions::recovery)
-        .retold("suspected", |now| cause(now, suspect(now)?))
-        .retold("failover", |now| cause(now, moved_to_standby(now)?))
-        .retold("start", |now| cause(now, replaced(now)?))
-        .retold("restored", latest_cause)
+        .once_per_outcome("suspected", |now| cause(now, suspect(now)?))
+        .once_per_outcome("failover", |now| cause(now, moved_to_standby(now)?))
+        .once_per_outcome("start", |now| cause(now, replaced(now)?))
+        .once_per_outcome("restored", latest_cause)
 }
 
 // Helpers that inspect the current step.

@@ -10,7 +10,7 @@ use crate::story::adaptive;
 use lesson::AlternateAnswer;
 use lesson::kit::faults::{crashed, fault};
 use lesson::kit::story::find_note;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::{Fault, NodeId};
 use std::ops::RangeInclusive;
@@ -19,12 +19,12 @@ use std::ops::RangeInclusive;
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("slows", 0, "slow=100ms&at=33"),
-    when("slows", 2, "model=timeout&timeout=1.5s&at=33"),
-    when("slows", 3, "phi=3&at=33"),
-    when("crash", 2, "pause=1s&at=73"),
-    when("suspected", 1, "action=restart&at=86"),
-    when("suspected", 2, "action=alert&skip=3&do=8700ms.gc.S3.3000&at=86"),
+    alternate_answer("slows", 0, "slow=100ms&at=33"),
+    alternate_answer("slows", 2, "model=timeout&timeout=1.5s&at=33"),
+    alternate_answer("slows", 3, "phi=3&at=33"),
+    alternate_answer("crash", 2, "pause=1s&at=73"),
+    alternate_answer("suspected", 1, "action=restart&at=86"),
+    alternate_answer("suspected", 2, "action=alert&skip=3&do=8700ms.gc.S3.3000&at=86"),
 ];
 
 /// Returns the level of `service` at a monitor that has heard from it and has not crashed.
@@ -73,7 +73,7 @@ pub(crate) fn first_event(now: &Now) -> Option<Question<FailureDetector>> {
         .answer(both, move |now| {
             (is_suspected(now) && has_one_threshold).then(|| text::both_at_once(now.protocol))
         });
-    Some(question.about_order().until(|now| crashed(now) == Some(MONITOR)))
+    Some(question.asks_what_is_first().until(|now| crashed(now) == Some(MONITOR)))
 }
 
 /// Asks how long the silence of a crashed service will last before the monitor suspects it.

@@ -14,8 +14,9 @@ use lesson::telling::{Obstacle, Telling};
 pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) -> Option<()> {
     let crash = facts.process_crash().filter(|crash| !facts.is_on_standby(S3, *crash))?;
     let part = story.part("real-crash", crash, "A real crash");
-    part.focus(THIRD).cues(&[CURVE, TRAFFIC]).lasting();
-    let is_down = |service| facts.run.stoppage(service, crash) == Some(Obstacle::Down(service));
+    part.focus(THIRD).cues(&[CURVE, TRAFFIC]).keep_cues();
+    let is_down =
+        |service| facts.run.crash_or_pause(service, crash) == Some(Obstacle::Down(service));
     if facts.settings.watched().any(is_down) {
         part.title = "Another crash";
         part.say(
@@ -51,7 +52,7 @@ pub(super) fn tell(facts: &Facts, story: &mut Telling, delay: Option<&Delay>) ->
 fn sure_enough(facts: &Facts, story: &mut Telling, alarm: &Alarm) {
     let silence = seconds(alarm.silence);
     let part = story.part("sure-enough", alarm.at, "Sure enough to act");
-    part.focus(MONITOR).cues(&[CURVE, TRAFFIC]).lasting();
+    part.focus(MONITOR).cues(&[CURVE, TRAFFIC]).keep_cues();
     if facts.settings.model.is_graded() {
         let threshold = level(facts.settings.phi);
         part.say(format!(
@@ -81,7 +82,7 @@ fn standby_serves(facts: &Facts, story: &mut Telling, alarm: &Alarm, takeover: &
     // Only the timeline says that a service cannot be replaced.
     let cues: &[&str] = if restarts { &[TRAFFIC] } else { &[TIMELINE, TRAFFIC] };
     let part = story.part("standby-serves", takeover.at, "The standby takes over");
-    part.focus(&["standby"]).cues(cues).lasting().say(format!(
+    part.focus(&["standby"]).cues(cues).keep_cues().say(format!(
         "The gateway sends the clients of [[Service 3]] to the [[standby]]. They had no answers \
          for {}. {starts} a new instance (a fresh copy) of the service.",
         seconds(takeover.wait),
@@ -94,11 +95,11 @@ fn back_to_normal(facts: &Facts, story: &mut Telling, alarm: &Alarm, back: u32) 
     };
     let mut faults = facts.run.trace.fault_intervals.iter();
     let is_normal = facts.outages.iter().all(|it| back < it.from || it.to <= back)
-        && faults.all(|it| back < it.from || it.to.is_some_and(|to| to <= back));
+        && faults.all(|it| back < it.start_event || it.end_event.is_some_and(|to| to <= back));
     let is_skewed = *learning == GapHandling::Learns && facts.settings.model != Model::Timeout;
     let title = if is_normal && !is_skewed { "Back to normal" } else { "The clients move back" };
     let part = story.part("back-to-normal", back, title);
-    part.focus(THIRD).cues(&[OUTAGE, TRAFFIC]).lasting().say(
+    part.focus(THIRD).cues(&[OUTAGE, TRAFFIC]).keep_cues().say(
         "The new instance of [[Service 3]] has sent its first heartbeat, so its clients move back \
          (a failback).",
     );

@@ -110,7 +110,7 @@ fn fails_over(facts: &Facts, part: &mut ToldPart, delay: &Delay) {
              is, and the shorter the silence that counts as a crash.",
         );
     } else {
-        part.cues(&[TRAFFIC]).lasting().say(format!(
+        part.cues(&[TRAFFIC]).keep_cues().say(format!(
             "[[Service 2]] has been silent for {}. With {}, time is up.",
             seconds(delay.limit),
             failover_settings(settings, &delay.known),
@@ -145,7 +145,7 @@ fn answer(facts: &Facts, part: &mut ToldPart, delay: &Delay) {
         format!("{comparison} A timeout has no step between waiting and acting.")
     };
     let question = if settings.slow == USUAL_DELAY { REACTION } else { REACTION_TO_ANY_DELAY };
-    part.answers(question, option, reason);
+    part.answer_question(question, option, reason);
 }
 
 /// Formats the peak of φ as a whole number, unless that would blur it with a threshold.
@@ -170,7 +170,7 @@ fn arrives_too_late(facts: &Facts, story: &mut Telling, delay: &Delay) {
         );
     }
     if !facts.settings.model.is_graded() {
-        part.cues(&[TRAFFIC]).lasting();
+        part.cues(&[TRAFFIC]).keep_cues();
         part.say("Only a timeout longer than this gap would have waited for it.");
         return;
     }

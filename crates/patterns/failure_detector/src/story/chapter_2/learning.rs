@@ -21,7 +21,7 @@ pub(super) fn introduce_model(facts: &Facts, story: &mut Telling) {
     match settings.model {
         Model::Timeout => {
             part.title = "A fixed timeout";
-            part.lasting().say(format!(
+            part.keep_cues().say(format!(
                 "{}, each service sends a [[heartbeat]]. With Model set to Fixed timeout, it \
                  counts as dead after {} without one.",
                 every(settings.heartbeat),
@@ -68,7 +68,7 @@ fn learn_normal(facts: &Facts, story: &mut Telling, heard: u32, gaps: &Gaps) {
     let settings = facts.settings;
     let usual = exact(settings.heartbeat);
     let part = story.part("learn-normal", heard, "Learn what is normal");
-    part.focus(MONITOR).cues(&[SERVICE_2]).lasting();
+    part.focus(MONITOR).cues(&[SERVICE_2]).keep_cues();
     part.say(if matches!(settings.model, Model::Normal | Model::Logistic) {
         "Each measured gap of [[Service 2]] becomes a filled dot. The bell curve shows which gaps \
          the monitor expects."
@@ -101,7 +101,7 @@ fn suspicion_number(facts: &Facts, story: &mut Telling, at: u32, gaps: &Gaps) {
     let has_room = settings.crossing(gaps, 2.0) < settings.heartbeat.times(2);
     let part = story.part("suspicion-number", at, "Suspicion is a number");
     let cues: &[&str] = if has_room { &[SERVICE_2, LEARNING, SCALE] } else { &[SERVICE_2] };
-    part.focus(MONITOR).cues(cues).lasting();
+    part.focus(MONITOR).cues(cues).keep_cues();
     part.say(
         "The monitor rates the silence of [[Service 2]] with a suspicion level, [[φ]] (phi). A \
          silence as rare as 1 gap in 10 gets φ\u{a0}=\u{a0}1. One as rare as 1 in 100 gets \

@@ -3,7 +3,7 @@
 use super::{Alarm, Facts, NEVER, S2, gaps_in, is_close};
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{GapHandling, Level, LinkQuality, Note};
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::Span;
 
 pub(crate) struct Delay<'r> {
@@ -45,7 +45,7 @@ impl<'r> Facts<'r> {
         let settings = self.settings;
         let heartbeat = self.sent_heartbeat(S2, slowdown)?;
         let sent = heartbeat.sent_by;
-        let Ending::Arrived(first_copy) = heartbeat.ending else { return None };
+        let MessageOutcome::Arrived(first_copy) = heartbeat.outcome else { return None };
         let (arrived, &Note::Heard { gap, learning, was, .. }) =
             self.next_heartbeat_of(S2, sent)?
         else {

@@ -14,7 +14,7 @@ pub(super) use pause::PauseEnd;
 use crate::engine::gaps::Gaps;
 use crate::engine::message::{FIRST, GATEWAY, MONITOR, Note, Site};
 use crate::{Action, FailureDetector, Latency, Model};
-use lesson::run::trace::{Ending, FaultIntervalKind, Message};
+use lesson::run::trace::{FaultIntervalKind, Message, MessageOutcome};
 use sim::{NodeId, Span, World};
 
 pub(super) type Run<'r> = lesson::telling::Run<'r, FailureDetector>;
@@ -90,8 +90,8 @@ impl<'r> Facts<'r> {
                 FaultIntervalKind::Paused(node) => (node, Trouble::Pause),
                 _ => continue,
             };
-            let to = interval.to.unwrap_or(NEVER);
-            facts.outages.push(Outage { node, kind, from: interval.from, to });
+            let to = interval.end_event.unwrap_or(NEVER);
+            facts.outages.push(Outage { node, kind, from: interval.start_event, to });
         }
         facts.read_notes();
         facts
@@ -217,8 +217,8 @@ impl<'r> Facts<'r> {
             return Cause::Unknown;
         };
         let usual = self.settings.delay.0 + self.wobble().0;
-        match next.ending {
-            Ending::Lost(at, _) if at < alarm.at => Cause::LostHeartbeat,
+        match next.outcome {
+            MessageOutcome::Lost(at, _) if at < alarm.at => Cause::LostHeartbeat,
             _ if self.run.span(next.sent_by, alarm.at).0 > usual => Cause::LateHeartbeat,
             _ => Cause::Unknown,
         }

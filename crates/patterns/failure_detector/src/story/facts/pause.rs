@@ -55,7 +55,8 @@ impl<'r> Facts<'r> {
                 else {
                     return None;
                 };
-                let limit = self.limit(&self.run.before(at, |world| gaps_in(world, S3))?);
+                let limit =
+                    self.limit(&self.run.with_world_before(at, |world| gaps_in(world, S3))?);
                 (gap <= limit).then_some(PauseEnd::Spared { at, gap, limit, was })?
             }
         };

@@ -6,9 +6,9 @@ use crate::Model;
 use crate::engine::message::{GapHandling, Level, MONITOR, Note, name};
 use crate::scene::seconds;
 use crate::story::facts::{Alarm, Cause, Facts, NEVER, Trouble};
-use lesson::kit::words::{capitalize, counted};
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::telling::Outcome;
-use pieces::causes::{because, clause, outage};
+use pieces::causes::{because_clause, clause, outage};
 use sim::NodeId;
 
 pub(super) fn outcome(facts: &Facts) -> Outcome {
@@ -30,7 +30,7 @@ pub(super) fn outcome(facts: &Facts) -> Outcome {
                 if is_blocked { "order gets through" } else { "follows" }
             )
         }
-        restarts => format!(", which costs {}", counted(restarts, "needless restart")),
+        restarts => format!(", which costs {}", count_in_words(restarts, "needless restart")),
     };
     let result =
         format!("{} declared dead while alive{cost}.", nodes_are(facts, &victims, "service"));
@@ -124,7 +124,7 @@ pub(super) fn learned_patience(facts: &Facts, of: NodeId, until: u32) -> String 
             let fault = heartbeat_fault(facts, of, 0, at).or(outage(facts.run.trace, of, 0, at));
             format!(
                 " An earlier long gap has raised the limit{}.",
-                because(facts.run, fault, until)
+                because_clause(facts.run, fault, until)
             )
         }
         (None, None) => String::new(),

@@ -98,7 +98,7 @@ fn waits(facts: &Facts, service: NodeId) -> Vec<Wait> {
                 _ => {}
             }
         }
-        let is_up = |node| run.stoppage(node, event).is_none();
+        let is_up = |node| run.crash_or_pause(node, event).is_none();
         let answers = match site {
             Site::Own => is_running && is_up(service),
             Site::Standby => is_standby_ready && is_up(STANDBY),

@@ -11,8 +11,8 @@ use crate::scene::seconds;
 use crate::story::facts::{Alarm, Facts, NEVER, gaps_in};
 use crate::{Action, Model};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Holdup, Obstacle, Outcome};
-use pieces::causes::{clause, one_way_barrier, outage};
+use lesson::telling::{FaultDelay, Obstacle, Outcome};
+use pieces::causes::{clause, one_way_obstacle, outage};
 use sim::NodeId;
 use sim::sorted::sort_by_key;
 
@@ -24,7 +24,7 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     };
     let mut unused: Vec<NodeId> = facts.settings.watched().filter(is_unused).collect();
     // A machine that has stopped is plain to see, so the other reasons come first.
-    sort_by_key(&mut unused, |it| u32::from(facts.run.stoppage(*it, last).is_some()));
+    sort_by_key(&mut unused, |it| u32::from(facts.run.crash_or_pause(*it, last).is_some()));
     let total = usize::from(facts.settings.services);
     let cell = format!("{} of {total}", total - unused.len());
     let recoveries = facts.alarms.iter().rev().take(total).filter_map(|alarm| {
@@ -48,7 +48,7 @@ pub(super) fn in_use(facts: &Facts) -> Outcome {
     let mut outcome = outcome.row("in-use", "Services in use", &cell).lasting();
     outcome.harm.cost = unused.len() as u64;
     let Some((alarm, back)) = slowest else { return outcome };
-    outcome.holdups.extend(slow_recovery(facts, alarm, back));
+    outcome.fault_delays.extend(slow_recovery(facts, alarm, back));
     outcome.waited(facts.run.span(alarm.at, back), NOTICED)
 }
 
@@ -65,7 +65,7 @@ fn awaited_restart(facts: &Facts, service: NodeId) -> Option<String> {
 }
 
 /// Returns the fault that comes between `alarm` and the failback at the event `back`.
-fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<Holdup> {
+fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<FaultDelay> {
     let run = facts.run;
     let restart = facts.restart(alarm.service, alarm.at).map_or(alarm.at, |at| at.min(back));
     let stopped = |node| outage(run.trace, node, alarm.at, back);
@@ -76,7 +76,7 @@ fn slow_recovery(facts: &Facts, alarm: &Alarm, back: u32) -> Option<Holdup> {
     let fault = clause(run, obstacle, run.trace.last());
     let name = name(alarm.service);
     let sentence = format!("The clients move back to {name} later, because {fault}.");
-    Some(Holdup { obstacle, wait: run.span(alarm.at, back), sentence })
+    Some(FaultDelay { obstacle, wait: run.span(alarm.at, back), sentence })
 }
 
 fn why_unused(facts: &Facts, service: NodeId) -> String {
@@ -85,7 +85,7 @@ fn why_unused(facts: &Facts, service: NodeId) -> String {
     if let Some(trouble) = facts.trouble(GATEWAY, last, last) {
         return format!("No request reaches a service while the gateway is {}.", trouble.state());
     }
-    if let Some(stoppage) = facts.run.stoppage(service, last) {
+    if let Some(stoppage) = facts.run.crash_or_pause(service, last) {
         let state = if stoppage == Obstacle::Down(service) { "crashed" } else { "paused" };
         return format!("Nothing can replace {name} on its {state} machine.");
     }
@@ -113,7 +113,8 @@ fn why_unused(facts: &Facts, service: NodeId) -> String {
 pub(super) fn next_crash(facts: &Facts) -> Outcome {
     let action = facts.settings.action;
     let last = facts.run.trace.last();
-    let running = || facts.settings.watched().filter(|id| facts.run.stoppage(*id, last).is_none());
+    let running =
+        || facts.settings.watched().filter(|id| facts.run.crash_or_pause(*id, last).is_none());
     let each_service = |check: &dyn Fn(NodeId) -> Option<String>| running().find_map(check);
     let describe = |obstacle| {
         let spare =
@@ -123,8 +124,8 @@ pub(super) fn next_crash(facts: &Facts) -> Outcome {
             capitalize(&clause(facts.run, obstacle, last))
         )
     };
-    let hop = |from, to| one_way_barrier(facts.run, from, to, last).map(describe);
-    let blindness = facts.run.stoppage(MONITOR, last).map(describe);
+    let hop = |from, to| one_way_obstacle(facts.run, from, to, last).map(describe);
+    let blindness = facts.run.crash_or_pause(MONITOR, last).map(describe);
     let failover = hop(MONITOR, GATEWAY).or(hop(GATEWAY, STANDBY));
     let failover =
         failover.or(hop(STANDBY, GATEWAY).filter(|_| facts.settings.is_enabled(Line::ReadyFirst)));
@@ -146,7 +147,7 @@ pub(super) fn next_crash(facts: &Facts) -> Outcome {
         (0, 0, "Is handled", "would be handled as usual", cause)
     };
     let outcome = Outcome::new(last, format!("The next crash {fate}."));
-    let outcome = outcome.because(cause).failures(failures).costing(cost);
+    let outcome = outcome.because(cause).failed_results(failures).costing(cost);
     outcome.row("next-crash", "The next crash", cell).lasting()
 }
 

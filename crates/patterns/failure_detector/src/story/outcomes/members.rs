@@ -90,7 +90,7 @@ fn crashes(facts: &Facts) -> Outcome {
     Outcome::new(event, format!("{share} crash is detected."))
         .because(few(&mut all().rev().map(|crash| fate_of(facts, crash))))
         .row("crashes", "Crashes detected", &format!("{found} of {total}"))
-        .failures(total - found)
+        .failed_results(total - found)
 }
 
 fn fate_of(facts: &Facts, crash: &Outage) -> String {

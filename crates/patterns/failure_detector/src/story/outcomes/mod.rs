@@ -9,7 +9,7 @@ mod orders;
 
 use super::facts::{Facts, Run};
 use crate::Detector;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::telling::Outcome;
 use sim::{NodeId, Span};
 
@@ -54,7 +54,7 @@ fn nodes_are(facts: &Facts, nodes: &[NodeId], kind: &str) -> String {
     match names.len() {
         1 => format!("{} is", names[0]),
         count if count > NAMED_MAX => format!("{count} {kind}s are"),
-        _ => format!("{} are", listed(&names)),
+        _ => format!("{} are", english_list(&names)),
     }
 }
 
@@ -80,5 +80,5 @@ fn alarm_row(facts: &Facts, outcome: Outcome, victims: &[NodeId]) -> Outcome {
         count @ 2..=4 => count.to_string(),
         _ => "Many".to_string(),
     };
-    outcome.row("false-alarms", "False alarms", &cell).failures(victims.len())
+    outcome.row("false-alarms", "False alarms", &cell).failed_results(victims.len())
 }

@@ -6,7 +6,7 @@ use crate::scene::seconds;
 use crate::story::facts::{Alarm, Facts, NEVER};
 use lesson::kit::words::capitalize;
 use lesson::telling::Obstacle;
-use pieces::causes::{clause, hindrance, messages, setbacks};
+use pieces::causes::{clause, message_obstacle, message_obstacles, messages};
 use sim::NodeId;
 
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -45,7 +45,7 @@ pub(super) fn heartbeat_fault(
     from: u32,
     to: u32,
 ) -> Option<Obstacle> {
-    let mut all = setbacks(facts.run, to, &|it, _| {
+    let mut all = message_obstacles(facts.run, to, &|it, _| {
         it.sent_by >= from && (it.name.from, it.name.to) == (service, MONITOR)
     });
     all.pop()
@@ -65,7 +65,7 @@ pub(super) fn obstacle(facts: &Facts, order: Order, alarm: &Alarm, until: u32) -
         if until == NEVER && run.obstacle_of(message, event).is_none() {
             open.push(connection);
         }
-        hindrance(run, message, event).filter(|_| !open.contains(&connection))
+        message_obstacle(run, message, event).filter(|_| !open.contains(&connection))
     })
 }
 

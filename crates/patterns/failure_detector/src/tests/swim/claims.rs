@@ -158,7 +158,7 @@ fn indirect_probes_survive_a_bad_link() {
     let trace = run_claim("nobody-asked");
     let why = assert_violated(&trace, LIVE);
     for code in ["M1", "M2"] {
-        assert!(why.contains(trace.name(trace.node(code).expect("a member"))), "{why}");
+        assert!(why.contains(trace.name(trace.node_by_code(code).expect("a member"))), "{why}");
     }
     assert!(promised(&trace, LIVE).is_err());
     for seed in 1..=effort::cases(60) {

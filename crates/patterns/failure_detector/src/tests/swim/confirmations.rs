@@ -42,7 +42,7 @@ fn a_member_does_not_hear_its_own_suspicion() {
 fn a_confirmation_by_own_probe_is_narrated_as_such() {
     let trace = run::<FailureDetector>("detector=swim&skip=all&do=2s.crash.M3");
     let narrated = second_suspicion_text(&trace).expect("a part");
-    let [who, about] = ["M4", "M3"].map(|code| trace.node(code).expect("a member"));
+    let [who, about] = ["M4", "M3"].map(|code| trace.node_by_code(code).expect("a member"));
     let [over, running] =
         [Span(0), Span(1)].map(|left| wording::second_suspicion(who, who, about, left));
     assert!(narrated.starts_with(common_prefix(&over, &running)), "{narrated}");

@@ -8,42 +8,46 @@ use lesson::Lesson;
 use lesson::link::Link;
 use lesson::run::trace::{FaultInterval, FaultIntervalKind, VerdictStatus};
 use rand_pcg::Pcg32;
-use sim::random::{Random, Tag, below};
+use sim::random::{Random, StreamPurpose, uniform_below};
 use testing::{assert_no_violations, badges, run, verdict_status};
 
 type L = FailureDetector;
 
 fn choose<'w>(rng: &mut Pcg32, options: &[&'w str]) -> &'w str {
-    options[below(rng, options.len() as u64) as usize]
+    options[uniform_below(rng, options.len() as u64) as usize]
 }
 
 /// Returns a link query and the size of its group. The query has random settings, and random faults
 /// in the first 40 s. Only some of the faults are repaired. `loss` lists the loss rates to choose
 /// from.
 fn random_faults(seed: u64, loss: &[&str]) -> (String, u64) {
-    let rng = &mut Random::stream(seed, Tag::Test, [77, 0, 0]);
-    let members = 3 + below(rng, 8);
+    let rng = &mut Random::stream(seed, StreamPurpose::Test, [77, 0, 0]);
+    let members = 3 + uniform_below(rng, 8);
     let (k, suspicion) = (choose(rng, &["0", "1", "3"]), choose(rng, &["0", "1", "4", "5"]));
     let (gossip, probe) = (choose(rng, &["0", "1", "4"]), choose(rng, &["round-robin", "random"]));
     let latency = choose(rng, &["constant", "uniform", "exponential", "pareto"]);
     let (delay, loss) = (choose(rng, &["1ms", "20ms", "200ms"]), choose(rng, loss));
     let dup = choose(rng, &["0", "0", "20"]);
     let mut faults = Vec::new();
-    for _ in 0..3 + below(rng, 9) {
-        let time = 1 + below(rng, 40_000);
-        let who = 1 + below(rng, members);
-        let other = 1 + (who + below(rng, members - 1)) % members;
-        faults.push(match below(rng, 11) {
+    for _ in 0..3 + uniform_below(rng, 9) {
+        let time = 1 + uniform_below(rng, 40_000);
+        let who = 1 + uniform_below(rng, members);
+        let other = 1 + (who + uniform_below(rng, members - 1)) % members;
+        faults.push(match uniform_below(rng, 11) {
             9 => format!("{time}ms.leave.M{who}"),
             10 => format!("{time}ms.join.M{who}"),
             0 | 1 => format!("{time}ms.crash.M{who}"),
-            2 => format!("{time}ms.crash.M{who}.{}", below(rng, 3)),
+            2 => format!("{time}ms.crash.M{who}.{}", uniform_below(rng, 3)),
             3 => format!("{time}ms.restart.M{who}"),
             4 => format!("{time}ms.pause.M{who}"),
             5 => format!("{time}ms.resume.M{who}"),
             6 => format!("{time}ms.cut.M{who}-M{other}"),
             7 => format!("{time}ms.heal"),
-            _ => format!("{time}ms.clock.M{who}.{}s,{}%", below(rng, 9), 90 + below(rng, 21)),
+            _ => format!(
+                "{time}ms.clock.M{who}.{}s,{}%",
+                uniform_below(rng, 9),
+                90 + uniform_below(rng, 21)
+            ),
         });
     }
     let query = format!(

@@ -9,7 +9,7 @@ use crate::engine::swim::member_status::{Incarnation, MemberStatus};
 use crate::engine::swim::{Input, Member, Message, Note, Timer, boot, step};
 use lesson::Lesson;
 use lesson::link::Link;
-use sim::random::{Random, Tag};
+use sim::random::{Random, StreamPurpose};
 use sim::{Context, Effect, LocalTime, NodeId};
 
 const ME: NodeId = NodeId(0);
@@ -35,14 +35,14 @@ impl Fixture {
     fn new(query: &str) -> Fixture {
         let detector = swim(query);
         let member = boot(&detector, ME, None);
-        let random = Random::Seeded(Random::stream(1, Tag::Test, [0; 3]));
+        let random = Random::Seeded(Random::stream(1, StreamPurpose::Test, [0; 3]));
         Fixture { detector, member, random, now: LocalTime(0) }
     }
 
     fn step(&mut self, input: Input) -> Vec<Effect<FailureDetector>> {
         let mut io = Context::new(ME, self.now, &mut self.random);
         step(&self.detector, &mut self.member, input, &mut io);
-        io.finish().0
+        io.into_effects_and_rolls().0
     }
 
     fn receive_ping(&mut self, from: NodeId, updates: &[Update]) -> Vec<Effect<FailureDetector>> {
@@ -103,17 +103,17 @@ fn a_member_declared_dead_persists_one_new_instance() {
     let mut fixture = Fixture::new("");
     let dead = [update(ME, MemberStatus::dead(incarnation(1, 0)), THIRD)];
     let effects = fixture.receive_ping(PEER, &dead);
-    assert!(effects.contains(&Effect::Force(2)), "{effects:?}");
+    assert!(effects.contains(&Effect::Fsync(2)), "{effects:?}");
     assert_eq!(fixture.member.incarnation, incarnation(1, 0), "not before it is on the disk");
     let again = fixture.receive_ping(THIRD, &dead);
-    assert!(!again.contains(&Effect::Force(2)), "asked for twice");
+    assert!(!again.contains(&Effect::Fsync(2)), "asked for twice");
     fixture.step(Input::Fsynced(2));
     assert_eq!(
         (fixture.member.incarnation, fixture.member.generation_on_disk),
         (incarnation(2, 0), 2)
     );
     let late = fixture.receive_ping(THIRD, &dead);
-    assert!(!late.iter().any(|effect| matches!(effect, Effect::Force(_))), "an old instance");
+    assert!(!late.iter().any(|effect| matches!(effect, Effect::Fsync(_))), "an old instance");
 }
 
 #[test]
@@ -126,7 +126,7 @@ fn only_the_instance_number_survives_a_crash() {
         (1, Phase::Starting, 0)
     );
     fixture.member = restarted;
-    assert_eq!(fixture.step(Input::Boot), [Effect::Force(2)], "silent until that is written");
+    assert_eq!(fixture.step(Input::Boot), [Effect::Fsync(2)], "silent until that is written");
     assert_eq!(fixture.receive_ping(PEER, &[]), [], "nor does it answer");
     let effects = fixture.step(Input::Fsynced(2));
     assert_eq!(sent(&effects), [(PEER, Message::Join { of: incarnation(2, 0) })]);

@@ -59,12 +59,12 @@ fn setting_a_clock_changes_nothing_that_members_do() {
 #[test]
 fn only_digests_of_corrected_runs_are_from_an_earlier_version() {
     let wrong = "f706-G7jMhbMCdXmz47kOsh2IEouhNKBFKlZfIqv_t190NyNNOM3ZtJOAKiK8NgOebUabiahM";
-    assert_eq!(compare(wrong, &run(CRASH)), DigestMatch::Earlier(706));
+    assert_eq!(compare(wrong, &run(CRASH)), DigestMatch::FromEarlierRelease(706));
     let right = "f696-9dMBN_BT99pzLfK1nXuJKlYNg5deewDVaTjH6lqv7Hxxffg0Q_8a7h2hVp4QXvrtLvuR";
-    assert_eq!(compare(right, &run(&format!("{CRASH}&seed=2"))), DigestMatch::Yes);
+    assert_eq!(compare(right, &run(&format!("{CRASH}&seed=2"))), DigestMatch::Same);
     let jump = "f458-h0wZK_m7_dGJuv--sis-obX1uzQIgqWziT-e75AbtMMg13hQ8DtDyFwxT4XncyPqQ7on";
     let trace = run("detector=swim&skip=all&members=4&do=2s.clock.M1.5s,100%");
-    assert_eq!(compare(jump, &trace), DigestMatch::Earlier(458));
+    assert_eq!(compare(jump, &trace), DigestMatch::FromEarlierRelease(458));
 }
 
 #[test]

@@ -55,10 +55,10 @@ fn delivery(now: &Now, from: NodeId, to: NodeId, message: &Message) -> String {
     let rest = match message {
         _ if now.notes().next().is_some() => "",
         _ if !is_in => ", but ignores it while outside the group",
-        Message::Ack { .. } if now.step.applied.lines.meets(Line::SendAck.into()) => {
+        Message::Ack { .. } if now.step.applied.lines.intersects(Line::SendAck.into()) => {
             ", so its ping has succeeded"
         }
-        Message::Ack { .. } if !now.is_interrupted() => ", but is not waiting for it",
+        Message::Ack { .. } if !now.crashed_mid_step() => ", but is not waiting for it",
         _ => "",
     };
     let pieces: &[&str] = match (message, &next) {

@@ -13,7 +13,7 @@ pub(crate) use events::*;
 pub(crate) use metrics::*;
 pub(crate) use settings::*;
 
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 
 /// Returns a member's code, such as "M3".
@@ -33,5 +33,5 @@ pub(crate) fn member(id: NodeId) -> String {
 
 /// Formats a list such as "Member 3 and Member 4".
 pub(crate) fn members(ids: &[NodeId]) -> String {
-    listed(&ids.iter().map(|id| member(*id)).collect::<Vec<String>>())
+    english_list(&ids.iter().map(|id| member(*id)).collect::<Vec<String>>())
 }

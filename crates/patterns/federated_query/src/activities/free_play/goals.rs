@@ -3,16 +3,16 @@
 use super::has_copy;
 use crate::Federation;
 use lesson::Switch;
-use lesson::live::{ScoreName, Task};
+use lesson::live::{ScoreSpec, Task};
 
-pub(super) const RESULTS: ScoreName = ScoreName { id: "results", label: "Results" };
-pub(super) const PARTIAL: ScoreName = ScoreName { id: "partial", label: "Partial" };
-pub(super) const STALE: ScoreName = ScoreName { id: "stale", label: "Stale results" };
-pub(super) const WRONG: ScoreName = ScoreName { id: "wrong", label: "Wrong results" };
-pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
-pub(super) const AGE: ScoreName = ScoreName { id: "age", label: "Age of the oldest data" };
-pub(super) const ROWS: ScoreName = ScoreName { id: "rows", label: "Rows fetched" };
-pub(super) const COPY: ScoreName = ScoreName { id: "copy", label: "Time to copy" };
+pub(super) const RESULTS: ScoreSpec = ScoreSpec { id: "results", label: "Results" };
+pub(super) const PARTIAL: ScoreSpec = ScoreSpec { id: "partial", label: "Partial" };
+pub(super) const STALE: ScoreSpec = ScoreSpec { id: "stale", label: "Stale results" };
+pub(super) const WRONG: ScoreSpec = ScoreSpec { id: "wrong", label: "Wrong results" };
+pub(super) const WAIT: ScoreSpec = ScoreSpec { id: "wait", label: "Typical wait" };
+pub(super) const AGE: ScoreSpec = ScoreSpec { id: "age", label: "Age of the oldest data" };
+pub(super) const ROWS: ScoreSpec = ScoreSpec { id: "rows", label: "Rows fetched" };
+pub(super) const COPY: ScoreSpec = ScoreSpec { id: "copy", label: "Time to copy" };
 
 pub(super) const FAIL_OVER: Task = Task {
     id: "failover",
@@ -38,10 +38,10 @@ pub(super) const SURVIVE: Task = Task {
         send the query.",
 };
 
-pub(super) const SCORES: &[ScoreName] = &[RESULTS, PARTIAL, WAIT, AGE, ROWS];
+pub(super) const SCORES: &[ScoreSpec] = &[RESULTS, PARTIAL, WAIT, AGE, ROWS];
 pub(super) const TASKS: &[Task] = &[FAIL_OVER, LOSE_PART, LOSE_MONEY];
 
-pub(super) fn scores(lesson: &Federation) -> &'static [ScoreName] {
+pub(super) fn scores(lesson: &Federation) -> &'static [ScoreSpec] {
     match (lesson.centralised, lesson.freshness) {
         (_, None) if lesson.misread_feed().is_some() => &[WRONG, RESULTS, PARTIAL, WAIT, AGE],
         (_, Some(_)) if lesson.misread_feed().is_some() => &[WRONG, STALE, PARTIAL, WAIT, AGE],

@@ -12,7 +12,8 @@ use crate::engine::message::Command;
 use crate::scene::tree::operator_of_step;
 use crate::{Federation, text};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, Setup, Target,
+    fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Switch};
 use sim::{Fault, Intervention, NodeId, Span, Status, Time, World};
@@ -37,14 +38,14 @@ pub(crate) struct FreePlay {
 
 impl Play<Federation> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&delay=100ms&work=50ms&timeout=600ms",
+        opening_query: "skip=all&delay=100ms&work=50ms&timeout=600ms",
         opens_at: Time(0),
         slowdown_tenths: 100,
         greeting: "The market is open.",
         traffic: Some((1, "The manager now repeats the query within 400\u{a0}ms of each result.")),
         tasks: goals::TASKS,
         scores: goals::SCORES,
-        requests: "Wait for each result",
+        request_bars_label: "Wait for each result",
     };
 
     const FAULTS: &'static [(&'static str, lesson::live::FaultName)] =
@@ -56,41 +57,45 @@ impl Play<Federation> for FreePlay {
 
     fn buttons(lesson: &Federation, shot: &Shot<'_, Federation>) -> Vec<Button> {
         let (world, feed) = (shot.world, target_feed(lesson));
-        let ask = Button::new("ask", "Send the query", Style::Read);
+        let ask = Button::new("ask", "Send the query", ActionStyle::Read);
         let ask = if is_down(world, MANAGER) {
             ask.unavailable("the laptop is down")
         } else if has_reached_limit(lesson, world) {
             ask.unavailable("limit reached")
         } else {
-            ask.does(query(), "from the manager")
+            ask.with_action(query(), "from the manager")
         };
-        let fall = Button::new("drop-prices", "Drop prices by 10%", Style::Request);
+        let fall = Button::new("drop-prices", "Drop prices by 10%", ActionStyle::Request);
         let fall = if is_down(world, lesson.replica(feed, 0)) {
             fall.unavailable("primary is down")
         } else {
             let action = move_prices(lesson.replica(feed, 0), -10);
-            fall.does(action, format!("on {}", lesson.source_name(feed)))
+            fall.with_action(action, format!("on {}", lesson.source_name(feed)))
         };
         let lag = if lesson.replicas > 1 { stall(lesson, world) } else { slow(lesson, world) };
-        let crash = Button::new("crash", "Crash a feed", Style::Crash);
+        let crash = Button::new("crash", "Crash a feed", ActionStyle::Crash);
         let crash = match running_nodes(lesson, world).next() {
             Some(node) => {
-                crash.does(AnyIntervention::crash(Target::role("feed")), label(lesson, node))
+                crash.with_action(AnyIntervention::crash(Target::role("feed")), label(lesson, node))
             }
             None => crash.unavailable(format!("{} is down", lesson.source_name(feed))),
         };
         vec![ask, fall, lag, crash]
     }
 
-    fn click(lesson: &Federation, shot: &Shot<'_, Federation>, key: &str) -> Option<Click> {
+    fn click_effect(
+        lesson: &Federation,
+        shot: &Shot<'_, Federation>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         let feed = target_feed(lesson);
         match key {
-            "total" if lesson.is_sellable() => Some(Click::Intervention(
+            "total" if lesson.is_sellable() => Some(ClickEffect::Intervention(
                 format!("Sell the largest holding on {}", lesson.source_name(feed)),
                 AnyIntervention::command(MANAGER, "sell", [Arg::Node(lesson.replica(feed, 0))]),
             )),
             "manager" | "bubble" | "screen" | "total" => {
-                Some(Click::Intervention(text::ASK.to_string(), query()))
+                Some(ClickEffect::Intervention(text::ASK.to_string(), query()))
             }
             // A click on a stopped engine starts it again.
             _ if !shot.world.is_up(ENGINE) => None,
@@ -98,19 +103,23 @@ impl Play<Federation> for FreePlay {
         }
     }
 
-    fn menu(lesson: &Federation, _: &Shot<'_, Federation>, node: NodeId) -> Vec<Click> {
+    fn node_menu_items(
+        lesson: &Federation,
+        _: &Shot<'_, Federation>,
+        node: NodeId,
+    ) -> Vec<ClickEffect> {
         Vec::from_iter(show_rows(lesson, "sum").filter(|_| node == ENGINE))
     }
 
-    fn style(command: &Command) -> Style {
+    fn command_style(command: &Command) -> ActionStyle {
         match command {
-            Command::Speed(100) => Style::Repair,
-            Command::Speed(_) => Style::Pause,
-            Command::Ask | Command::Sell(_) | Command::Tick(_) => Style::Request,
+            Command::Speed(100) => ActionStyle::Repair,
+            Command::Speed(_) => ActionStyle::Pause,
+            Command::Ask | Command::Sell(_) | Command::Tick(_) => ActionStyle::Request,
         }
     }
 
-    fn role(lesson: &Federation, world: &Cluster, role: &str) -> Option<NodeId> {
+    fn node_with_role(lesson: &Federation, world: &Cluster, role: &str) -> Option<NodeId> {
         running_nodes(lesson, world).next().filter(|_| role == "feed")
     }
 
@@ -119,7 +128,7 @@ impl Play<Federation> for FreePlay {
         slow.map(|(node, _)| set_speed(lesson, node, 100)).collect()
     }
 
-    fn title(
+    fn feed_title(
         lesson: &Federation,
         _: &Cluster,
         intervention: &Intervention<Federation>,
@@ -165,7 +174,11 @@ impl Play<Federation> for FreePlay {
         vec![query()]
     }
 
-    fn chaos(lesson: &Federation, _: &Cluster, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
+    fn chaos_episode(
+        lesson: &Federation,
+        _: &Cluster,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let feed = target_feed(lesson);
         let source = dice.pick(&lesson.split.queried).copied().unwrap_or(feed);
         // The engine asks the replicas first, so a fault of the primary would rarely show.
@@ -174,7 +187,7 @@ impl Play<Federation> for FreePlay {
         match dice.between(1, 3) {
             1 => fault_and_repair(&Self::SETUP, AnyIntervention::crash(node), dice),
             2 => {
-                let lasts = Self::SETUP.screen_ms(dice.between(8_000, 12_000));
+                let lasts = Self::SETUP.span_of_screen_ms(dice.between(8_000, 12_000));
                 let [slow, restore] = [SLOW, 100].map(|it| set_speed(lesson, node, it));
                 vec![(Span(0), slow), (lasts, restore)]
             }
@@ -190,10 +203,11 @@ impl Play<Federation> for FreePlay {
         if moment.step.index == 0 {
             let count = moment.protocol.sources;
             let text = format!("The manager's data is spread over {count} separate sources.");
-            journal.tell(Journal::GREETING, &text);
+            journal.add_sentence(Journal::GREETING, &text);
             let lesson = moment.protocol;
             let feed = lesson.source_name(lesson.json_feed().unwrap_or_default());
-            journal.tell(Journal::GREETING, &text::formats::greeting(lesson.formats, &feed));
+            journal
+                .add_sentence(Journal::GREETING, &text::formats::greeting(lesson.formats, &feed));
         }
         let result = self.requests.observe(moment, journal);
         self.sources.observe(moment, result.as_ref(), journal);
@@ -203,18 +217,22 @@ impl Play<Federation> for FreePlay {
 /// Returns the button that cuts a replica off from its primary, so that its data ages.
 fn stall(lesson: &Federation, world: &Cluster) -> Button {
     let (button, feed) =
-        (Button::new("stall", "Stall a replica", Style::Split), target_feed(lesson));
+        (Button::new("stall", "Stall a replica", ActionStyle::Split), target_feed(lesson));
     let primary = lesson.replica(feed, 0);
-    match running_nodes(lesson, world).find(|it| *it != primary && world.reaches(primary, *it)) {
-        Some(node) => button.does(AnyIntervention::cut([primary], [node]), label(lesson, node)),
+    match running_nodes(lesson, world)
+        .find(|it| *it != primary && world.is_link_intact(primary, *it))
+    {
+        Some(node) => {
+            button.with_action(AnyIntervention::cut([primary], [node]), label(lesson, node))
+        }
         None => button.unavailable("none left to stall"),
     }
 }
 
 fn slow(lesson: &Federation, world: &Cluster) -> Button {
-    let button = Button::new("slow", "Slow a feed", Style::Pause);
+    let button = Button::new("slow", "Slow a feed", ActionStyle::Pause);
     match running_nodes(lesson, world).find(|node| !is_slow(world, *node)) {
-        Some(node) => button.does(set_speed(lesson, node, SLOW), label(lesson, node)),
+        Some(node) => button.with_action(set_speed(lesson, node, SLOW), label(lesson, node)),
         None => button.unavailable("slow or down"),
     }
 }
@@ -297,7 +315,7 @@ fn name(lesson: &Federation, node: NodeId) -> String {
 }
 
 /// Returns the effect that shows the rows of a step of the plan in the engine.
-fn show_rows(lesson: &Federation, step: &str) -> Option<Click> {
+fn show_rows(lesson: &Federation, step: &str) -> Option<ClickEffect> {
     let operator = operator_of_step(lesson, step)?;
-    Some(Click::Rows("Show the rows".to_string(), ENGINE, operator))
+    Some(ClickEffect::ShowOperatorRows("Show the rows".to_string(), ENGINE, operator))
 }

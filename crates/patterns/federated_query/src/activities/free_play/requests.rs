@@ -11,8 +11,8 @@ use crate::engine::query_engine::Stage;
 use crate::text::{age_verb, are, formats, money};
 use crate::{Federation, Moment};
 use lesson::Tone;
-use lesson::kit::words::{listed, pluralize};
-use lesson::live::{EntryId, Figure, Journal, Request, duration};
+use lesson::kit::words::{english_list, pluralize};
+use lesson::live::{EntryId, Figure, Journal, ScoredRequest, duration};
 use sim::{MessageFault, Outcome, SortedMap, Span, Time};
 
 /// The manager's open queries and sell orders, each by its number.
@@ -57,7 +57,7 @@ pub(super) struct Arrival {
 impl Requests {
     /// Observes a step, and returns the result that the manager received in it.
     pub(super) fn observe(&mut self, moment: &Now<'_>, journal: &mut Journal) -> Option<Arrival> {
-        let [_, is_chaos_on] = journal.switches_at(moment.step.time);
+        let [_, is_chaos_on] = journal.traffic_and_chaos_at(moment.step.time);
         self.has_acted = !is_chaos_on && (self.has_acted || moment.step.intervention.is_some());
         let mut arrival = None;
         for (_, note) in moment.notes() {
@@ -71,26 +71,26 @@ impl Requests {
         for (number, query) in self.queries.iter_mut().filter(|(_, it)| it.entry.is_some()) {
             let state = format!("Query {number}: {}", obstacle(moment, *number));
             if state != query.state {
-                journal.pend(query.entry, &state);
+                journal.set_pending(query.entry, &state);
                 query.state = state;
             }
         }
-        journal.count(goals::STALE, self.stale, Tone::Warn);
-        journal.count(goals::WRONG, self.wrong, Tone::Bad);
-        journal.count(goals::ROWS, self.rows, Tone::Plain);
+        journal.set_count(goals::STALE, self.stale, Tone::Warn);
+        journal.set_count(goals::WRONG, self.wrong, Tone::Bad);
+        journal.set_count(goals::ROWS, self.rows, Tone::Plain);
         if moment.step.index == 0 || arrival.is_some() {
             let results = moment.world.history().stats.latencies.len();
             let (partial, recent) = journal.bad_requests();
-            journal.count(goals::RESULTS, results as u64, Tone::Plain);
+            journal.set_count(goals::RESULTS, results as u64, Tone::Plain);
             let tone = if partial > 0 { Tone::Warn } else { Tone::Plain };
-            journal.score(goals::PARTIAL, Figure::Rate(partial, recent), tone);
-            journal.score(goals::WAIT, journal.typical_wait(), Tone::Plain);
+            journal.set_score(goals::PARTIAL, Figure::Rate(partial, recent), tone);
+            journal.set_score(goals::WAIT, journal.median_wait(), Tone::Plain);
         }
         arrival
     }
 
     fn follow_query(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         match note {
             Note::Asked { op } => {
                 let (sent_at, state) = (moment.step.time, String::new());
@@ -98,7 +98,7 @@ impl Requests {
             }
             Note::RowsReceived { rows, .. } => self.rows += rows,
             Note::Sent { id, to, why, .. } if *why != Why::First => {
-                journal.task(goals::FAIL_OVER, self.has_acted);
+                journal.complete_task_if(goals::FAIL_OVER, self.has_acted);
                 let to = name(moment.protocol, *to);
                 let text = match why {
                     Why::Rejected => format!("A replica was stale, so the engine asked {to}."),
@@ -134,23 +134,23 @@ impl Requests {
         let Query { entry, sent_at, detour, .. } = self.queries.remove(&answer.number)?;
         let wait = moment.step.time.since(sent_at);
         let is_partial = moment.protocol.is_partial(answer, moment.world.history());
-        journal.request(Request { wait, is_bad: is_partial });
+        journal.record_request(ScoredRequest { wait, is_bad: is_partial });
         let (lesson, number) = (moment.protocol, answer.number);
         let has_outage =
             lesson.split.queried.iter().any(|it| !is_served(lesson, moment.world, *it));
-        journal.task(goals::LOSE_PART, self.has_acted && is_partial);
+        journal.complete_task_if(goals::LOSE_PART, self.has_acted && is_partial);
         let has_survived = has_copy(lesson) && has_outage && !is_partial;
-        journal.task(goals::SURVIVE, self.has_acted && has_survived);
+        journal.complete_task_if(goals::SURVIVE, self.has_acted && has_survived);
         self.stale += u64::from(!answer.stale.is_empty());
         let age =
             if answer.reads.is_empty() { Figure::None } else { Figure::Span(answer.true_age()) };
-        journal.score(
+        journal.set_score(
             goals::AGE,
             age,
             if answer.stale.is_empty() { Tone::Plain } else { Tone::Warn },
         );
         let after = duration(wait);
-        let names = |sources: &[u8]| listed(&answer.names_of(sources));
+        let names = |sources: &[u8]| english_list(&answer.names_of(sources));
         if is_partial {
             let gap = match &answer.missing[..] {
                 [] => "A part is missing, but the result does not say so".to_string(),
@@ -161,8 +161,8 @@ impl Requests {
         } else if answer.stale.is_empty() {
             let (is, age) = (age_verb(moment.protocol), duration(answer.age()));
             let text = format!("Query {number} got a complete result after {after}. Its data {is}");
-            journal.tell(entry, &format!("{text} up to {age} old."));
-            detour.iter().for_each(|(_, text)| journal.tell(entry, text));
+            journal.add_sentence(entry, &format!("{text} up to {age} old."));
+            detour.iter().for_each(|(_, text)| journal.add_sentence(entry, text));
         } else {
             let (stale, why) = (names(&answer.stale), stale_reason(lesson));
             let text =
@@ -182,21 +182,25 @@ impl Requests {
     fn follow_sale(&mut self, moment: &Now<'_>, note: &Note, journal: &mut Journal) {
         match (note, moment.arrived()) {
             (Note::Sells { shares, symbol, expected }, _) => {
-                let (entry, shares) = (journal.action(), pluralize(shares.unsigned_abs(), "share"));
+                let (entry, shares) =
+                    (journal.current_action_entry(), pluralize(shares.unsigned_abs(), "share"));
                 let price = money(*expected);
-                journal.tell(entry, &format!("The result shows {shares} of {symbol} at {price}."));
-                journal.pend(entry, "Waiting");
+                journal.add_sentence(
+                    entry,
+                    &format!("The result shows {shares} of {symbol} at {price}."),
+                );
+                journal.set_pending(entry, "Waiting");
                 self.sales.insert(manager(moment.world).map_or(0, |it| it.orders), entry);
             }
             (Note::Sold { expected, paid, .. }, Some((from, _, Message::Sold { number, .. }))) => {
                 let (lesson, entry) = (moment.protocol, self.sales.remove(number).flatten());
-                journal.tell(entry, &note.to_string());
+                journal.add_sentence(entry, &note.to_string());
                 let mut quoted = *expected;
                 if lesson.misread_feed() == Some(lesson.source_of(from)) {
-                    journal.tell(entry, formats::MISREAD_SALE);
+                    journal.add_sentence(entry, formats::MISREAD_SALE);
                     quoted /= 100;
                 }
-                journal.task(goals::LOSE_MONEY, *paid < quoted);
+                journal.complete_task_if(goals::LOSE_MONEY, *paid < quoted);
             }
             _ => {}
         }
@@ -207,22 +211,26 @@ impl Requests {
         let step = moment.step;
         let is_lost = matches!(step.applied.outcome, Outcome::Lost(_));
         if is_lost && matches!(moment.command(), Some((_, Command::Ask | Command::Sell(_)))) {
-            journal.tell(journal.action(), "The manager's laptop is down, so nothing is sent.");
+            journal.add_sentence(
+                journal.current_action_entry(),
+                "The manager's laptop is down, so nothing is sent.",
+            );
         }
         let is_dropped = matches!(step.message_fault, Some((_, MessageFault::Drop)));
-        let lost = step.envelope.filter(|_| is_lost || is_dropped);
+        let lost = step.envelope_index.filter(|_| is_lost || is_dropped);
         let sale = lost.and_then(|id| match moment.envelopes[id as usize].message {
             Message::Sell { number, .. } => Some((number, "The order was lost on its way.")),
             Message::Sold { number, .. } => Some((number, "The feed's confirmation was lost.")),
             _ => None,
         });
         if let Some((number, text)) = sale {
-            journal.tell(self.sales.remove(&number).flatten(), text);
+            journal.add_sentence(self.sales.remove(&number).flatten(), text);
         }
         if is_down(moment.world, MANAGER) {
             let queries = std::mem::take(&mut self.queries).into_values().map(|it| it.entry);
             for entry in queries.chain(std::mem::take(&mut self.sales).into_values()) {
-                journal.tell(entry, "The manager's laptop crashed before the reply arrived.");
+                journal
+                    .add_sentence(entry, "The manager's laptop crashed before the reply arrived.");
             }
         }
     }
@@ -241,7 +249,7 @@ fn obstacle(moment: &Now<'_>, number: u32) -> String {
         };
         let asked: Vec<u8> = lesson.all_sources().filter(is_asked).collect();
         return match asked.len() {
-            0..=2 => format!("waiting on {}", listed(&lesson.names(&asked))),
+            0..=2 => format!("waiting on {}", english_list(&lesson.names(&asked))),
             count => format!("waiting on {count} sources"),
         };
     }
@@ -268,7 +276,7 @@ fn stale_reason(lesson: &Federation) -> String {
 /// Tells a failure under its entry, or as an incident if the request has no entry.
 fn report(journal: &mut Journal, entry: Option<EntryId>, title: &str, text: &str) {
     match entry {
-        Some(entry) => journal.tell(entry, text),
-        None => journal.incident(title, text),
+        Some(entry) => journal.add_sentence(entry, text),
+        None => journal.add_incident(title, text),
     }
 }

@@ -9,8 +9,8 @@ use crate::engine::cast::{ENGINE, MANAGER};
 use crate::engine::message::{Command, Note};
 use crate::text::money;
 use lesson::Tone;
-use lesson::kit::words::listed;
-use lesson::live::{EntryId, Figure, Journal, Style, duration};
+use lesson::kit::words::english_list;
+use lesson::live::{ActionStyle, EntryId, Figure, Journal, duration};
 use lesson::text::capitalize;
 use sim::{Event, Fault, NodeId, Outcome, Span, Time};
 
@@ -42,19 +42,21 @@ impl Sources {
         journal: &mut Journal,
     ) {
         let (lesson, world) = (moment.protocol, moment.world);
-        if let (Some(entry), Outcome::Done) = (journal.action(), moment.step.applied.outcome) {
+        if let (Some(entry), Outcome::Done) =
+            (journal.current_action_entry(), moment.step.applied.outcome)
+        {
             self.begin(entry, moment, journal);
         }
         self.faults.retain(|(entry, sent, node)| {
             let is_affected = |it: &&Arrival| it.number > *sent || it.detour.is_some();
             if let Some(result) = result.filter(is_affected) {
-                journal.tell(*entry, &next_result(result));
+                journal.add_sentence(*entry, &next_result(result));
                 return false;
             }
             // After a repair, a new query says nothing about the fault.
             let lasts = |node| !world.is_up(node) || is_slow(world, node);
             let is_waiting = manager(world).is_some_and(|it| !it.open.is_empty());
-            is_waiting || node.map_or(!world.cuts().is_empty(), lasts)
+            is_waiting || node.map_or(!world.cut_links().is_empty(), lasts)
         });
         self.changes.retain(|change| {
             let is_behind = (1..lesson.replicas).any(|replica| {
@@ -64,7 +66,10 @@ impl Sources {
             if !is_behind {
                 let replicas = if lesson.replicas > 2 { "all replicas" } else { "the replica" };
                 let lag = duration(moment.step.time.since(change.at));
-                journal.tell(change.entry, &format!("The change reached {replicas} after {lag}."));
+                journal.add_sentence(
+                    change.entry,
+                    &format!("The change reached {replicas} after {lag}."),
+                );
             }
             is_behind
         });
@@ -75,8 +80,11 @@ impl Sources {
         let engine = moment.world.node(ENGINE).engine().filter(|_| !is_down(moment.world, ENGINE));
         if engine.is_some_and(|it| it.running.contains_key(&0)) {
             self.copy.get_or_insert_with(|| {
-                let entry = journal.step(Style::Notice, "The central database copies all tables.");
-                journal.pend(entry, "Copying");
+                let entry = journal.add_protocol_step(
+                    ActionStyle::Notice,
+                    "The central database copies all tables.",
+                );
+                journal.set_pending(entry, "Copying");
                 (entry, moment.step.time)
             });
             return;
@@ -86,20 +94,23 @@ impl Sources {
             Note::Copied { missing, .. } => Some(missing),
             _ => None,
         }) else {
-            return journal.tell(entry, "It crashed before the copy was complete.");
+            return journal.add_sentence(entry, "It crashed before the copy was complete.");
         };
         let (lesson, took) = (moment.protocol, moment.step.time.since(since));
-        journal.score(goals::COPY, Figure::Span(took), Tone::Plain);
+        journal.set_score(goals::COPY, Figure::Span(took), Tone::Plain);
         let order = match lesson.execution {
             Execution::Parallel => "in parallel",
             Execution::Sequential => "one by one",
         };
         let text = format!("Its sub-queries ran {order}, and took {}.", duration(took));
-        journal.tell(entry, &text);
+        journal.add_sentence(entry, &text);
         if !missing.is_empty() {
-            journal.tell(
+            journal.add_sentence(
                 entry,
-                &format!("It could not copy everything from {}.", listed(&lesson.names(missing))),
+                &format!(
+                    "It could not copy everything from {}.",
+                    english_list(&lesson.names(missing))
+                ),
             );
         }
     }
@@ -135,7 +146,7 @@ impl Sources {
             }
             _ => return,
         };
-        journal.tell(entry, &text);
+        journal.add_sentence(entry, &text);
         if let Some(node) = fault {
             let sent = manager(moment.world).map_or(0, |it| it.queries_sent);
             self.faults.push((entry, sent, node));
@@ -158,9 +169,9 @@ impl Sources {
             let price = |version| lesson.price(source, symbol, &state.ticks[..version]).map(money);
             Some(format!("{symbol} goes from {} to {}.", price(version - 1)?, price(version)?))
         };
-        journal.tell(entry, example().as_deref().unwrap_or("The feed has new prices."));
+        journal.add_sentence(entry, example().as_deref().unwrap_or("The feed has new prices."));
         if lesson.replicas > 1 {
-            journal.pend(entry, "Old prices on a replica");
+            journal.set_pending(entry, "Old prices on a replica");
             self.changes.push(PriceChange { entry, source, version, at: moment.step.time });
         }
     }

@@ -23,7 +23,7 @@ pub(super) fn headline(area: Rect, content: &str, color: Color) -> Item {
 fn shell(view: &CloseUp<'_, '_>, content: &str, color: Color) -> Item {
     let (shot, frame) = (view.ctx.shot, view.seats.engine);
     let below = things::TITLE_HEIGHT + 5.0;
-    let area = frame.part(12.0, below, frame.width - 24.0, frame.height - below);
+    let area = frame.sub_rect(12.0, below, frame.width - 24.0, frame.height - below);
     things::server("engine", frame, shot.trace.name(ENGINE), Color::Ink, shot.status(ENGINE))
         .child(headline(area, content, color))
         .node(ENGINE)

@@ -23,7 +23,7 @@ pub(super) fn panel<'s>(
     shown: Option<&ShownResult<'s>>,
     frame: Rect,
 ) -> Option<Item> {
-    let area = frame.part(0.0, HEADLINE, frame.width, frame.height - HEADLINE);
+    let area = frame.sub_rect(0.0, HEADLINE, frame.width, frame.height - HEADLINE);
     let (content, picture) = if ctx.shot.has_cue(cue::PRICE) {
         let chart = PriceChart::of(ctx)?;
         (price_headline(ctx, shown, &chart).to_string(), chart.chart(area))
@@ -60,11 +60,11 @@ fn price_headline<'s>(
 fn age(ctx: &SceneContext<'_>, frame: Rect) -> Option<(String, Item)> {
     let (bound, node) = (ctx.lesson.freshness?, ctx.lesson.replica(ctx.lesson.last_feed(), 1));
     let age = ctx.clock(node).since(ctx.source(node)?.as_of);
-    let area = frame.part(12.0, 28.0, frame.width - 24.0, frame.height - 40.0);
+    let area = frame.sub_rect(12.0, 28.0, frame.width - 24.0, frame.height - 40.0);
     let limit = area.width / BOUNDS;
-    let zone = area.part(limit, 0.0, area.width - limit, area.height);
+    let zone = area.sub_rect(limit, 0.0, area.width - limit, area.height);
     let width = (limit * age.0 as f64 / bound.0.max(1) as f64).clamp(2.0, area.width);
-    let bar = area.part(0.0, 0.36 * area.height, width, 0.24 * area.height);
+    let bar = area.sub_rect(0.0, 0.36 * area.height, width, 0.24 * area.height);
     let color = if age > bound { Color::Bad } else { Color::Answer };
     let label =
         |at: Point, content: &str, color: Color| Shape::label(at, content, 15.0).fill(color);

@@ -32,8 +32,8 @@ fn shows_result(view: &CloseUp<'_, '_>) -> bool {
 
 fn laptop(view: &CloseUp<'_, '_>) -> Item {
     let frame = view.seats.screen;
-    let foot = frame.part(10.0, frame.height - 36.0, frame.width - 20.0, 35.0);
-    let middle = frame.part(8.0, 34.0, frame.width - 16.0, frame.height - 76.0);
+    let foot = frame.sub_rect(10.0, frame.height - 36.0, frame.width - 20.0, 35.0);
+    let middle = frame.sub_rect(8.0, 34.0, frame.width - 16.0, frame.height - 76.0);
     let rule = Shape::line(&[foot.at(0.0, 0.0), foot.at(foot.width, 0.0)]).stroke(Color::Edge, 1.0);
     let title = plain(frame.at(10.0, 18.0), "Value of the holdings", Anchor::Start, Color::Ink);
     let laptop = shapes::laptop("screen", frame).shapes([title.bold(), rule]).part_of(MANAGER);

@@ -82,7 +82,7 @@ impl CloseUp<'_, '_> {
         if self.ctx.shot.is_cut(ENGINE, node) {
             scene.add_cut(key, track);
         } else {
-            scene.add(track.idle(key));
+            scene.add(track.dotted_item(key));
         }
     }
 
@@ -111,7 +111,7 @@ impl CloseUp<'_, '_> {
                 let has_rescued =
                     attempt.is_some_and(|it| it.why != Why::First && it.outcome == Outcome::Rows);
                 if has_rescued {
-                    scene.add(track.used(key, Color::Answer));
+                    scene.add(track.solid_item(key, Color::Answer));
                 } else {
                     self.add_link(scene, &key, &track, node);
                 }
@@ -138,14 +138,14 @@ impl CloseUp<'_, '_> {
             if last != ENGINE && !self.follows(lesson.source_of(last)) {
                 if sent.from == ENGINE && flight.is_in_transit() {
                     let track = self.seats.track(lesson, ENGINE, sent.to);
-                    scene.deliver(*flight, track, CapsuleContent::default());
+                    scene.add_absorbed_message(*flight, track, CapsuleContent::default());
                 }
                 continue;
             }
             let (label, short) = text::capsule(lesson, sent.message);
             let track = self.seats.track(lesson, sent.from, sent.to);
             if sent.from.min(sent.to) == MANAGER && last != ENGINE {
-                scene.add(track.idle(format!("track-order-{}", flight.id)));
+                scene.add(track.dotted_item(format!("track-order-{}", flight.id)));
             }
             messages::add_message(
                 scene,

@@ -214,7 +214,7 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
     let top = view.seats.card(0).y + 2.0;
     let area = Rect::new(frame.x + 12.0, top, frame.width - 24.0, frame.bottom() - 8.0 - top);
     let pitch = area.height / 7.6;
-    let line = |index: f64| area.part(0.0, pitch * index, area.width, 0.82 * pitch);
+    let line = |index: f64| area.sub_rect(0.0, pitch * index, area.width, 0.82 * pitch);
     let cell = |frame: Rect, content: &str, color: Color| {
         let label = plain(frame.center(), content, Anchor::Middle, color).bold();
         [Shape::rect(frame, 6.0).tinted(color).stroke(color, 1.0), label]
@@ -229,7 +229,7 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
             .shapes(cell(Rect { width, ..line }, &holding, ctx.color(0)))
             .shape(Shape::label(line.center(), "×", 18.0))
             .shapes(cell(
-                line.part(line.width - width, 0.0, width, line.height),
+                line.sub_rect(line.width - width, 0.0, width, line.height),
                 &price,
                 row.color,
             ));
@@ -251,7 +251,7 @@ pub(super) fn join(view: &CloseUp<'_, '_>) -> Option<Board> {
             Color::Answer,
         ))
         .shapes(cell(
-            bar.part(split, 0.0, bar.width - split, bar.height),
+            bar.sub_rect(split, 0.0, bar.width - split, bar.height),
             &format!("trip {}", short_duration(trip)),
             Color::Request,
         ));

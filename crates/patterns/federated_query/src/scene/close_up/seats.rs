@@ -66,7 +66,7 @@ impl Seats {
             Some(_) => self.thin,
         };
         let above: f64 = (0..source).map(height).sum();
-        self.sources.part(0.0, above, self.sources.width, height(source) - 5.0)
+        self.sources.sub_rect(0.0, above, self.sources.width, height(source) - 5.0)
     }
 
     /// Returns the frame of a source's primary (number 0) or replica.
@@ -75,7 +75,7 @@ impl Seats {
         let is_large = self.enlarged == Some(source);
         if !self.has_replicas {
             let height = if is_large { 100.0 } else { card.height };
-            return card.part(0.0, (card.height - height) / 2.0, 0.7 * card.width, height);
+            return card.sub_rect(0.0, (card.height - height) / 2.0, 0.7 * card.width, height);
         }
         let (top, height) = match self.enlarged {
             // The first source shows its table below its machines.
@@ -88,7 +88,7 @@ impl Seats {
             None => (22.0, card.height - 26.0),
         };
         let width = 0.39 * card.width;
-        card.part(if number == 0 { card.width - 6.0 - width } else { 6.0 }, top, width, height)
+        card.sub_rect(if number == 0 { card.width - 6.0 - width } else { 6.0 }, top, width, height)
     }
 
     /// Returns the y at which a sub-query for this machine reaches the source. One for a primary
@@ -142,7 +142,7 @@ impl Seats {
             .line_to(high.offset(0.0, 16.0))
             .curve_to(high, high, end);
         let rest = track.length() - 130.0;
-        track.resting_before_end(rest)
+        track.pin_messages_before_end(rest)
     }
 
     fn sub_query_track(&self, source: u8, number: u16) -> Track {
@@ -168,6 +168,6 @@ impl Seats {
             track.line_to(Point::new(machine.x, y))
         };
         let rest = track.length() - before;
-        track.resting_before_end(rest)
+        track.pin_messages_before_end(rest)
     }
 }

@@ -49,7 +49,7 @@ pub(super) fn data_name(view: &CloseUp<'_, '_>, source: u8) -> &'static str {
 fn fault(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Option<(&'static str, Color, Sign)> {
     let (shot, node) = (view.ctx.shot, view.ctx.lesson.replica(source, number));
     let cut = shot.is_cut(ENGINE, node).then_some(("cut off", Color::Bad, Sign::Cross));
-    things::outage(shot.status(node)).or(cut)
+    things::outage_label(shot.status(node)).or(cut)
 }
 
 /// Draws a source's card. It has no fill, which would cover the halo of a node inside it.
@@ -159,7 +159,7 @@ fn machine(view: &CloseUp<'_, '_>, source: u8, number: u16) -> Item {
         _ => Line::plain(vec![role.to_string()], Color::Ink),
     }];
     let quote = ctx.source(node).and_then(|it| Some((it, ctx.quote(source, it.ticks.len())?)));
-    if let Some((word, ink, icon)) = things::outage(ctx.shot.status(node)) {
+    if let Some((word, ink, icon)) = things::outage_label(ctx.shot.status(node)) {
         style = CylinderStyle::dashed(ink);
         if frame.height < TWO_LINES {
             lines.clear();

@@ -11,8 +11,8 @@ use crate::engine::sql::sql;
 use crate::text::plan::{self as words, SubQueryStatus};
 use crate::text::{NO_NAME, short_duration};
 use lesson::Switch;
-use lesson::kit::words::listed;
-use lesson::tree::{Detail, Table};
+use lesson::kit::words::english_list;
+use lesson::tree::{OperatorDetail, Table};
 use sim::{Time, World};
 
 /// Maximum number of rows shown for an operator.
@@ -23,29 +23,29 @@ pub(crate) fn operator(
     at: usize,
     world: &World<Federation>,
     now: Time,
-) -> Detail {
+) -> OperatorDetail {
     let view = View::new(protocol, world, now);
     let layout = memo::tree_layout(protocol);
-    let Some(op) = layout.operators.get(at) else { return Detail::default() };
+    let Some(op) = layout.operators.get(at) else { return OperatorDetail::default() };
     let (schema, rows) = (op.node.plan.schema(), view.rows(op));
     let rows = rows.as_ref().and_then(|all| all.get(op.node.operator as usize));
     let has_no_output = rows.is_none();
     let rows = rows.map_or(&[][..], |rows| &rows.all);
-    Detail {
+    OperatorDetail {
         code: view.code(op, at),
         remarks: [view.remarks(op, has_no_output), vec![op.node.plan.to_string()]].concat(),
-        table: schema.map(|schema| view.table(op, &schema, rows)).unwrap_or_default(),
+        output: schema.map(|schema| view.table(op, &schema, rows)).unwrap_or_default(),
     }
 }
 
 impl View<'_> {
     /// Returns the first rows, each with its sources and the age of its oldest input.
     fn table(&self, op: &FlatOperator, schema: &Schema, rows: &[Row]) -> Table {
-        let mut head: Vec<String> =
+        let mut column_names: Vec<String> =
             schema.columns().iter().map(|column| column.bare().to_string()).collect();
         let origins = self.origins(op);
         if !rows.is_empty() && !origins.is_empty() {
-            head.extend([words::FROM.to_string(), words::AGE.to_string()]);
+            column_names.extend([words::FROM.to_string(), words::AGE.to_string()]);
         }
         let row = |(at, row): (usize, &Row)| {
             let cells = row.iter().map(Value::to_string);
@@ -54,7 +54,11 @@ impl View<'_> {
             cells.chain(origin.into_iter().flat_map(|parts| self.origin_cells(*parts))).collect()
         };
         let rows_shown = rows.iter().take(ROWS_MAX).enumerate().map(row).collect();
-        Table { head, rows: rows_shown, more: rows.len().saturating_sub(ROWS_MAX) as u64 }
+        Table {
+            column_names,
+            rows: rows_shown,
+            omitted_rows: rows.len().saturating_sub(ROWS_MAX) as u64,
+        }
     }
 
     /// Returns each row's bit mask of contributing sub-queries. An operator within a sub-query has
@@ -89,7 +93,7 @@ impl View<'_> {
             oldest = oldest.into_iter().chain(as_of).min();
         }
         let age = oldest.map(|as_of| short_duration(self.now.since(as_of)));
-        [listed(&sources), age.unwrap_or_else(|| NO_NAME.to_string())]
+        [english_list(&sources), age.unwrap_or_else(|| NO_NAME.to_string())]
     }
 
     fn code(&self, op: &FlatOperator, at: usize) -> String {

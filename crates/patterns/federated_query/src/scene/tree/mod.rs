@@ -13,7 +13,7 @@ use crate::engine::formats::Format;
 use crate::engine::plan::{Node, Plan, Rule, Site};
 use crate::engine::query_engine::{Engine, Reply, Stage, SubQueryRun};
 use crate::text::{self, plan as words, short_duration};
-use lesson::tree::{Alternative, Operator, Progress, Reading, Tree};
+use lesson::tree::{Alternative, Operator, OperatorState, OperatorStatistic, Tree};
 use lesson::{Tone, format_number};
 use memo::OperatorOutputs;
 use sim::{LocalTime, NodeId, Span, Time, World};
@@ -55,7 +55,7 @@ pub(crate) fn tree(protocol: &Federation, world: &World<Federation>, now: Time) 
         title: words::title(number, &text::question_text(&protocol.question)),
         result: view.answer.map(result),
         remarks: remarks(protocol),
-        columns: words::COLUMNS.to_vec(),
+        statistic_names: words::COLUMNS.to_vec(),
         operators: layout.operators.iter().map(|op| view.operator(op)).collect(),
         alternatives: layout.alternatives.clone(),
     }
@@ -108,7 +108,7 @@ fn alternatives(protocol: &Federation) -> Vec<Alternative> {
         let time = format_number(Some((total_us / 100) as f64 / 10.0));
         let bytes = format_number(Some(plan.estimate.bytes as f64));
         let chosen = plan == *protocol.split.plan;
-        let estimates = vec![Reading::new(time), Reading::new(bytes)];
+        let estimates = vec![OperatorStatistic::new(time), OperatorStatistic::new(bytes)];
         Some(Alternative { label, estimates, chosen, params })
     };
     let mut all: Vec<Alternative> =
@@ -175,12 +175,12 @@ impl<'w> View<'w> {
                     depth,
                     // Label only the root as running in the engine. An operator without a label is
                     // understood to run there too.
-                    place: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
+                    location: if depth == 0 { words::AT_ENGINE.to_string() } else { String::new() },
                     node: Some(ENGINE),
-                    progress: self.progress(op),
+                    state: self.progress(op),
                     tone: Tone::Plain,
-                    weight: rows.map_or(0, |rows| rows.bytes),
-                    readings: self.readings(rows, time, age),
+                    output_volume: rows.map_or(0, |rows| rows.bytes),
+                    statistics: self.readings(rows, time, age),
                 }
             }
             Site::Part(part) => {
@@ -199,17 +199,17 @@ impl<'w> View<'w> {
                 Operator {
                     label,
                     depth,
-                    place: self.origin_label(part, reply),
+                    location: self.origin_label(part, reply),
                     node: self.serving_node(part),
-                    progress: self.progress(op),
+                    state: self.progress(op),
                     tone: match sub.map(|sub| &sub.stage) {
                         Some(Stage::Missing) => Tone::Bad,
                         Some(Stage::Done(_)) if is_root && is_misread => Tone::Bad,
                         _ if is_stale && is_root => Tone::Warn,
                         _ => Tone::Plain,
                     },
-                    weight: rows.map_or(0, |rows| rows.bytes),
-                    readings: self.readings(rows, received_at, as_of),
+                    output_volume: rows.map_or(0, |rows| rows.bytes),
+                    statistics: self.readings(rows, received_at, as_of),
                 }
             }
         }
@@ -231,20 +231,24 @@ impl<'w> View<'w> {
         }
     }
 
-    fn progress(&self, op: &FlatOperator) -> Progress {
+    fn progress(&self, op: &FlatOperator) -> OperatorState {
         let stage = |part: &u32| self.sub_query(*part).map(|sub| &sub.stage);
         match op.node.site {
             Site::Part(part) => match stage(&part) {
-                None | Some(Stage::Waiting) => Progress::Waiting,
-                Some(Stage::Sent) => Progress::Running,
-                Some(Stage::Done(_)) => Progress::Done,
-                Some(Stage::Missing) => Progress::Failed,
-                Some(Stage::Skipped) => Progress::Skipped,
+                None | Some(Stage::Waiting) => OperatorState::Waiting,
+                Some(Stage::Sent) => OperatorState::Running,
+                Some(Stage::Done(_)) => OperatorState::Done,
+                Some(Stage::Missing) => OperatorState::Failed,
+                Some(Stage::Skipped) => OperatorState::Skipped,
             },
-            Site::Engine if self.is_closed(op) => Progress::Done,
+            Site::Engine if self.is_closed(op) => OperatorState::Done,
             Site::Engine => {
                 let has_started = |part: &u32| !matches!(stage(part), None | Some(Stage::Waiting));
-                if op.parts.iter().any(has_started) { Progress::Running } else { Progress::Waiting }
+                if op.parts.iter().any(has_started) {
+                    OperatorState::Running
+                } else {
+                    OperatorState::Waiting
+                }
             }
         }
     }
@@ -285,11 +289,13 @@ impl<'w> View<'w> {
         rows: Option<&memo::Rows>,
         received_at: Option<LocalTime>,
         as_of: Option<LocalTime>,
-    ) -> Vec<Reading> {
+    ) -> Vec<OperatorStatistic> {
         let Some(rows) = rows else { return Vec::new() };
         let started_at = self.query.map_or(LocalTime(0), |(_, started_at)| started_at);
         let span = |span: Option<Span>| {
-            span.map_or(Reading::default(), |it| Reading::new(short_duration(it)))
+            span.map_or(OperatorStatistic::default(), |it| {
+                OperatorStatistic::new(short_duration(it))
+            })
         };
         let mut age = span(as_of.map(|as_of| self.now.since(as_of)));
         let bound = self.protocol.freshness;
@@ -297,7 +303,7 @@ impl<'w> View<'w> {
             age.tone = Tone::Warn;
         }
         let time = span(received_at.map(|received_at| received_at.since(started_at)));
-        vec![Reading::new(rows.all.len()), Reading::new(rows.bytes), time, age]
+        vec![OperatorStatistic::new(rows.all.len()), OperatorStatistic::new(rows.bytes), time, age]
     }
 }
 

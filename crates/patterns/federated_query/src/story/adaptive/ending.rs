@@ -7,9 +7,9 @@ use crate::checks::guarantees::EQUAL;
 use crate::engine::answer::Answer;
 use crate::engine::message::Note;
 use crate::text::{age_verb, formats};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 
-pub(super) fn ending(run: &Finished<'_, Federation>) -> Epilogue {
+pub(super) fn ending(run: &FinishedRun<'_, Federation>) -> Epilogue {
     let (it, stats) = (run.protocol, &run.world.history().stats);
     let (mut results, mut orders): (Vec<&Answer>, u32) = (Vec::new(), 0);
     for (.., note) in run.notes {
@@ -32,28 +32,28 @@ pub(super) fn ending(run: &Finished<'_, Federation>) -> Epilogue {
         text::unconfirmed_orders(orders.saturating_sub(stats.sold)),
     ];
     let mut epilogue = Epilogue::default();
-    failures.into_iter().flatten().for_each(|sentence| epilogue.failed(sentence));
+    failures.into_iter().flatten().for_each(|sentence| epilogue.add_failed_requests(sentence));
     let history = run.world.history();
     let error = run.notes.iter().find_map(|(.., note)| match note {
         Note::Answered { answer } => it.unit_error(answer, history),
         _ => None,
     });
     if let Some(error) = error {
-        epilogue.harm(&[EQUAL], &formats::harm(&error));
+        epilogue.set_violation_text(&[EQUAL], &formats::harm(&error));
     } else if let Some(last) = results.last()
         && let rows @ 1.. = it.rows_from_files(last)
         && last.absent.is_empty()
         && it.check_result(last, history).is_ok()
     {
-        epilogue.state(formats::cost_of_files(rows));
+        epilogue.add_final_state(formats::cost_of_files(rows));
     }
     if stats.sold > 0 {
-        epilogue.state(text::sales(stats.lost));
+        epilogue.add_final_state(text::sales(stats.lost));
     }
     if let Some(last) = results.last().filter(|last| !last.reads.is_empty()) {
-        epilogue.state(text::last_result(age_verb(it), last.age()));
+        epilogue.add_final_state(text::last_result(age_verb(it), last.age()));
     } else if stats.first.is_none() {
-        epilogue.state(text::NO_QUERY.to_string());
+        epilogue.add_final_state(text::NO_QUERY.to_string());
     }
     epilogue
 }

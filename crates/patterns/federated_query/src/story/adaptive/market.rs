@@ -129,7 +129,7 @@ fn preventing_bound(now: &Now, result: &Answer) -> Option<Span> {
     // A bound helps only if the replica reports the true age of its data, and rejects sub-queries
     // when the data is too old. Both of these rules must therefore be on.
     let rules = Lines::from(Line::RejectOld).with(Line::TimeAtSource.into());
-    let is_enforced = !broken_rules(now.protocol).meets(rules);
+    let is_enforced = !broken_rules(now.protocol).intersects(rules);
     let would_bound_apply = now.protocol.cut == Moment::Latest && !history.skewed && is_enforced;
     let tenth = 100_000;
     let age = Span(result.started_at.since(read.as_of).0 / tenth * tenth);
@@ -143,7 +143,7 @@ pub(super) fn catches_up(now: &Now) -> Option<String> {
     let Message::Replicate { ticks, .. } = message else { return None };
     let feed = now.protocol.feed_of(to)?;
     let lost =
-        now.envelopes.iter().filter_map(|envelope| match (&envelope.message, &envelope.journey) {
+        now.envelopes.iter().filter_map(|envelope| match (&envelope.message, &envelope.status) {
             (Message::Replicate { ticks, .. }, DeliveryStatus::Lost(..))
                 if envelope.name.to == to =>
             {

@@ -82,27 +82,27 @@ pub(crate) fn narration() -> Narration<Federation> {
         .question("hedge", questions::whose_rows)
         .question("update-lost", questions::next_result)
         .question("sells", questions::proceeds)
-        .retold("copied", |now| {
+        .once_per_outcome("copied", |now| {
             note(now, |_, note| match note {
                 Note::Copied { missing, .. } if missing.is_empty() => Some("complete"),
                 Note::Copied { .. } => Some("partial"),
                 _ => None,
             })
         })
-        .retold("next-replica", |now| {
+        .once_per_outcome("next-replica", |now| {
             note(now, |_, note| match note {
                 Note::Sent { why: Why::TimedOut, .. } => Some("timeout"),
                 Note::Sent { why: Why::Rejected, .. } => Some("rejection"),
                 _ => None,
             })
         })
-        .retold("result", |now| {
+        .once_per_outcome("result", |now| {
             let is_told = now.protocol.workload == Workload::Story && market::follows_sale(now);
             completeness(now).filter(|_| !is_told)
         })
-        .retold("old-prices", market::occasion_of_old_prices)
-        .retold("again", completeness)
-        .retold("pays", |now| {
+        .once_per_outcome("old-prices", market::occasion_of_old_prices)
+        .once_per_outcome("again", completeness)
+        .once_per_outcome("pays", |now| {
             note(now, |_, note| match note {
                 Note::Sold { expected, paid, .. } if paid < expected => Some("loss"),
                 Note::Sold { .. } => Some("no loss"),

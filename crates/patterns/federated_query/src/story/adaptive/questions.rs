@@ -10,7 +10,7 @@ use crate::engine::answer::Read;
 use crate::engine::cast::ENGINE;
 use crate::engine::message::{Message, Note, Why};
 use crate::{Execution, Federation};
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use lesson::{AlternateAnswer, Switch};
 use sim::NodeId;
@@ -19,15 +19,19 @@ use std::cmp::Ordering;
 /// Runs in which a prediction question has a different answer than in the default story. Each link
 /// opens at the event where the question is asked.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("split", 1, "execution=sequential&at=10"),
-    when("hedge", 2, "hedge=p95&skip=all&do=1.9s.crash.FB2~1.95s.crash.FB1~2s.ask.M&at=23"),
-    when("update-lost", 1, "freshness=3s&at=30"),
-    when("update-lost", 2, "freshness=3s&do=6s.crash.FB1&at=30"),
-    when("update-lost", 3, "do=4s.heal&at=30"),
-    when("cents", 0, "formats=mixed&latency=constant&skip=all&do=2s.ask.M&at=17"),
-    when("cents", 2, "formats=changed&latency=constant&skip=all&do=2s.ask.M&at=17"),
-    when("sells", 0, "freshness=3s&at=64"),
-    when("sells", 2, "skip=3&do=3.8s.tick.FB1.8&at=62"),
+    alternate_answer("split", 1, "execution=sequential&at=10"),
+    alternate_answer(
+        "hedge",
+        2,
+        "hedge=p95&skip=all&do=1.9s.crash.FB2~1.95s.crash.FB1~2s.ask.M&at=23",
+    ),
+    alternate_answer("update-lost", 1, "freshness=3s&at=30"),
+    alternate_answer("update-lost", 2, "freshness=3s&do=6s.crash.FB1&at=30"),
+    alternate_answer("update-lost", 3, "do=4s.heal&at=30"),
+    alternate_answer("cents", 0, "formats=mixed&latency=constant&skip=all&do=2s.ask.M&at=17"),
+    alternate_answer("cents", 2, "formats=changed&latency=constant&skip=all&do=2s.ask.M&at=17"),
+    alternate_answer("sells", 0, "freshness=3s&at=64"),
+    alternate_answer("sells", 2, "skip=3&do=3.8s.tick.FB1.8&at=62"),
 ];
 
 /// Asks whether the query beats sequential sub-queries. A saving below 5% is neither answer.

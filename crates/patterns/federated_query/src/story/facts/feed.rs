@@ -5,7 +5,7 @@ use super::{Run, first_note, is_central};
 use crate::engine::cast::ENGINE;
 use crate::engine::message::Note;
 use lesson::draw::Color;
-use lesson::telling::labels;
+use lesson::telling::intern_all;
 use sim::{Span, Status};
 
 pub(in crate::story) struct Feed<'r> {
@@ -57,7 +57,7 @@ impl<'r> Feed<'r> {
             symbol: it.shown.get(usize::from(source))?.as_deref()?,
             color: Color::Id(if is_feed_b { 1 } else { 2 }),
             replica: if is_feed_b { "[[replica]]" } else { "replica" },
-            keys: labels([&*format!("primary-{source}"), &format!("replica-{source}-1")]),
+            keys: intern_all([&*format!("primary-{source}"), &format!("replica-{source}-1")]),
             fall,
             fallen_version: version,
         })

@@ -15,9 +15,9 @@ pub(super) fn is_central(run: &Run) -> bool {
 
 /// Returns the first crash or pause of `node` that begins between two events, with its event.
 pub(super) fn interruption(run: &Run, node: NodeId, from: u32, to: u32) -> Option<(u32, Obstacle)> {
-    let starts = run.trace.fault_intervals.iter().map(|interval| interval.from);
+    let starts = run.trace.fault_intervals.iter().map(|interval| interval.start_event);
     let mut between = starts.filter(|event| (from..=to).contains(event));
-    between.find_map(|event| Some((event, run.stoppage(node, event)?)))
+    between.find_map(|event| Some((event, run.crash_or_pause(node, event)?)))
 }
 
 /// Returns the first wanted note from event `from` on. Unlike `Run::first`, it is compiled once.

@@ -6,9 +6,9 @@ use crate::engine::algorithm::Line;
 use crate::engine::cast::{ENGINE, MANAGER};
 use crate::story::Run;
 use crate::story::facts::is_central;
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::telling::{Harm, Obstacle};
-use pieces::causes::{barrier, clause, one_way_barrier};
+use pieces::causes::{clause, connection_obstacle, one_way_obstacle};
 use sim::sorted::sort_by_key;
 
 const ALL_WELL: &str = "At the end, an up-to-date machine of every source can be reached.";
@@ -32,10 +32,10 @@ struct Trouble {
 
 pub(super) fn tell(run: &Run) -> Told {
     let end = run.trace.last();
-    if let Some(obstacle) = barrier(run, MANAGER, ENGINE, end) {
+    if let Some(obstacle) = connection_obstacle(run, MANAGER, ENGINE, end) {
         let cause =
             format!("{}, and there is no other way to a result.", clause(run, obstacle, end));
-        let harm = Harm { failures: usize::MAX, cost: 0 };
+        let harm = Harm { failed_results: usize::MAX, cost: 0 };
         return Told { harm, ..Told::new(end, "would get no result", "No result", &cause) };
     }
     // The chapters explain the feed that they follow, so the causes at other sources come first.
@@ -49,8 +49,8 @@ pub(super) fn tell(run: &Run) -> Told {
         [only] => effect_of_one(run, only),
         _ => effect_of_several(&all),
     };
-    let failures = all.iter().filter(|it| it.flaw != Flaw::Waiting).count();
-    let harm = Harm { failures, cost: all.len() as u64 };
+    let failed_results = all.iter().filter(|it| it.flaw != Flaw::Waiting).count();
+    let harm = Harm { failed_results, cost: all.len() as u64 };
     Told { harm, ..Told::new(end, &predicate, &cell, &cause(run, &all)) }
 }
 
@@ -82,7 +82,7 @@ fn effect_of_several(all: &[Trouble]) -> (String, String) {
         [only] => format!("{only} at {} sources", all.len()),
         _ => adjectives.join(", "),
     };
-    (format!("would get {} results", listed(&adjectives)), capitalize(&cell))
+    (format!("would get {} results", english_list(&adjectives)), capitalize(&cell))
 }
 
 fn cause(run: &Run, all: &[Trouble]) -> String {
@@ -100,7 +100,7 @@ fn trouble(run: &Run, source: u8) -> Option<Trouble> {
     let it = run.settings;
     let end = run.trace.last();
     let primary = it.replica(source, 0);
-    let at_primary = barrier(run, ENGINE, primary, end);
+    let at_primary = connection_obstacle(run, ENGINE, primary, end);
     let found = |flaw, obstacle, effect| Some(Trouble { source, flaw, obstacle, effect });
     if is_central(run) {
         let copies = &run.end.world.node(ENGINE).engine()?.copies;
@@ -111,8 +111,8 @@ fn trouble(run: &Run, source: u8) -> Option<Trouble> {
     let bound = it.freshness.filter(|_| it.cut != Moment::Common && it.is_enabled(Line::RejectOld));
     let mut timeout = None;
     for replica in (1..it.replicas).map(|index| it.replica(source, index)) {
-        let silence = barrier(run, ENGINE, replica, end);
-        let Some(obstacle) = silence.or(one_way_barrier(run, primary, replica, end)) else {
+        let silence = connection_obstacle(run, ENGINE, replica, end);
+        let Some(obstacle) = silence.or(one_way_obstacle(run, primary, replica, end)) else {
             if at_primary.is_some() && bound.is_some_and(|bound| bound < it.snapshot_lag()) {
                 return found(Flaw::AtRisk, at_primary?, "and a replica can be too old");
             }

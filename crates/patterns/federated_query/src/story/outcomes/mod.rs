@@ -13,11 +13,11 @@ use crate::engine::cast::MANAGER;
 use crate::engine::message::{Command, Note};
 use lesson::kit::words::capitalize;
 use lesson::telling::{Harm, Outcome};
-use pieces::causes::because;
+use pieces::causes::because_clause;
 use sim::sorted::sort_by_key;
 use sim::{Span, Time};
 
-type Order<'r> = lesson::telling::Order<'r, crate::Federation>;
+type Order<'r> = lesson::telling::PlannedCommand<'r, crate::Federation>;
 
 /// The shortest added wait or age that the manager notices.
 const NOTICED: Span = Span::ms(300);
@@ -38,7 +38,7 @@ struct Told {
 impl Told {
     /// Creates a wrong or missing result.
     fn new(event: u32, predicate: &str, cell: &str, cause: &str) -> Told {
-        let harm = Harm { failures: 1, cost: 0 };
+        let harm = Harm { failed_results: 1, cost: 0 };
         Told {
             event,
             predicate: predicate.into(),
@@ -51,7 +51,7 @@ impl Told {
 
     /// Marks the result as right, at this cost.
     fn right(self, cost: u64) -> Told {
-        Told { harm: Harm { failures: 0, cost }, ..self }
+        Told { harm: Harm { failed_results: 0, cost }, ..self }
     }
 
     fn outcome(self, key: &str, subject: &str) -> Outcome {
@@ -109,7 +109,7 @@ fn taken<'r>(run: &Run<'r>, order: &Order) -> Result<(u32, &'r Note), (u32, Stri
     let start = order.event.filter(|_| order.intervention.no_effect.is_none());
     start.and_then(|event| first_note(run, event, &|_| true)).ok_or_else(|| {
         let event = order.event.unwrap_or(run.trace.last());
-        let why = because(run, run.stoppage(MANAGER, order.due), event);
+        let why = because_clause(run, run.crash_or_pause(MANAGER, order.due_event), event);
         (event, format!("She cannot send it{why}."))
     })
 }
@@ -133,5 +133,5 @@ fn summary(run: &Run) -> Outcome {
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("queries", "Good results", &cell)
-        .failures(total - good)
+        .failed_results(total - good)
 }

@@ -4,10 +4,12 @@
 use crate::engine::message::{Message, Note, SubId};
 use crate::story::Run;
 use crate::story::facts::query::{Query, SubQuery};
-use lesson::kit::words::{listed, spelled};
-use lesson::run::trace::Ending;
+use lesson::kit::words::{english_list, number_in_words};
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::Obstacle;
-use pieces::causes::{clause, clauses, hindrance, messages, noun, one_way_barrier, outage};
+use pieces::causes::{
+    clause, clauses, message_obstacle, messages, noun_for_node, one_way_obstacle, outage,
+};
 use sim::NodeId;
 
 /// The reason why an attempt brings no rows in time.
@@ -26,7 +28,7 @@ pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> Str
     for obstacle in obstacles {
         match *obstacle {
             Obstacle::Cut(from, to) if obstacles.iter().filter(is_cut).count() > 1 => {
-                beyond.push(noun(run, from.max(to)));
+                beyond.push(noun_for_node(run, from.max(to)));
             }
             _ => others.push(*obstacle),
         }
@@ -34,10 +36,10 @@ pub(super) fn joint_clause(run: &Run, obstacles: &[Obstacle], event: u32) -> Str
     let mut clauses = clauses(run, &others, event);
     match beyond.len() {
         0 => {}
-        2 => clauses.push(format!("the cut blocks contact with {}", listed(&beyond))),
+        2 => clauses.push(format!("the cut blocks contact with {}", english_list(&beyond))),
         count => clauses.push(format!("the cut blocks contact with {count} source machines")),
     }
-    listed(&clauses)
+    english_list(&clauses)
 }
 
 /// Returns one clause about `failures`.
@@ -56,8 +58,8 @@ pub(super) fn describe(run: &Run, failures: &[Failure], event: u32) -> String {
     for (nodes, kind, flaw) in [(old, "replicas", "old"), (slow, "machines", "slow")] {
         match nodes[..] {
             [] => {}
-            [only] => clauses.push(format!("{} is too {flaw}", noun(run, only))),
-            _ => clauses.push(format!("{} {kind} are too {flaw}", spelled(nodes.len()))),
+            [only] => clauses.push(format!("{} is too {flaw}", noun_for_node(run, only))),
+            _ => clauses.push(format!("{} {kind} are too {flaw}", number_in_words(nodes.len()))),
         }
     }
     clauses.extend((!obstacles.is_empty()).then(|| joint_clause(run, &obstacles, event)));
@@ -72,11 +74,11 @@ pub(super) fn hindered(
 ) -> Vec<(u32, Obstacle)> {
     let mut all = Vec::new();
     for (message, _) in messages(run, until, &|_, content| is_wanted(content)) {
-        let event = match message.ending {
-            Ending::Lost(event, _) | Ending::Arrived(event) => event.min(until),
+        let event = match message.outcome {
+            MessageOutcome::Lost(event, _) | MessageOutcome::Arrived(event) => event.min(until),
             _ => until,
         };
-        all.extend(hindrance(run, message, event).map(|obstacle| (event, obstacle)));
+        all.extend(message_obstacle(run, message, event).map(|obstacle| (event, obstacle)));
     }
     all
 }
@@ -125,8 +127,8 @@ fn why_no_rows(run: &Run, attempt: SubId, node: NodeId, sent: u32) -> Failure {
     {
         return Failure::TooOld(node);
     }
-    let stoppage = run.stoppage(node, sent).and(run.stoppage(node, deadline));
-    let fault = stoppage.or(own.iter().rev().find_map(|it| hindrance(run, it.0, deadline)));
+    let stoppage = run.crash_or_pause(node, sent).and(run.crash_or_pause(node, deadline));
+    let fault = stoppage.or(own.iter().rev().find_map(|it| message_obstacle(run, it.0, deadline)));
     fault.or(outage(run.trace, node, sent, deadline)).map_or(Failure::TooSlow(node), Failure::Fault)
 }
 
@@ -136,8 +138,8 @@ pub(super) fn why_behind(run: &Run, replica: NodeId, event: u32) -> String {
     let mut updates = run.trace.messages.iter().filter(|it| it.sent_by <= event);
     let latest = updates.rfind(|it| (it.name.from, it.name.to) == (primary, replica));
     let is_cut = run.is_cut_off(primary, replica, event);
-    let barrier = one_way_barrier(run, primary, replica, event);
-    match barrier.or_else(|| hindrance(run, latest?, event)) {
+    let barrier = one_way_obstacle(run, primary, replica, event);
+    match barrier.or_else(|| message_obstacle(run, latest?, event)) {
         Some(it) if is_cut || matches!(it, Obstacle::Cut(..)) => {
             "a cut has blocked its updates".into()
         }

@@ -12,7 +12,7 @@ use crate::story::facts::feed::Feed;
 use crate::story::facts::query::{Origin, Query, sent_by};
 use crate::story::facts::{interruption, is_central};
 use crate::story::script::FALL;
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace::{FaultInterval, FaultIntervalKind};
 use lesson::telling::Obstacle;
 use pieces::causes::{self, clause, outage};
@@ -87,7 +87,10 @@ fn slow_source(run: &Run, query: &Query) -> Option<String> {
     }
     let mut earlier = run.notes(0).iter().take_while(|it| it.0 < slowest.ended);
     earlier.find(|(_, node, note)| *node == read.from && matches!(note, Note::Speed(_)))?;
-    Some(format!("The join waits for {}, its slowest source.", causes::noun(run, read.from)))
+    Some(format!(
+        "The join waits for {}, its slowest source.",
+        causes::noun_for_node(run, read.from)
+    ))
 }
 
 /// Tells the worst flaw of the result. A correct one has a cause only if it is lucky.
@@ -106,7 +109,7 @@ fn quality(run: &Run, query: &Query) -> Told {
     };
     if !answer.absent.is_empty() {
         let names = match &answer.names_of(&answer.missing)[..] {
-            few @ ([_] | [_, _]) => listed(few),
+            few @ ([_] | [_, _]) => english_list(few),
             many => format!("{} sources", many.len()),
         };
         let partial = format!("a partial {noun} without {names}");
@@ -162,7 +165,10 @@ fn quality(run: &Run, query: &Query) -> Told {
             let why = why_behind(run, read.from, query.planned);
             let ignores_bound = it.freshness.is_some() && !it.is_enabled(Line::RejectOld);
             let check = if ignores_bound { " It no longer checks the bound." } else { "" };
-            format!("{} has old prices, because {why}.{check}", causes::noun(run, read.from))
+            format!(
+                "{} has old prices, because {why}.{check}",
+                causes::noun_for_node(run, read.from)
+            )
         }
     };
     if answer.stale.contains(&read.source) {
@@ -221,7 +227,9 @@ pub(super) fn no_fall(run: &Run, event: u32) -> Option<String> {
     let (_, fall) = commands(run, |it| *it == Command::Tick(FALL)).into_iter().next()?;
     let has_fallen =
         fall.intervention.no_effect.is_none() && fall.event.is_some_and(|at| at < event);
-    let stoppage = run.stoppage(fall.node, fall.due).filter(|_| !has_fallen && fall.due < event)?;
+    let stoppage = run
+        .crash_or_pause(fall.node, fall.due_event)
+        .filter(|_| !has_fallen && fall.due_event < event)?;
     Some(format!("{}, so the fall in prices is not published.", clause(run, stoppage, event)))
 }
 
@@ -229,7 +237,7 @@ pub(super) fn no_fall(run: &Run, event: u32) -> Option<String> {
 fn frozen_prices(run: &Run, query: &Query) -> Option<String> {
     let it = run.settings;
     let read = query.read(it.last_feed()).filter(|read| it.depends_on(query.answer, read))?;
-    run.stoppage(it.replica(read.source, 0), query.planned)?;
+    run.crash_or_pause(it.replica(read.source, 0), query.planned)?;
     Some(no_fall(run, query.planned)? + " Her prices are from before.")
 }
 
@@ -267,12 +275,12 @@ fn caught_up(run: &Run, query: &Query) -> Option<String> {
     let read = query.read(run.settings.last_feed())?;
     let is_healed_cut = |fault: &FaultInterval| {
         matches!(fault.kind, FaultIntervalKind::Cut(_))
-            && fault.to.is_some_and(|to| to < query.planned)
+            && fault.end_event.is_some_and(|to| to < query.planned)
     };
     let has_caught_up = query.origin(run, read) == Origin::Replica
         && follows_fall(run, query)
         && run.trace.fault_intervals.iter().any(is_healed_cut);
-    let replica = causes::noun(run, read.from);
+    let replica = causes::noun_for_node(run, read.from);
     has_caught_up.then(|| format!("By then every cut has healed, so {replica} has the new prices."))
 }
 
@@ -284,7 +292,7 @@ fn how_served(run: &Run, query: &Query) -> String {
     if let Some(read) = read.min_by_key(|read| read.source == it.last_feed()) {
         return format!(
             "A replica is too old, so {} answers instead.",
-            causes::noun(run, read.from)
+            causes::noun_for_node(run, read.from)
         );
     }
     let all_from = |origin| query.answer.reads.iter().all(|read| query.origin(run, read) == origin);

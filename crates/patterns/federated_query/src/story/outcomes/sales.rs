@@ -11,9 +11,11 @@ use crate::story::Run;
 use crate::story::facts::first_note;
 use crate::story::facts::query::{Origin, Query, asked};
 use lesson::kit::words::{capitalize, dollars};
-use lesson::run::trace::{self, Ending, FaultIntervalKind};
+use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
 use lesson::telling::Obstacle;
-use pieces::causes::{self, barrier, because, clause, messages, noun, outage};
+use pieces::causes::{
+    self, because_clause, clause, connection_obstacle, messages, noun_for_node, outage,
+};
 use sim::{NodeId, Time};
 
 pub(super) fn no_sale(event: u32, cause: &str) -> Told {
@@ -27,7 +29,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
         _ => (0, false),
     });
     if !has_result {
-        let why = because(run, why_no_result(run, start), start);
+        let why = because_clause(run, why_no_result(run, start), start);
         return no_sale(start, &format!("She has no result to choose a holding from{why}."));
     }
     if matches!(note, Note::NothingToSell) {
@@ -45,7 +47,7 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
     }
     let pause = (run.trace.record(start).time > due).then_some(Obstacle::Paused(MANAGER));
     let holdup = hindrance.map(|(_, obstacle)| obstacle).or(pause);
-    if let Some(told) = replies.iter().find_map(|it| proceeds(run, start, it.ending, holdup)) {
+    if let Some(told) = replies.iter().find_map(|it| proceeds(run, start, it.outcome, holdup)) {
         return Told { wait: Some(run.trace.record(told.event).time.since(due)), ..told };
     }
     // If every message arrives, only a crash can have made the laptop forget the order.
@@ -70,13 +72,19 @@ pub(super) fn tell(run: &Run, note: &Note, start: u32, due: Time) -> Told {
 fn why_no_result(run: &Run, event: u32) -> Option<Obstacle> {
     let attempts =
         hindered(run, event, &|it| matches!(it, Message::Ask { .. } | Message::Answer(_)));
-    let obstacle = barrier(run, MANAGER, ENGINE, event).or(attempts.last().map(|it| it.1));
+    let obstacle =
+        connection_obstacle(run, MANAGER, ENGINE, event).or(attempts.last().map(|it| it.1));
     obstacle.or([MANAGER, ENGINE].into_iter().find_map(|id| outage(run.trace, id, 0, event)))
 }
 
 /// Tells the sale from `start`, if the reply with this `ending` confirms it.
-fn proceeds(run: &Run, start: u32, ending: Ending, holdup: Option<Obstacle>) -> Option<Told> {
-    let Ending::Arrived(event) = ending else { return None };
+fn proceeds(
+    run: &Run,
+    start: u32,
+    ending: MessageOutcome,
+    holdup: Option<Obstacle>,
+) -> Option<Told> {
+    let MessageOutcome::Arrived(event) = ending else { return None };
     let (_, note) = first_note(run, event, &|_| true).filter(|(at, _)| *at == event)?;
     let &Note::Sold { shares, expected, paid, ref answer, .. } = note else { return None };
     let feed = run.trace.record(run.trace.record(event).cause?).node?;
@@ -122,11 +130,11 @@ fn price_origin(
     let updates = messages(run, event, &|it, _| (it.name.from, it.name.to) == (primary, read.from));
     let is_missed = |it: &&(&trace::Message, &Message)| run.obstacle_of(it.0, event).is_some();
     let missed = updates.iter().rev().take_while(is_missed).last();
-    let lag = missed.and_then(|(update, _)| causes::hindrance(run, update, event));
+    let lag = missed.and_then(|(update, _)| causes::message_obstacle(run, update, event));
     Some(match query.origin(run, read) {
         Origin::Copy => ("the central copy".to_string(), None),
         Origin::Cache => ("the engine's cache".to_string(), None),
-        _ => (noun(run, read.from), lag),
+        _ => (noun_for_node(run, read.from), lag),
     })
 }
 
@@ -135,7 +143,7 @@ fn standstill(run: &Run, feed: NodeId, event: u32) -> Option<String> {
     let stops = [FaultIntervalKind::Down(feed), FaultIntervalKind::Paused(feed)];
     let mut own = run.trace.fault_intervals.iter().filter(|it| stops.contains(&it.kind));
     let is_long = |from, to| to < event && run.span(from, to) >= run.settings.tick;
-    let stop = own.find(|it| it.to.is_some_and(|to| is_long(it.from, to)))?;
-    let obstacle = outage(run.trace, feed, stop.from, stop.from)?;
+    let stop = own.find(|it| it.end_event.is_some_and(|to| is_long(it.start_event, to)))?;
+    let obstacle = outage(run.trace, feed, stop.start_event, stop.start_event)?;
     Some(format!("the live price stood still while {}.", clause(run, obstacle, event)))
 }

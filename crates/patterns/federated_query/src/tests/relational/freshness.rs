@@ -30,7 +30,7 @@ fn rows_from(trace: &Trace, code: &str) -> Vec<String> {
     };
     let records = trace.records.iter().filter(|record| record.message.as_ref().is_some_and(of));
     let notes = records.flat_map(|record| &record.notes);
-    notes.filter(|it| it.fact == "gets-rows").map(|it| it.text.clone()).collect()
+    notes.filter(|it| it.fact_id == "gets-rows").map(|it| it.text.clone()).collect()
 }
 
 /// A primary's current data is never too old, however long ago it last changed.
@@ -139,7 +139,7 @@ fn an_answer_without_a_source_is_incomplete() {
 fn late_rows_are_reported_as_late() {
     let late = run("replicas=1&timeout=50ms&latency=constant&skip=all&do=1s.slow.FB1.5~2s.ask.M");
     let notes = late.records.iter().flat_map(|record| &record.notes);
-    let ignored: Vec<_> = notes.filter(|note| note.fact == "ignores-rows").collect();
+    let ignored: Vec<_> = notes.filter(|note| note.fact_id == "ignores-rows").collect();
     // Duplicates have the same fact, so only the text tells the two apart.
     assert!(ignored.len() == 1 && ignored[0].text.contains("has given up"), "{ignored:?}");
 }

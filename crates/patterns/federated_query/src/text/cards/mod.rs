@@ -11,7 +11,7 @@ use crate::engine::manager::Manager;
 use crate::engine::query_engine::{Engine, RunningQuery, Stage, SubQueryRun};
 use crate::engine::source::Source;
 use crate::{Federation, Workload};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Switch, Tone};
 use sim::{NodeId, Span, Status, World};
 
@@ -118,7 +118,7 @@ fn manager_card(it: &Federation, manager: &Manager) -> Card {
             [(wording::MISSING, &result.missing), (wording::OVER_BOUND, &result.stale)]
         {
             if !sources.is_empty() {
-                rows.push(Row::volatile(name, listed(&it.names(sources))).tone(Tone::Warn));
+                rows.push(Row::volatile(name, english_list(&it.names(sources))).tone(Tone::Warn));
             }
         }
     }

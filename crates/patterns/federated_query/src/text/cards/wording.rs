@@ -5,7 +5,7 @@ use crate::engine::message::SubId;
 use crate::text::sub_queries_are;
 use crate::text::{money, short_duration};
 use lesson::Picture;
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::Span;
 
 // The manager.
@@ -40,7 +40,7 @@ pub(crate) fn query(number: u32) -> String {
 pub(crate) fn queries(numbers: impl Iterator<Item = u32>) -> String {
     let numbers: Vec<String> = numbers.map(|number| number.to_string()).collect();
     let queries = if numbers.len() == 1 { "query" } else { "queries" };
-    format!("{queries} {}", listed(&numbers))
+    format!("{queries} {}", english_list(&numbers))
 }
 
 pub(crate) fn result(result: &Answer) -> String {
@@ -137,7 +137,7 @@ pub type Table<'t> = (&'t str, usize);
 
 pub(crate) fn tables(all: &[Table<'_>]) -> String {
     let table = |(name, count): &Table<'_>| format!("{name} ({})", rows(*count));
-    listed(&all.iter().map(table).collect::<Vec<String>>())
+    english_list(&all.iter().map(table).collect::<Vec<String>>())
 }
 
 pub(crate) fn serves(id: SubId) -> String {

@@ -9,15 +9,16 @@ use crate::Idempotency;
 use crate::engine::message::{PRICE, Pay, RUSH};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Outcome, Play, Setup, Style, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Outcome, Play, Setup,
+    fault_and_repair,
 };
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::{Moment, Shot};
 use observer::{
     CHARGE_TWICE, CHARGES, NEXT_REPLY, Observer, PAID, PARCELS, PAY_THROUGH_CRASH, REQUESTS, RETRY,
     WAIT,
 };
-use pieces::free_play::unless_down;
+use pieces::free_play::disable_if_down;
 use sim::{Fault, Intervention, MessageFault, MessageName, NodeId, Span, Time, World};
 
 /// Number of Traffic's turns, one a second on the screen, from the end of a purchase to the next.
@@ -34,54 +35,71 @@ pub(crate) struct FreePlay {
 
 impl Play<Idempotency> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&work=100ms&timeout=400ms&backoff=none",
+        opening_query: "skip=all&work=100ms&timeout=400ms&backoff=none",
         opens_at: Time(0),
         slowdown_tenths: 150,
         greeting: "The shop is open.",
         traffic: Some((1, "Ana now pays again about 200\u{a0}ms after each purchase ends.")),
         tasks: &[RETRY, PAY_THROUGH_CRASH, CHARGE_TWICE],
         scores: &[PAID, REQUESTS, CHARGES, PARCELS, WAIT],
-        requests: "Wait for each purchase",
+        request_bars_label: "Wait for each purchase",
     };
 
     fn buttons(_: &Idempotency, shot: &Shot<'_, Idempotency>) -> Vec<Button> {
-        let pay = Button::new("pay", "Pay $40", Style::Request).does(pay(), "on Ana’s phone");
-        let rush = Button::new("rush", "Start a rush", Style::Request)
-            .does(AnyIntervention::command(ANA, "rush", []), format!("{RUSH} purchases at once"));
+        let pay = Button::new("pay", "Pay $40", ActionStyle::Request)
+            .with_action(pay(), "on Ana’s phone");
+        let rush = Button::new("rush", "Start a rush", ActionStyle::Request).with_action(
+            AnyIntervention::command(ANA, "rush", []),
+            format!("{RUSH} purchases at once"),
+        );
         let (reply, which_reply) = reply_to_lose(shot);
-        let lose = Button::new("lose", "Lose the reply", Style::Split)
-            .does(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply);
-        let crash = Button::new("crash", "Crash the service", Style::Crash)
-            .does(AnyIntervention::crash(SERVICE), "payment service");
+        let lose = Button::new("lose", "Lose the reply", ActionStyle::Split)
+            .with_action(disturb(SERVICE, ANA, reply, MessageFault::Drop), which_reply);
+        let crash = Button::new("crash", "Crash the service", ActionStyle::Crash)
+            .with_action(AnyIntervention::crash(SERVICE), "payment service");
         vec![
-            unless_down(pay, shot.status(ANA), "phone"),
-            unless_down(rush, shot.status(ANA), "phone"),
+            disable_if_down(pay, shot.status(ANA), "phone"),
+            disable_if_down(rush, shot.status(ANA), "phone"),
             lose,
-            unless_down(crash, shot.status(SERVICE), "service"),
+            disable_if_down(crash, shot.status(SERVICE), "service"),
         ]
     }
 
-    fn click(settings: &Idempotency, shot: &Shot<'_, Idempotency>, key: &str) -> Option<Click> {
+    fn click_effect(
+        settings: &Idempotency,
+        shot: &Shot<'_, Idempotency>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         match key {
-            "ana" | "speech" | "phone" => Some(Click::Intervention(format!("Pay ${PRICE}"), pay())),
+            "ana" | "speech" | "phone" => {
+                Some(ClickEffect::Intervention(format!("Pay ${PRICE}"), pay()))
+            }
             "key" => {
                 let value = if settings.keys { "off" } else { "on" };
-                Some(Click::Set(format!("Turn idempotency keys {value}"), "keys", value))
+                Some(ClickEffect::ChangeSetting(
+                    format!("Turn idempotency keys {value}"),
+                    "keys",
+                    value,
+                ))
             }
             _ => rewind::click(shot, key),
         }
     }
 
-    fn menu(_: &Idempotency, shot: &Shot<'_, Idempotency>, node: NodeId) -> Vec<Click> {
+    fn node_menu_items(
+        _: &Idempotency,
+        shot: &Shot<'_, Idempotency>,
+        node: NodeId,
+    ) -> Vec<ClickEffect> {
         if node != ANA {
             return rewind::menu(shot, node);
         }
         let (request, which) = current_message(shot, ANA, SERVICE);
         let double = disturb(ANA, SERVICE, request, MessageFault::Duplicate);
-        vec![Click::Intervention(format!("Double the request ({which})"), double)]
+        vec![ClickEffect::Intervention(format!("Double the request ({which})"), double)]
     }
 
-    fn title(
+    fn feed_title(
         _: &Idempotency,
         _: &World<Idempotency>,
         action: &Intervention<Idempotency>,
@@ -130,7 +148,7 @@ impl Play<Idempotency> for FreePlay {
 
     /// The world does not tell how many replies have been sent, so Chaos cannot name the next one.
     /// It loses replies by cutting their direction of the connection instead.
-    fn chaos(
+    fn chaos_episode(
         _: &Idempotency,
         world: &World<Idempotency>,
         dice: &mut Dice,
@@ -162,7 +180,7 @@ fn disturb(from: NodeId, to: NodeId, ordinal: u32, fault: MessageFault) -> AnyIn
 /// Returns the current reply or, if earlier presses already wait for replies, the one after those.
 fn reply_to_lose(shot: &Shot<'_, Idempotency>) -> (u32, &'static str) {
     let feed = shot.trace.live().map(|it| it.journal.feed_at(shot.event, shot.now(), 50));
-    let outcomes = feed.iter().flatten().flat_map(|it| &it.outcomes);
+    let outcomes = feed.iter().flatten().flat_map(|it| &it.lines);
     let armed = outcomes.filter(|it| matches!(it, Outcome::Pending(it, _) if **it == *NEXT_REPLY));
     match (current_message(shot, SERVICE, ANA), armed.count() as u32) {
         ((next, NEXT), armed @ 1..) => (next + armed, "one more"),
@@ -176,9 +194,11 @@ fn current_message(shot: &Shot<'_, Idempotency>, from: NodeId, to: NodeId) -> (u
     let all = &shot.trace.messages;
     let mut sent = all[..all.partition_point(|it| it.sent_by <= shot.event)].iter();
     let latest = sent.rfind(|it| (it.name.from, it.name.to, it.copy_of) == (from, to, None));
-    match latest.map(|it| (it.name.ordinal, it.ending)) {
+    match latest.map(|it| (it.name.ordinal, it.outcome)) {
         None => (1, NEXT),
-        Some((ordinal, Ending::Arrived(end) | Ending::Lost(end, _))) if end <= shot.event => {
+        Some((ordinal, MessageOutcome::Arrived(end) | MessageOutcome::Lost(end, _)))
+            if end <= shot.event =>
+        {
             (ordinal + 1, NEXT)
         }
         Some((ordinal, _)) => (ordinal, "the one in flight"),

@@ -11,9 +11,9 @@ use crate::engine::message::{Message, Note, PRICE};
 use crate::engine::phone::{Phase, Purchase};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone, phones, service, warehouse};
 use lesson::kit::words::{dollars, pluralize};
-use lesson::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, Task, duration};
 use lesson::{Moment, Tone};
-use pieces::free_play::{MessageFaults, Outages};
+use pieces::free_play::{OpenOutages, PendingMessageFaults};
 use sim::{MessageName, NodeId, OpId, SortedMap, Status, Time};
 
 pub(super) const RETRY: Task = Task {
@@ -32,11 +32,11 @@ pub(super) const CHARGE_TWICE: Task = Task {
     hint: "Turn idempotency keys off. With at least 2 attempts, press Lose the reply and then pay.",
 };
 
-pub(super) const PAID: ScoreName = ScoreName { id: "paid", label: "Shown as paid" };
-pub(super) const REQUESTS: ScoreName = ScoreName { id: "requests", label: "Requests sent" };
-pub(super) const CHARGES: ScoreName = ScoreName { id: "charges", label: "Charges" };
-pub(super) const PARCELS: ScoreName = ScoreName { id: "parcels", label: "Parcels" };
-pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
+pub(super) const PAID: ScoreSpec = ScoreSpec { id: "paid", label: "Shown as paid" };
+pub(super) const REQUESTS: ScoreSpec = ScoreSpec { id: "requests", label: "Requests sent" };
+pub(super) const CHARGES: ScoreSpec = ScoreSpec { id: "charges", label: "Charges" };
+pub(super) const PARCELS: ScoreSpec = ScoreSpec { id: "parcels", label: "Parcels" };
+pub(super) const WAIT: ScoreSpec = ScoreSpec { id: "wait", label: "Typical wait" };
 
 pub(super) const NEXT_REPLY: &str = "Waiting for the next reply";
 
@@ -65,27 +65,27 @@ pub(super) struct Observer {
     rushes: Vec<Rush>,
     /// Number of requests that the phones have sent.
     requests: u64,
-    message_faults: MessageFaults,
-    outages: Outages,
+    message_faults: PendingMessageFaults,
+    outages: OpenOutages,
 }
 
 impl Observer {
     /// Whether Ana's phone waits for the result of a purchase.
     pub(super) fn is_ana_waiting(&self) -> bool {
-        self.purchases.iter().any(|(id, it)| id.at == ANA && it.waiting_since.is_some())
+        self.purchases.iter().any(|(id, it)| id.node == ANA && it.waiting_since.is_some())
     }
 
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if now.step.index == 0 {
             let key = if now.protocol.keys { "an idempotency key" } else { "no idempotency key" };
             let text = format!("Headphones cost ${PRICE}. Ana’s requests to pay carry {key}.");
-            journal.tell(Journal::GREETING, &text);
+            journal.add_sentence(Journal::GREETING, &text);
         }
         for (node, note) in now.notes() {
             self.on_note(now, node, *note, journal);
         }
         self.outages.observe(now, journal, describe_crash, describe_return);
-        for &id in &now.step.sent {
+        for &id in &now.step.sent_envelopes {
             if let Some(followed) = self.purchase_of(now.envelopes[id as usize].message) {
                 followed.messages.push(id);
             }
@@ -106,7 +106,7 @@ impl Observer {
         self.requests +=
             now.sent().filter(|it| matches!(it.message, Message::Charge(_))).count() as u64;
         if now.step.index == 0 || now.notes().next().is_some() {
-            journal.count(REQUESTS, self.requests, Tone::Plain);
+            journal.set_count(REQUESTS, self.requests, Tone::Plain);
             update_scores(now, journal);
         }
     }
@@ -117,8 +117,8 @@ impl Observer {
         match note {
             Note::Pays(id) => {
                 let state = format!("Purchase {} waits for “Paid”. Waiting", id.number);
-                journal.pend(journal.action(), &state);
-                self.purchases.insert(id, new(journal.action()));
+                journal.set_pending(journal.current_action_entry(), &state);
+                self.purchases.insert(id, new(journal.current_action_entry()));
             }
             Note::Rush(count) => {
                 let is_in_rush = node == ANA;
@@ -129,15 +129,15 @@ impl Observer {
             }
             Note::Sleeps(id, ..) => {
                 let state = format!("Purchase {} has timed out. Backing off", id.number);
-                journal.pend(self.purchases.get(&id).and_then(|it| it.entry), &state);
+                journal.set_pending(self.purchases.get(&id).and_then(|it| it.entry), &state);
             }
             Note::Retries(request) => {
                 let (id, attempt) = (request.key.purchase, request.attempt);
                 let Some(followed) = self.purchases.get(&id) else { return };
                 let state = format!("Purchase {} is on attempt {attempt}. Waiting", id.number);
-                journal.pend(followed.entry, &state);
+                journal.set_pending(followed.entry, &state);
                 let is_caused = followed.is_caused() || !self.outages.is_empty();
-                journal.task(RETRY, node == ANA && is_caused);
+                journal.complete_task_if(RETRY, node == ANA && is_caused);
             }
             Note::Confirmed(id) | Note::GivesUp(id) => {
                 if let Some(followed) = self.purchases.get_mut(&id) {
@@ -149,8 +149,11 @@ impl Observer {
                 followed.charges += 1;
                 if followed.charges == 2 {
                     let is_caused = followed.is_caused() || !self.outages.is_empty();
-                    journal.task(CHARGE_TWICE, key.purchase.at == ANA && is_caused);
-                    journal.incident("A purchase was charged twice.", why_twice(now, key.purchase));
+                    journal.complete_task_if(CHARGE_TWICE, key.purchase.node == ANA && is_caused);
+                    journal.add_incident(
+                        "A purchase was charged twice.",
+                        why_twice(now, key.purchase),
+                    );
                 }
             }
             _ => {}
@@ -172,13 +175,13 @@ impl Observer {
     ) {
         if let Some(followed) = self.purchase_of(message) {
             followed.faults.push(entry);
-            return journal.pend(entry, "Purchase in progress");
+            return journal.set_pending(entry, "Purchase in progress");
         }
         let repeat =
             if now.protocol.is_on(Line::ShipOnce) { "ships nothing" } else { "ships again" };
         let text =
             format!("The service resends an order until its ACK arrives. A repeat {repeat}.");
-        journal.tell(entry, &text);
+        journal.add_sentence(entry, &text);
     }
 }
 
@@ -192,33 +195,35 @@ impl Followed {
     fn show_result(&mut self, now: &Now<'_>, id: OpId, journal: &mut Journal) {
         let Purchase { request, phase } = purchase(now, id);
         let is_paid = phase == Phase::Paid;
-        journal.task(PAY_THROUGH_CRASH, id.at == ANA && is_paid && self.has_met_crash);
+        journal
+            .complete_task_if(PAY_THROUGH_CRASH, id.node == ANA && is_paid && self.has_met_crash);
         let Some(began) = self.waiting_since.take() else {
-            return journal.tell(self.entry, "A late reply arrived, so it now shows “Paid”.");
+            return journal
+                .add_sentence(self.entry, "A late reply arrived, so it now shows “Paid”.");
         };
         let (wait, attempts) = (now.step.time.since(began), pluralize(request.attempt, "attempt"));
-        journal.request(live::Request { wait, is_bad: !is_paid || self.charges > 1 });
+        journal.record_request(live::ScoredRequest { wait, is_bad: !is_paid || self.charges > 1 });
         let (number, wait) = (id.number, duration(wait));
         let text = match (phase, request.attempt) {
             (Phase::Paid, 1) => format!("Purchase {number} shows “Paid” after {wait}."),
             (Phase::Paid, _) => {
                 format!("Purchase {number} shows “Paid” after {wait} and {attempts}.")
             }
-            _ if id.at == ANA => {
+            _ if id.node == ANA => {
                 format!(
                     "The phone gave up on purchase {number} after {attempts}, without a result."
                 )
             }
             _ => format!("The phone gave up after {attempts}, without knowing the result."),
         };
-        journal.tell(self.entry, &text);
+        journal.add_sentence(self.entry, &text);
         if !is_paid && self.entry.is_none() && !self.is_in_rush {
-            journal.incident("A customer was left without an answer.", &text);
+            journal.add_incident("A customer was left without an answer.", &text);
         }
     }
 
     fn is_over(&self, now: &Now<'_>, id: OpId) -> bool {
-        let is_in_flight = |message: &u32| now.envelopes[*message as usize].journey.is_in_flight();
+        let is_in_flight = |message: &u32| now.envelopes[*message as usize].status.is_in_flight();
         let is_running = || {
             now.world.slot(SERVICE).status != Status::Down
                 && service(now.world).running.values().any(|job| job.request.key.purchase == id)
@@ -229,7 +234,7 @@ impl Followed {
     /// Reports the final number of charges.
     fn conclude(&self, now: &Now<'_>, id: OpId, journal: &mut Journal) {
         let Purchase { request, phase } = purchase(now, id);
-        let customer = if id.at == ANA { "Ana" } else { "The customer" };
+        let customer = if id.node == ANA { "Ana" } else { "The customer" };
         let bill = match self.charges {
             0 => format!("{customer} was not charged."),
             1 => format!("{customer} paid once."),
@@ -238,7 +243,7 @@ impl Followed {
             }
         };
         if self.charges != 1 || phase != Phase::Paid || request.attempt > 1 {
-            journal.tell(self.entry, &bill);
+            journal.add_sentence(self.entry, &bill);
         }
         let story = match (request.attempt, request.key.created_for, now.protocol.keys) {
             (1, ..) if phase != Phase::Paid => "The phone did not retry.",
@@ -249,13 +254,13 @@ impl Followed {
             (_, _, true) => "The phone retried with a new key.",
         };
         for entry in &self.faults {
-            journal.tell(*entry, &format!("{story} {bill}"));
+            journal.add_sentence(*entry, &format!("{story} {bill}"));
         }
     }
 }
 
 fn purchase(now: &Now<'_>, id: OpId) -> Purchase {
-    phone(now.world, id.at).purchases[id.number as usize - 1]
+    phone(now.world, id.node).purchases[id.number as usize - 1]
 }
 
 fn why_twice(now: &Now<'_>, id: OpId) -> &'static str {
@@ -311,13 +316,13 @@ fn update_scores(now: &Now<'_>, journal: &mut Journal) {
     let (paid, purchases) = (phases().filter(|it| *it == Phase::Paid).count(), phases().count());
     if purchases > 0 {
         let tone = if phases().any(|it| it == Phase::Unknown) { Tone::Warn } else { Tone::Plain };
-        journal.score(PAID, Figure::Text(format!("{paid} of {purchases}")), tone);
+        journal.set_score(PAID, Figure::Text(format!("{paid} of {purchases}")), tone);
     }
     let tone = |is_wrong: bool| if is_wrong { Tone::Bad } else { Tone::Plain };
     let (charges, warehouse) = (service(now.world).charges.len(), warehouse(now.world));
     let is_overcharged = now.world.history().charged_twice.is_some();
     let parcels = warehouse.shipped();
-    journal.count(CHARGES, charges as u64, tone(is_overcharged));
-    journal.count(PARCELS, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
-    journal.score(WAIT, journal.typical_wait(), Tone::Plain);
+    journal.set_count(CHARGES, charges as u64, tone(is_overcharged));
+    journal.set_count(PARCELS, parcels.into(), tone(parcels as usize > warehouse.parcels.len()));
+    journal.set_score(WAIT, journal.median_wait(), Tone::Plain);
 }

@@ -5,7 +5,7 @@ use crate::engine::message::{ChargeId, Note};
 use crate::engine::protocol::{ANA, SERVICE, WAREHOUSE, phone, service};
 use crate::scene::PARCELS_MAX;
 use lesson::Shot;
-use lesson::live::Click;
+use lesson::live::ClickEffect;
 use sim::NodeId;
 
 type Now<'s> = Shot<'s, Idempotency>;
@@ -13,7 +13,7 @@ type Now<'s> = Shot<'s, Idempotency>;
 type Done = (u32, ChargeId);
 
 /// Returns the effect of a click on the part `key`. A stopped node keeps its own click.
-pub(super) fn click(shot: &Now<'_>, key: &str) -> Option<Click> {
+pub(super) fn click(shot: &Now<'_>, key: &str) -> Option<ClickEffect> {
     let (parent, part) = key.strip_prefix('/')?.strip_suffix('/')?.split_once('/')?;
     match (parent, part) {
         ("inset", "charges") => of_purchase(shot, charges(shot)).map(to_charge),
@@ -35,7 +35,7 @@ pub(super) fn click(shot: &Now<'_>, key: &str) -> Option<Click> {
 }
 
 /// Returns the lines of a node's menu: its latest charge, or the parcels on its shelf.
-pub(super) fn menu(shot: &Now<'_>, node: NodeId) -> Vec<Click> {
+pub(super) fn menu(shot: &Now<'_>, node: NodeId) -> Vec<ClickEffect> {
     match node {
         SERVICE => Vec::from_iter(charges(shot).next_back().map(to_charge)),
         WAREHOUSE => shelf(shot).into_iter().map(to_parcel).collect(),
@@ -72,10 +72,10 @@ fn of_purchase(shot: &Now<'_>, mut all: impl DoubleEndedIterator<Item = Done>) -
     all.rfind(|(_, id)| own.contains(id))
 }
 
-fn to_charge((event, id): Done) -> Click {
-    Click::Rewind(format!("Rewind to charge {id}"), event)
+fn to_charge((event, id): Done) -> ClickEffect {
+    ClickEffect::Rewind(format!("Rewind to charge {id}"), event)
 }
 
-fn to_parcel((event, id): Done) -> Click {
-    Click::Rewind(format!("Rewind to the parcel of charge {id}"), event)
+fn to_parcel((event, id): Done) -> ClickEffect {
+    ClickEffect::Rewind(format!("Rewind to the parcel of charge {id}"), event)
 }

@@ -22,10 +22,10 @@ pub(super) struct Rush {
 impl Rush {
     /// Begins to follow the phone's latest `count` purchases.
     pub(super) fn begin(now: &Now<'_>, count: u32, journal: &mut Journal) -> Rush {
-        let (entry, end) = (journal.action(), phone(now.world, ANA).purchases.len());
+        let (entry, end) = (journal.current_action_entry(), phone(now.world, ANA).purchases.len());
         let text = format!("The service can run only {WORKERS} requests at a time.");
-        journal.tell(entry, &text);
-        journal.pend(entry, "Waiting for “Paid”");
+        journal.add_sentence(entry, &text);
+        journal.set_pending(entry, "Waiting for “Paid”");
         let purchases = end - count as usize..end;
         Rush { entry, began: now.step.time, purchases, has_retried: false }
     }
@@ -35,12 +35,12 @@ impl Rush {
         let all = &phone(now.world, ANA).purchases[self.purchases.clone()];
         let times_out = all.iter().any(|it| it.phase == Phase::Sleeping || it.request.attempt > 1);
         if times_out && !std::mem::replace(&mut self.has_retried, true) {
-            journal.tell(self.entry, retry_text(now.protocol.backoff));
-            journal.pend(self.entry, "Retrying");
+            journal.add_sentence(self.entry, retry_text(now.protocol.backoff));
+            journal.set_pending(self.entry, "Retrying");
         }
         let is_open = all.iter().any(|it| matches!(it.phase, Phase::Waiting | Phase::Sleeping));
         if !is_open {
-            journal.tell(self.entry, &self.result(now, all));
+            journal.add_sentence(self.entry, &self.result(now, all));
         }
         is_open
     }

@@ -8,7 +8,7 @@ use crate::checks::guarantees::{ONCE, PAID, SHIPPED, unconfirmed, unshipped};
 use crate::engine::message::Message;
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{service, warehouse};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::{OpId, World};
 
 /// Returns how often `purchase` has been charged.
@@ -16,26 +16,29 @@ pub(crate) fn charges(world: &World<Idempotency>, purchase: OpId) -> usize {
     service(world).charges.iter().filter(|key| key.purchase == purchase).count()
 }
 
-pub(crate) fn ending(run: &Finished<'_, Idempotency>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, Idempotency>) -> Epilogue {
     let (mut ending, world) = (Epilogue::default(), run.world);
     for sentence in failures(run) {
-        ending.harm(&[PAID], &sentence);
-        ending.failed(sentence);
+        ending.set_violation_text(&[PAID], &sentence);
+        ending.add_failed_requests(sentence);
     }
     let (history, all_charges) = (world.history(), service(world).charges.len());
     if let Some(purchase) = history.charged_twice {
         let extra = all_charges - history.charged.len();
-        ending.harm(&[ONCE], &text::overcharged(purchase, charges(world, purchase), extra));
+        ending.set_violation_text(
+            &[ONCE],
+            &text::overcharged(purchase, charges(world, purchase), extra),
+        );
     }
-    ending.harm(&[SHIPPED], &text::unshipped(unshipped(world).count()));
+    ending.set_violation_text(&[SHIPPED], &text::unshipped(unshipped(world).count()));
     let originals = run.envelopes.iter().filter(|it| it.copy_of.is_none());
     let requests = originals.filter(|it| matches!(it.message, Message::Charge(_))).count();
-    ending.state(text::totals(requests, all_charges, warehouse(world).shipped()));
+    ending.add_final_state(text::totals(requests, all_charges, warehouse(world).shipped()));
     ending
 }
 
 /// Describes the purchases that were never confirmed. In an incomplete run, open ones do not count.
-fn failures(run: &Finished<'_, Idempotency>) -> Vec<String> {
+fn failures(run: &FinishedRun<'_, Idempotency>) -> Vec<String> {
     let failed = unconfirmed(run.world).filter(|it| run.is_complete || it.phase == Phase::Unknown);
     let failed: Vec<OpId> = failed.map(|it| it.id()).collect();
     if failed.len() > 2 {

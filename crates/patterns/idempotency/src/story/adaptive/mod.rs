@@ -26,13 +26,13 @@ fn text_if_noted(now: &Now<'_>, predicate: impl Fn(&Note) -> bool, text: &str) -
 
 /// Returns the name of a purchase, such as "purchase 2", if its phone has made several.
 pub(crate) fn name_among_several(world: &World<Idempotency>, purchase: OpId) -> Option<String> {
-    let has_several = phone(world, purchase.at).purchases.len() > 1;
+    let has_several = phone(world, purchase.node).purchases.len() > 1;
     has_several.then(|| text::purchase_name(purchase))
 }
 
 /// Returns the number of the latest attempt at a purchase.
 fn attempt(world: &World<Idempotency>, purchase: OpId) -> u32 {
-    let mut all = phone(world, purchase.at).purchases.iter();
+    let mut all = phone(world, purchase.node).purchases.iter();
     all.rfind(|it| it.id() == purchase).map_or(1, |it| it.request.attempt)
 }
 
@@ -77,7 +77,7 @@ pub(crate) fn narration() -> Narration<Idempotency> {
         .part(part("lost-reply", lost_reply))
         .part(part("backoff", backoff))
         .question("retry", questions::repeated_request)
-        .retold("confirmed", |now| {
+        .once_per_outcome("confirmed", |now| {
             let charges = ending::charges(now.world, confirmed_purchase(now)?);
             Some(if charges == 1 { "one charge" } else { "several charges" })
         })
@@ -92,10 +92,10 @@ fn attempts(now: &Now<'_>) -> Option<String> {
 }
 
 fn lost_reply(now: &Now<'_>) -> Option<String> {
-    let envelope = &now.envelopes[now.step.envelope? as usize];
+    let envelope = &now.envelopes[now.step.envelope_index? as usize];
     let Message::Reply(request, Answer::Paid(_)) = envelope.message else { return None };
-    let is_lost = matches!(envelope.journey, DeliveryStatus::Lost(..));
-    let purchase = Some(request.key.purchase).filter(|it| is_lost && it.at == ANA)?;
+    let is_lost = matches!(envelope.status, DeliveryStatus::Lost(..));
+    let purchase = Some(request.key.purchase).filter(|it| is_lost && it.node == ANA)?;
     Some(text::lost_reply(name_among_several(now.world, purchase)))
 }
 
@@ -123,7 +123,7 @@ fn crash(now: &Now<'_>) -> Option<String> {
 
 fn retry(now: &Now<'_>) -> Option<String> {
     let purchase = find_note(now, |_, note| match note {
-        Note::Retries(request) if request.key.purchase.at == ANA => Some(request.key.purchase),
+        Note::Retries(request) if request.key.purchase.node == ANA => Some(request.key.purchase),
         _ => None,
     })?;
     Some(text::retry(now.protocol, name_among_several(now.world, purchase)))
@@ -131,7 +131,7 @@ fn retry(now: &Now<'_>) -> Option<String> {
 
 fn give_up(now: &Now<'_>) -> Option<String> {
     let purchase = find_note(now, |_, note| match note {
-        Note::GivesUp(purchase) if purchase.at == ANA => Some(*purchase),
+        Note::GivesUp(purchase) if purchase.node == ANA => Some(*purchase),
         _ => None,
     })?;
     Some(text::give_up(name_among_several(now.world, purchase)))
@@ -150,7 +150,7 @@ fn order_again(now: &Now<'_>) -> Option<String> {
 /// Returns the purchase for which Ana's phone has just heard “Paid”.
 fn confirmed_purchase(now: &Now<'_>) -> Option<OpId> {
     find_note(now, |_, note| match note {
-        Note::Confirmed(purchase) if purchase.at == ANA => Some(*purchase),
+        Note::Confirmed(purchase) if purchase.node == ANA => Some(*purchase),
         _ => None,
     })
 }

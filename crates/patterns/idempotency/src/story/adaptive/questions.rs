@@ -13,7 +13,7 @@ use lesson::narration::Question;
 /// Asks what the service does with a retry of a purchase that it has charged once.
 pub(crate) fn repeated_request(now: &Now<'_>) -> Option<Question<Idempotency>> {
     let purchase = find_note(now, |_, note| match note {
-        Note::Retries(request) if request.key.purchase.at == ANA => Some(request.key.purchase),
+        Note::Retries(request) if request.key.purchase.node == ANA => Some(request.key.purchase),
         _ => None,
     })?;
     let charges_again = move |now: &Now<'_>| charges(now.world, purchase) > 1;

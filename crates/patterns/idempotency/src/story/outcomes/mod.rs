@@ -9,9 +9,9 @@ use crate::Idempotency;
 use crate::engine::message::{Note, Pay, RUSH};
 use crate::engine::phone::Phase;
 use crate::engine::protocol::{self, ANA, CROWD, SERVICE, WAREHOUSE};
-use lesson::kit::words::{capitalize, listed, pluralize};
-use lesson::telling::{Order, Outcome};
-use pieces::causes::{clause, one_way_barrier};
+use lesson::kit::words::{capitalize, english_list, pluralize};
+use lesson::telling::{Outcome, PlannedCommand};
+use pieces::causes::{clause, one_way_obstacle};
 use purchase::PurchaseRows;
 use setbacks::stopped;
 use sim::{NodeId, OpId};
@@ -43,14 +43,14 @@ pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
 }
 
 /// Returns the orders of one kind that become due.
-fn orders<'r>(run: &Run<'r>, kind: Pay) -> Vec<Order<'r, Idempotency>> {
+fn orders<'r>(run: &Run<'r>, kind: Pay) -> Vec<PlannedCommand<'r, Idempotency>> {
     let mut all = run.orders();
     all.retain(|order| order.time.is_some() && *order.command == kind);
     all
 }
 
 /// Returns the number of the first purchase that `command` starts, if the phone takes it.
-fn first_purchase(run: &Run, command: &Order<Idempotency>) -> Option<u32> {
+fn first_purchase(run: &Run, command: &PlannedCommand<Idempotency>) -> Option<u32> {
     let mut number = 1;
     for (event, _, note) in run.notes(0).iter().filter(|(_, node, _)| *node == ANA) {
         match note {
@@ -68,14 +68,14 @@ fn no_group(run: &Run, node: NodeId, event: u32) -> (Outcome, String) {
     (
         Outcome::new(event, "The rush of purchases never starts.")
             .because(cause)
-            .failures(usize::MAX),
+            .failed_results(usize::MAX),
         "No purchases".into(),
     )
 }
 
 /// Sums up the `size` purchases of `node` from number `first` on, as an outcome and its cell.
 fn group(run: &Run, node: NodeId, first: u32, size: u32) -> (Outcome, String) {
-    let is_theirs = |id: OpId| id.at == node && (first..first + size).contains(&id.number);
+    let is_theirs = |id: OpId| id.node == node && (first..first + size).contains(&id.number);
     let mut purchases = protocol::phone(run.end.world, node).purchases.clone();
     purchases.retain(|it| is_theirs(it.id()));
     let Some((event, ..)) = run.notes(0).iter().rfind(|(_, at, _)| *at == node) else {
@@ -105,10 +105,10 @@ fn group(run: &Run, node: NodeId, first: u32, size: u32) -> (Outcome, String) {
         }
         None => "Each purchase gets “Paid” before its attempts run out.".to_string(),
     };
-    let outcome = Outcome::new(*event, format!("{subject} with {}.", listed(&totals)));
+    let outcome = Outcome::new(*event, format!("{subject} with {}.", english_list(&totals)));
     let flawed = purchases.len();
     let go = if flawed == 1 { "goes" } else { "go" };
-    (outcome.because(cause).failures(flawed), format!("{flawed} of {size} {go} wrong"))
+    (outcome.because(cause).failed_results(flawed), format!("{flawed} of {size} {go} wrong"))
 }
 
 /// Whether `purchase` has exactly one charge and one parcel.
@@ -124,9 +124,9 @@ fn has_one_effect(run: &Run, purchase: OpId) -> bool {
 fn next_purchase(run: &Run) -> Outcome {
     let end = run.trace.last();
     let ways = [(ANA, SERVICE), (SERVICE, ANA), (SERVICE, WAREHOUSE)];
-    let obstacles = ways.map(|(from, to)| one_way_barrier(run, from, to, end));
+    let obstacles = ways.map(|(from, to)| one_way_obstacle(run, from, to, end));
     let (fate, cell) = match obstacles {
-        _ if run.stoppage(ANA, end).is_some() => ("could not even start", "Cannot start"),
+        _ if run.crash_or_pause(ANA, end).is_some() => ("could not even start", "Cannot start"),
         [Some(_), ..] => ("would get no charge and no reply", "No charge, no reply"),
         [_, Some(_), Some(_)] => ("would be charged, with no reply or parcel", "Only charged"),
         [_, Some(_), None] => ("would be charged and shipped, with no reply", "Shipped, no reply"),

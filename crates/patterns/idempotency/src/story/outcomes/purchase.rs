@@ -6,9 +6,9 @@ use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::{ANA, SERVICE};
 use crate::story::facts::{Charge, Payment, Repeat, has_missed_restart, messages, unshipped};
 use crate::story::{Run, second_charge};
-use lesson::kit::words::{counted, pluralize};
+use lesson::kit::words::{count_in_words, pluralize};
 use lesson::live::duration;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::{Obstacle, Outcome};
 use pieces::causes::holdups;
 use sim::{Span, Time};
@@ -55,7 +55,7 @@ impl PurchaseRows {
             (0, _) => ("nothing and gets no parcel".into(), "$0, no parcel".into()),
             (_, 0) => (format!("{total} but gets no parcel"), format!("{total}, no parcel")),
             (_, parcels) => (
-                format!("{total} and gets {}", counted(parcels, "parcel")),
+                format!("{total} and gets {}", count_in_words(parcels, "parcel")),
                 format!("{total}, {}", pluralize(parcels as u64, "parcel")),
             ),
         };
@@ -71,9 +71,9 @@ impl PurchaseRows {
         let mut outcome = self
             .row("purchase", event, &format!("Ana pays {deal}."), &cell)
             .because(why_deal(run, payment))
-            .failures(usize::from(is_wrong));
+            .failed_results(usize::from(is_wrong));
         let Some(&shipped) = payment.parcels.last() else { return outcome };
-        outcome.holdups = holdups(run, self.due, shipped);
+        outcome.fault_delays = holdups(run, self.due, shipped);
         outcome.waited(run.trace.record(shipped).time.since(self.due), TOLERANCE)
     }
 
@@ -104,12 +104,12 @@ pub(super) fn why_flawed(run: &Run, payment: &Payment) -> String {
 
 fn why_screen(run: &Run, payment: &Payment) -> String {
     let Some(end) = payment.confirmed.or(payment.gave_up) else {
-        let stop = stopped(run, payment.id.at, run.trace.last());
+        let stop = stopped(run, payment.id.node, run.trace.last());
         return stop
             .map(|it| format!("{it} It can neither take a reply nor retry."))
             .unwrap_or_default();
     };
-    let attempts = counted(payment.retries.len() + 1, "attempt");
+    let attempts = count_in_words(payment.retries.len() + 1, "attempt");
     let setbacks = of_requests(run, payment, 0, end);
     if payment.confirmed.is_some() {
         if payment.retries.is_empty() && matches!(payment.repeat(run), Some(Repeat::Duplicate)) {
@@ -129,7 +129,7 @@ fn why_screen(run: &Run, payment: &Payment) -> String {
     if !run.settings.has_retries() {
         return format!("The phone never retries, and its only attempt gets no “Paid”{reason}.");
     }
-    let sequel = if has_missed_restart(run) && run.stoppage(SERVICE, end).is_some() {
+    let sequel = if has_missed_restart(run) && run.crash_or_pause(SERVICE, end).is_some() {
         " The crash now comes after the planned restart, so the service stays down."
     } else {
         ""
@@ -143,7 +143,7 @@ fn has_missed_crash(run: &Run) -> bool {
         run.trace.interventions.iter().filter(|intervention| intervention.no_effect.is_some());
     no_effect.filter_map(|intervention| intervention.event).any(|event| {
         run.trace.record(event).node == Some(SERVICE)
-            && run.stoppage(SERVICE, event) == Some(Obstacle::Down(SERVICE))
+            && run.crash_or_pause(SERVICE, event) == Some(Obstacle::Down(SERVICE))
     })
 }
 
@@ -154,7 +154,7 @@ fn confirmations(run: &Run, payment: &Payment) -> usize {
         Message::Reply(request, _) => request.key.purchase == payment.id,
         _ => false,
     });
-    replies.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
+    replies.iter().filter(|it| matches!(it.outcome, MessageOutcome::Arrived(_))).count()
 }
 
 fn why_deal(run: &Run, payment: &Payment) -> String {
@@ -201,7 +201,9 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
     let wants_retry = payment.confirmed.is_none() && run.settings.has_retries();
     let replied = charge.ordered(run).unwrap_or(charge.at);
     match of_requests(run, payment, replied + 1, end).filter(|_| wants_retry) {
-        Some(_) if recognizes_retries(run) && run.stoppage(payment.id.at, end).is_some() => {
+        Some(_)
+            if recognizes_retries(run) && run.crash_or_pause(payment.id.node, end).is_some() =>
+        {
             "Once a request is sent, neither the charge nor the parcel depends on the phone.".into()
         }
         Some(setbacks) if recognizes_retries(run) => {
@@ -222,7 +224,7 @@ fn why_charges(run: &Run, payment: &Payment) -> String {
 
 fn deliveries(run: &Run, charge: Charge) -> usize {
     let orders = messages(run, &|it| it == Message::OrderPaid(charge.id));
-    orders.iter().filter(|it| matches!(it.ending, Ending::Arrived(_))).count()
+    orders.iter().filter(|it| matches!(it.outcome, MessageOutcome::Arrived(_))).count()
 }
 
 /// Explains a missing, extra, late or lucky parcel.

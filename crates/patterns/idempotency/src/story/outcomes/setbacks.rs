@@ -4,10 +4,10 @@ use crate::engine::message::{Answer, Message};
 use crate::engine::protocol::SERVICE;
 use crate::story::Run;
 use crate::story::facts::{Charge, Payment, messages};
-use lesson::kit::words::{capitalize, listed};
-use lesson::run::trace::{self, Ending, FaultIntervalKind};
+use lesson::kit::words::{capitalize, english_list};
+use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
 use lesson::telling::Obstacle;
-use pieces::causes::{clause, hindrance, is_one_way, noun};
+use pieces::causes::{clause, is_cut_one_way, message_obstacle, noun_for_node};
 use sim::NodeId;
 
 /// The most setbacks that a sentence lists.
@@ -15,7 +15,7 @@ const LISTED_MAX: usize = 3;
 
 /// Says that `node` is down or paused after `event`, if it is.
 pub(super) fn stopped(run: &Run, node: NodeId, event: u32) -> Option<String> {
-    Some(capitalize(&format!("{}.", clause(run, run.stoppage(node, event)?, event))))
+    Some(capitalize(&format!("{}.", clause(run, run.crash_or_pause(node, event)?, event))))
 }
 
 /// Lists the setbacks of the requests and replies that are sent from the event `from` to `until`,
@@ -27,13 +27,13 @@ pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -
         if request.key.purchase != payment.id || !(from..=until).contains(&message.sent_by) {
             continue;
         }
-        match (payload, message.ending) {
+        match (payload, message.outcome) {
             (Message::Reply(_, Answer::Busy), _) => found.add("a busy service".to_string()),
             // A first attempt gets this answer only for its duplicate, which delays nothing.
             (Message::Reply(_, Answer::InProgress), _) if request.attempt == 1 => {}
             (Message::Reply(_, Answer::InProgress), _) => found.add("a slow charge".to_string()),
             (Message::Reply(..), _) => found.follow(message, "reply"),
-            (_, Ending::Arrived(arrival)) if arrival <= until => {
+            (_, MessageOutcome::Arrived(arrival)) if arrival <= until => {
                 found.follow(message, "request");
                 let replies =
                     messages(run, &|it| matches!(it, Message::Reply(to, _) if to == request));
@@ -44,7 +44,7 @@ pub(super) fn of_requests(run: &Run, payment: &Payment, from: u32, until: u32) -
     }
     // A pause that delays the purchase ends just before it begins.
     let began = payment.began.unwrap_or(0).saturating_sub(1);
-    found.stops(payment.id.at, from.max(began), payment.gave_up.unwrap_or(until));
+    found.stops(payment.id.node, from.max(began), payment.gave_up.unwrap_or(until));
     found.listed()
 }
 
@@ -77,12 +77,12 @@ impl Setbacks<'_, '_> {
     }
 
     fn add_obstacle(&mut self, obstacle: Obstacle, message: &str) {
-        let noun = |node| noun(self.run, node);
+        let noun = |node| noun_for_node(self.run, node);
         let setback = match obstacle {
             Obstacle::Down(node) => format!("the crash of {}", noun(node)),
             Obstacle::Paused(node) => format!("the pause of {}", noun(node)),
             Obstacle::SlowDisk(node) => format!("{}'s slow disk", noun(node)),
-            Obstacle::Cut(from, to) if is_one_way(self.run.trace, from, to, self.until) => {
+            Obstacle::Cut(from, to) if is_cut_one_way(self.run.trace, from, to, self.until) => {
                 format!("the cut from {} to {}", noun(from), noun(to))
             }
             Obstacle::Cut(a, b) => {
@@ -99,8 +99,8 @@ impl Setbacks<'_, '_> {
 
     /// Adds what loses or delays `message`, which the sentence calls `name`.
     fn follow(&mut self, message: &trace::Message, name: &str) {
-        match hindrance(self.run, message, self.until) {
-            Some(Obstacle::Late(..)) if message.held.is_some() => {
+        match message_obstacle(self.run, message, self.until) {
+            Some(Obstacle::Late(..)) if message.held_at.is_some() => {
                 self.add(format!("a {name} that was held back"));
             }
             Some(obstacle) => self.add_obstacle(obstacle, name),
@@ -111,12 +111,14 @@ impl Setbacks<'_, '_> {
     /// Adds the crashes and pauses of `node` between two events.
     fn stops(&mut self, node: NodeId, from: u32, to: u32) {
         for interval in &self.run.trace.fault_intervals {
-            if interval.from > to || interval.to.is_some_and(|end| end < from) {
+            if interval.start_event > to || interval.end_event.is_some_and(|end| end < from) {
                 continue;
             }
             if interval.kind == FaultIntervalKind::Paused(node) {
                 self.add_obstacle(Obstacle::Paused(node), "");
-            } else if interval.kind == FaultIntervalKind::Down(node) && interval.to != Some(from) {
+            } else if interval.kind == FaultIntervalKind::Down(node)
+                && interval.end_event != Some(from)
+            {
                 self.add_obstacle(Obstacle::Down(node), "");
             }
         }
@@ -124,6 +126,6 @@ impl Setbacks<'_, '_> {
 
     fn listed(self) -> Option<String> {
         let latest = &self.all[self.all.len().saturating_sub(LISTED_MAX)..];
-        (!latest.is_empty()).then(|| listed(latest))
+        (!latest.is_empty()).then(|| english_list(latest))
     }
 }

@@ -13,17 +13,17 @@ use crate::engine::position::Position;
 use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, replicas, user};
 use crate::story::adaptive::Now;
 use lesson::Tone;
-use lesson::kit::words::{listed, pluralize};
-use lesson::live::{AnyIntervention, EntryId, Figure, Journal, Request, ScoreName, duration};
+use lesson::kit::words::{english_list, pluralize};
+use lesson::live::{AnyIntervention, EntryId, Figure, Journal, ScoreSpec, ScoredRequest, duration};
 use sim::sorted::sort_by_key;
 use sim::{Event, Fault, MessageFault, NodeId, OpId, Outcome, SortedMap, Span, Status, Time};
 
-const SAVED: ScoreName = ScoreName { id: "saved", label: "Saved" };
-const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reloads" };
-const LOST: ScoreName = ScoreName { id: "lost", label: "Saved changes lost" };
-const SAVE_WAIT: ScoreName = ScoreName { id: "save-wait", label: "Typical save" };
-const TIMEOUTS: ScoreName = ScoreName { id: "timeouts", label: "Timed out" };
-pub(crate) const SCORES: &[ScoreName] = &[SAVED, OUTDATED, LOST, SAVE_WAIT, TIMEOUTS];
+const SAVED: ScoreSpec = ScoreSpec { id: "saved", label: "Saved" };
+const OUTDATED: ScoreSpec = ScoreSpec { id: "outdated", label: "Outdated reloads" };
+const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Saved changes lost" };
+const SAVE_WAIT: ScoreSpec = ScoreSpec { id: "save-wait", label: "Typical save" };
+const TIMEOUTS: ScoreSpec = ScoreSpec { id: "timeouts", label: "Timed out" };
+pub(crate) const SCORES: &[ScoreSpec] = &[SAVED, OUTDATED, LOST, SAVE_WAIT, TIMEOUTS];
 
 /// The state of the observer.
 #[derive(Clone, Default)]
@@ -71,19 +71,25 @@ impl Feed {
                     name(FIRST_LEADER),
                     tolerance(now.protocol)
                 );
-                journal.tell(Journal::GREETING, &text);
+                journal.add_sentence(Journal::GREETING, &text);
                 self.score_saves(now.world, journal);
                 score_reloads(journal);
             }
             (Some(Event::Fault(fault)), Outcome::Done) => {
-                self.latest_fault = journal.action();
-                journal.tell(journal.action(), &fault_outcome(now.protocol, now.world, fault));
+                self.latest_fault = journal.current_action_entry();
+                journal.add_sentence(
+                    journal.current_action_entry(),
+                    &fault_outcome(now.protocol, now.world, fault),
+                );
             }
             (_, Outcome::NoEffect(_)) => {}
             _ => {
                 if let Some((message, fate)) = now.step.message_fault {
                     let receiver = actor(now.protocol, message.to);
-                    journal.tell(journal.action(), &fate_outcome(&receiver, fate));
+                    journal.add_sentence(
+                        journal.current_action_entry(),
+                        &fate_outcome(&receiver, fate),
+                    );
                 }
             }
         }
@@ -93,45 +99,52 @@ impl Feed {
         self.close_abandoned(now.world, journal);
         self.close_stuck_failover(now, journal);
         self.follow_copies(now, journal);
-        journal.count(TIMEOUTS, now.world.history().timeouts.into(), Tone::Warn);
+        journal.set_count(TIMEOUTS, now.world.history().timeouts.into(), Tone::Warn);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
         match note {
             Note::Saving { op, leader: asked, .. } | Note::Reloading { op, replica: asked } => {
-                self.open.insert(*op, journal.action());
-                journal.pend(journal.action(), &format!("Waiting for {}", name(*asked)));
+                self.open.insert(*op, journal.current_action_entry());
+                journal.set_pending(
+                    journal.current_action_entry(),
+                    &format!("Waiting for {}", name(*asked)),
+                );
             }
             Note::Saved { op, .. } => self.on_saved(now, *op, journal),
             Note::Appended { .. } if acks_awaited(now.protocol) > 0 => {
                 let followers = pluralize(acks_awaited(now.protocol), "follower");
                 let state = format!("{} needs an ACK from {followers}. Waiting", name(node));
-                journal.pend(self.entry_of_arrival(now), &state);
+                journal.set_pending(self.entry_of_arrival(now), &state);
             }
             Note::Shown { op, replica, .. } => self.on_page(now.world, *op, *replica, journal),
             Note::KeepsNewer { reload: Some(op), .. } => {
-                journal.tell(self.open.remove(op).flatten(), &note.to_string());
+                journal.add_sentence(self.open.remove(op).flatten(), &note.to_string());
             }
             Note::SaveTimedOut { .. } | Note::ReloadTimedOut => self.on_timeout(now, note, journal),
             Note::HoldsRead { user, .. } => {
                 let (entry, node, reader) = (self.entry_of_arrival(now), name(node), name(*user));
                 let text = format!("{node} is behind {reader}’s session, so it holds the read.");
-                journal.tell(entry, &text);
-                journal.pend(entry, &format!("Waiting for {node} to catch up"));
-                journal.task(tasks::WAITING_RELOAD, entry.is_some() && *user == ANA);
+                journal.add_sentence(entry, &text);
+                journal.set_pending(entry, &format!("Waiting for {node} to catch up"));
+                journal.complete_task_if(tasks::WAITING_RELOAD, entry.is_some() && *user == ANA);
             }
             Note::IgnoredWrite | Note::IgnoredRead => {
                 let state =
                     format!("{} does not lead, so it ignores the request. Waiting", name(node));
-                journal.pend(self.entry_of_arrival(now), &state);
+                journal.set_pending(self.entry_of_arrival(now), &state);
             }
             Note::StartedEpoch { epoch } => {
-                let (entry, event) = (journal.action(), now.step.index);
+                let (entry, event) = (journal.current_action_entry(), now.step.index);
                 let earlier = self.failover.replace(Failover { epoch: *epoch, entry, event });
-                journal.tell(earlier.and_then(|it| it.entry), "A newer failover replaces it.");
+                journal
+                    .add_sentence(earlier.and_then(|it| it.entry), "A newer failover replaces it.");
                 let repair = entry.filter(|_| entry == self.latest_fault);
-                journal.tell(repair, "Another failover starts, so that both apps learn who leads.");
-                journal.pend(entry, &format!("Choosing the leader of epoch {epoch}"));
+                journal.add_sentence(
+                    repair,
+                    "Another failover starts, so that both apps learn who leads.",
+                );
+                journal.set_pending(entry, &format!("Choosing the leader of epoch {epoch}"));
             }
             Note::Promoted { epoch, .. } => self.on_promotion(now.world, node, *epoch, journal),
             Note::Applied { .. } if node == newest_leader(now.world).0 => {
@@ -143,12 +156,12 @@ impl Feed {
 
     /// Returns the entry of the request that has just reached a replica.
     fn entry_of_arrival(&self, now: &Now<'_>) -> Option<EntryId> {
-        let (at, _, Message::Read { request, .. } | Message::Write { request, .. }) =
+        let (node, _, Message::Read { request, .. } | Message::Write { request, .. }) =
             now.arrived()?
         else {
             return None;
         };
-        *self.open.get(&OpId { at, number: *request })?
+        *self.open.get(&OpId { node, number: *request })?
     }
 
     fn on_saved(&mut self, now: &Now<'_>, op: OpId, journal: &mut Journal) {
@@ -156,9 +169,9 @@ impl Feed {
         let (entry, history) = (self.open.remove(&op).flatten(), world.history());
         let Some(save) = history.saves.last() else { return };
         let (leader, state) = newest_leader(world);
-        let saved = format!("{} hears “Saved” after {}", name(op.at), duration(save.latency));
+        let saved = format!("{} hears “Saved” after {}", name(op.node), duration(save.latency));
         if history.includes(state.end, save.position) {
-            journal.tell(entry, &format!("{saved}."));
+            journal.add_sentence(entry, &format!("{saved}."));
             let position = save.position;
             let spreading = |entry| Spreading { entry, position, saved_at, state: String::new() };
             self.spreading.extend(entry.map(spreading));
@@ -169,11 +182,11 @@ impl Feed {
         }
         let is_one_down =
             now.protocol.peers(leader).any(|it| world.slot(it).status == Status::Down);
-        journal.task(tasks::FOLLOWER_DOWN, entry.is_some() && is_one_down);
-        journal.task(tasks::AFTER_FAILOVER, entry.is_some() && save.position.epoch > 1);
+        journal.complete_task_if(tasks::FOLLOWER_DOWN, entry.is_some() && is_one_down);
+        journal.complete_task_if(tasks::AFTER_FAILOVER, entry.is_some() && save.position.epoch > 1);
         if entry.is_none() {
             for (delay, reload) in std::mem::take(&mut self.reloads_after_save) {
-                journal.follow_up(delay, reload);
+                journal.schedule_follow_up(delay, reload);
             }
         }
         self.score_saves(world, journal);
@@ -185,10 +198,10 @@ impl Feed {
             return;
         };
         let Reply { address, latency, .. } = &page.reply;
-        let sees = format!("{} sees {address} after {}", name(op.at), duration(*latency));
+        let sees = format!("{} sees {address} after {}", name(op.node), duration(*latency));
         match (&page.missed, &page.went_back_from) {
             (Some(save), _) => {
-                let title = format!("{} saw an outdated address.", name(op.at));
+                let title = format!("{} saw an outdated address.", name(op.node));
                 report(
                     journal,
                     entry,
@@ -200,11 +213,11 @@ impl Feed {
                 let text = format!("{sees}, although the previous page had the later {newer}.");
                 report(journal, entry, "The address went back in time.", &text);
             }
-            (None, None) => journal.tell(entry, &format!("{sees}.")),
+            (None, None) => journal.add_sentence(entry, &format!("{sees}.")),
         }
-        let task = if op.at == BEN { tasks::OLD_ADDRESS } else { tasks::OWN_OLD_ADDRESS };
-        journal.task(task, entry.is_some() && page.missed.is_some());
-        journal.request(Request { wait: *latency, is_bad: page.missed.is_some() });
+        let task = if op.node == BEN { tasks::OLD_ADDRESS } else { tasks::OWN_OLD_ADDRESS };
+        journal.complete_task_if(task, entry.is_some() && page.missed.is_some());
+        journal.record_request(ScoredRequest { wait: *latency, is_bad: page.missed.is_some() });
         score_reloads(journal);
     }
 
@@ -212,14 +225,17 @@ impl Feed {
         let Some(Event::Timer { node, timer: Timer::GiveUp(number) }) = now.step.event else {
             return;
         };
-        let entry = self.open.remove(&OpId { at: node, number }).flatten();
+        let entry = self.open.remove(&OpId { node, number }).flatten();
         let mut text = format!("No answer came within {}. {note}", duration(now.protocol.timeout));
         let is_save = matches!(note, Note::SaveTimedOut { .. });
         if is_save {
             let cause = || obstacle(now.protocol, now.world, node).map(|it| format!(" {it}"));
             text.extend(uninformed(now.world, node).or_else(cause));
         }
-        journal.task(if is_save { tasks::BLOCKED_SAVE } else { tasks::NO_PAGE }, entry.is_some());
+        journal.complete_task_if(
+            if is_save { tasks::BLOCKED_SAVE } else { tasks::NO_PAGE },
+            entry.is_some(),
+        );
         report(journal, entry, "A request got no answer.", &text);
     }
 
@@ -235,7 +251,7 @@ impl Feed {
             (0 | 1, _) => "This failover has lost no saved change.".to_string(),
             (count, _) => format!("{count} changes were saved, but they are lost."),
         };
-        journal.tell(entry, &format!("{} leads epoch {epoch}. {loss}", name(node)));
+        journal.add_sentence(entry, &format!("{} leads epoch {epoch}. {loss}", name(node)));
     }
 
     /// Says under each saved change which nodes lack it, until all have it or it is lost.
@@ -244,7 +260,7 @@ impl Feed {
         self.spreading.retain_mut(|change| {
             let has_change = |end| world.history().includes(end, change.position);
             if !has_change(newest.end) {
-                journal.tell(change.entry, "A failover has since lost this change.");
+                journal.add_sentence(change.entry, "A failover has since lost this change.");
                 return false;
             }
             let behind = replicas(world).filter(|(_, it)| !has_change(it.end)).map(|(id, _)| id);
@@ -252,15 +268,15 @@ impl Feed {
             if behind.is_empty() {
                 let later = duration(now.step.time.since(change.saved_at));
                 let entry = Some(change.entry).filter(|_| !change.state.is_empty());
-                journal.tell(entry, &format!("Every node has it {later} later."));
+                journal.add_sentence(entry, &format!("Every node has it {later} later."));
                 return false;
             }
-            let is_blocked = |id: &NodeId| !world.reaches(leader, *id) || !world.is_up(*id);
+            let is_blocked = |id: &NodeId| !world.is_link_intact(leader, *id) || !world.is_up(*id);
             let verb = if behind.iter().all(is_blocked) { "cannot reach" } else { "is not yet at" };
             let names: Vec<String> = behind.into_iter().map(name).collect();
-            let state = format!("It {verb} {}. Waiting", listed(&names));
+            let state = format!("It {verb} {}. Waiting", english_list(&names));
             if state != change.state {
-                journal.pend(change.entry, &state);
+                journal.set_pending(change.entry, &state);
                 change.state = state;
             }
             true
@@ -270,15 +286,15 @@ impl Feed {
     /// Closes the requests that an app has dropped in a crash, or for a newer request.
     fn close_abandoned(&mut self, world: &Cluster, journal: &mut Journal) {
         self.open.retain(|op, entry| {
-            let app = user(world, op.at);
-            let reason = if world.slot(op.at).status == Status::Down {
+            let app = user(world, op.node);
+            let reason = if world.slot(op.node).status == Status::Down {
                 "crashed before an answer came"
             } else if app.reload != Some(op.number) && !app.saves.contains_key(&op.number) {
                 "dropped this reload for a newer request"
             } else {
                 return true;
             };
-            journal.tell(*entry, &format!("{}’s app {reason}.", name(op.at)));
+            journal.add_sentence(*entry, &format!("{}’s app {reason}.", name(op.node)));
             false
         });
     }
@@ -286,8 +302,9 @@ impl Feed {
     /// Closes a failover that has no message left in flight, because the manager never resends.
     fn close_stuck_failover(&mut self, now: &Now<'_>, journal: &mut Journal) {
         let is_stuck = |failover: &mut Failover| {
-            let recent = now.envelopes.iter().rev().take_while(|it| it.sent_by >= failover.event);
-            !recent.filter(|it| it.journey.is_in_flight()).any(|it| {
+            let recent =
+                now.envelopes.iter().rev().take_while(|it| it.sent_in_step >= failover.event);
+            !recent.filter(|it| it.status.is_in_flight()).any(|it| {
                 matches!(it.message, Message::NewEpoch { epoch } | Message::Report { epoch, .. }
                     | Message::Promote { epoch } if epoch == failover.epoch)
             })
@@ -297,36 +314,36 @@ impl Feed {
                 "Epoch {epoch} has no leader, because a fault interrupted the failover. The \
                  manager has no timer to retry it."
             );
-            journal.tell(entry, &text);
+            journal.add_sentence(entry, &text);
         }
     }
 
     fn score_saves(&mut self, world: &Cluster, journal: &mut Journal) {
         let history = world.history();
         let lost = history.lost_by(newest_leader(world).1).count();
-        journal.task(tasks::LOST_CHANGE, lost > self.lost);
+        journal.complete_task_if(tasks::LOST_CHANGE, lost > self.lost);
         self.lost = lost;
-        let recent = history.saves.iter().rev().take(Journal::RECENT);
+        let recent = history.saves.iter().rev().take(Journal::RECENT_REQUESTS);
         let mut waits: Vec<Span> = recent.map(|save| save.latency).collect();
         sort_by_key(&mut waits, |wait| *wait);
         let typical = waits.get(waits.len() / 2).map_or(Figure::None, |it| Figure::Span(*it));
-        journal.count(SAVED, history.saves.len() as u64, Tone::Plain);
-        journal.count(LOST, self.lost as u64, Tone::Bad);
-        journal.score(SAVE_WAIT, typical, Tone::Plain);
+        journal.set_count(SAVED, history.saves.len() as u64, Tone::Plain);
+        journal.set_count(LOST, self.lost as u64, Tone::Bad);
+        journal.set_score(SAVE_WAIT, typical, Tone::Plain);
     }
 }
 
 fn score_reloads(journal: &mut Journal) {
     let (stale, all) = journal.bad_requests();
     let tone = if stale > 0 { Tone::Bad } else { Tone::Plain };
-    journal.score(OUTDATED, Figure::Rate(stale, all), tone);
+    journal.set_score(OUTDATED, Figure::Rate(stale, all), tone);
 }
 
 /// Tells a bad outcome under its entry, or as an incident if the request came from Traffic.
 fn report(journal: &mut Journal, entry: Option<EntryId>, title: &str, text: &str) {
     match entry {
-        Some(entry) => journal.tell(entry, text),
-        None => journal.incident(title, text),
+        Some(entry) => journal.add_sentence(entry, text),
+        None => journal.add_incident(title, text),
     }
 }
 
@@ -379,7 +396,7 @@ fn fault_outcome(config: &LeaderFollower, world: &Cluster, fault: &Fault) -> Str
 
 /// Returns the number of followers whose ACKs the leader waits for.
 fn acks_awaited(config: &LeaderFollower) -> u16 {
-    if config.off.meets(Line::WaitForAcks.into()) { 0 } else { config.acks_needed() }
+    if config.off.intersects(Line::WaitForAcks.into()) { 0 } else { config.acks_needed() }
 }
 
 /// Says how many followers a save waits for, and so how many may fail.

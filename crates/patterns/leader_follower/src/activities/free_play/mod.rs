@@ -13,7 +13,8 @@ use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, rep
 use crate::settings::{Reads, Replication};
 use feed::Feed;
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, Setup, Target,
+    fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot};
 use sim::{Fault, Intervention, NodeId, Span, Time};
@@ -28,7 +29,7 @@ pub(crate) struct FreePlay {
 
 impl Play<LeaderFollower> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&lag=60ms&latency=constant&timeout=160ms",
+        opening_query: "skip=all&lag=60ms&latency=constant&timeout=160ms",
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The shop is open.",
@@ -38,7 +39,7 @@ impl Play<LeaderFollower> for FreePlay {
         )),
         tasks: tasks::USUAL,
         scores: feed::SCORES,
-        requests: "Wait for each reload",
+        request_bars_label: "Wait for each reload",
     };
 
     fn setup(config: &LeaderFollower) -> Setup {
@@ -49,15 +50,15 @@ impl Play<LeaderFollower> for FreePlay {
         let world = shot.world;
         let request = |button: Button, id: NodeId, action: AnyIntervention, detail: String| {
             if world.is_up(id) {
-                button.does(action, detail)
+                button.with_action(action, detail)
             } else {
                 button.unavailable(format!("{} is offline", name(id)))
             }
         };
         let (address, asked) = (next_address(world, ANA), node_to_ask(config, world, BEN));
         let (leader, state) = newest_leader(world);
-        let split = Button::new("split", "Cut off the leader", Style::Split);
-        let failover = Button::new("failover", "Start a failover", Style::Request);
+        let split = Button::new("split", "Cut off the leader", ActionStyle::Split);
+        let failover = Button::new("failover", "Start a failover", ActionStyle::Request);
         let is_leading = state.is_leader && world.is_up(leader);
         let is_cut_off = config.peers(leader).all(|peer| shot.is_cut(leader, peer));
         // Semi-synchronous and synchronous replication differ only once a follower fails. So that
@@ -68,13 +69,13 @@ impl Play<LeaderFollower> for FreePlay {
             && shot.trace.live().is_some();
         vec![
             request(
-                Button::new("save", "Save an address", Style::Request),
+                Button::new("save", "Save an address", ActionStyle::Request),
                 ANA,
                 save(world, ANA),
                 format!("Ana, {address}"),
             ),
             request(
-                Button::new("reload", "Reload the page", Style::Read),
+                Button::new("reload", "Reload the page", ActionStyle::Read),
                 BEN,
                 reload(BEN, asked),
                 format!("Ben, at {}", name(asked)),
@@ -84,19 +85,21 @@ impl Play<LeaderFollower> for FreePlay {
             } else if is_cut_off {
                 split.unavailable("already cut off")
             } else {
-                split.does(
+                split.with_action(
                     AnyIntervention::split([LEADER, ANA.into()]),
                     format!("{} with Ana", name(leader)),
                 )
             },
             if offers_crash {
-                let crash = Button::new("crash", "Crash a follower", Style::Crash);
+                let crash = Button::new("crash", "Crash a follower", ActionStyle::Crash);
                 match config.peers(leader).filter(|id| world.is_up(*id)).last() {
-                    Some(follower) => crash.does(AnyIntervention::crash(follower), name(follower)),
+                    Some(follower) => {
+                        crash.with_action(AnyIntervention::crash(follower), name(follower))
+                    }
                     None => crash.unavailable("no follower runs"),
                 }
             } else if world.is_up(config.manager()) {
-                failover.does(
+                failover.with_action(
                     fail_over(config),
                     format!("to epoch {}", manager_epoch(config, world) + 1),
                 )
@@ -106,23 +109,30 @@ impl Play<LeaderFollower> for FreePlay {
         ]
     }
 
-    fn click(config: &LeaderFollower, shot: &Shot<'_, LeaderFollower>, key: &str) -> Option<Click> {
+    fn click_effect(
+        config: &LeaderFollower,
+        shot: &Shot<'_, LeaderFollower>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         if key == "manager" {
-            return Some(Click::Intervention("Start a failover".to_string(), fail_over(config)));
+            return Some(ClickEffect::Intervention(
+                "Start a failover".to_string(),
+                fail_over(config),
+            ));
         }
         let id = USERS.into_iter().find(|id| key.ends_with(&name(*id)))?;
         Some(if key.starts_with("phone-") {
             let asked = node_to_ask(config, shot.world, id);
-            Click::Intervention(format!("Reload at {}", name(asked)), reload(id, asked))
+            ClickEffect::Intervention(format!("Reload at {}", name(asked)), reload(id, asked))
         } else {
-            Click::Intervention(
+            ClickEffect::Intervention(
                 format!("Save {}", next_address(shot.world, id)),
                 save(shot.world, id),
             )
         })
     }
 
-    fn role(_: &LeaderFollower, world: &Cluster, role: &str) -> Option<NodeId> {
+    fn node_with_role(_: &LeaderFollower, world: &Cluster, role: &str) -> Option<NodeId> {
         (role == "leader").then(|| newest_leader(world).0)
     }
 
@@ -144,7 +154,7 @@ impl Play<LeaderFollower> for FreePlay {
         needs_failover.then(|| fail_over(config)).into_iter().collect()
     }
 
-    fn title(
+    fn feed_title(
         config: &LeaderFollower,
         world: &Cluster,
         intervention: &Intervention<LeaderFollower>,
@@ -175,14 +185,14 @@ impl Play<LeaderFollower> for FreePlay {
         let running: Vec<NodeId> = config.replicas().filter(|id| world.is_up(*id)).collect();
         let plan = |id| {
             let asked = *dice.pick(&running)?;
-            Some((Self::SETUP.screen_ms(dice.between(300, 3_500)), reload(id, asked)))
+            Some((Self::SETUP.span_of_screen_ms(dice.between(300, 3_500)), reload(id, asked)))
         };
         self.feed.reloads_after_save = USERS.into_iter().filter_map(plan).collect();
         world.is_up(ANA).then(|| save(world, ANA)).into_iter().collect()
     }
 
     /// Cuts off the leader without Ana, so that her app hears of the next leader.
-    fn chaos(
+    fn chaos_episode(
         config: &LeaderFollower,
         world: &Cluster,
         dice: &mut Dice,
@@ -193,7 +203,7 @@ impl Play<LeaderFollower> for FreePlay {
             return fault_and_repair(&Self::SETUP, AnyIntervention::crash(*follower), dice);
         }
         let mut episode = fault_and_repair(&Self::SETUP, AnyIntervention::split([LEADER]), dice);
-        episode.push((Self::SETUP.screen_ms(5_000), fail_over(config)));
+        episode.push((Self::SETUP.span_of_screen_ms(5_000), fail_over(config)));
         episode
     }
 

@@ -10,26 +10,28 @@ use crate::engine::manager::Phase;
 use crate::engine::note::Note;
 use crate::engine::protocol::{Cluster, Node, can_communicate, newest_leader, replicas};
 use lesson::Milestone;
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::{NodeId, Status};
 
-pub(crate) fn ending(run: &Finished<'_, LeaderFollower>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, LeaderFollower>) -> Epilogue {
     let mut epilogue = Epilogue::default();
     add_failures(run, &mut epilogue);
     add_harms(run.world, &mut epilogue);
     let (id, leader) = newest_leader(run.world);
-    epilogue.state(match replicas(run.world).find(|(_, replica)| replica.log != leader.log) {
-        Some((other, _)) => text::different_logs(id, leader.newest(), other),
-        None => text::same_logs(leader.newest()),
-    });
+    epilogue.add_final_state(
+        match replicas(run.world).find(|(_, replica)| replica.log != leader.log) {
+            Some((other, _)) => text::different_logs(id, leader.newest(), other),
+            None => text::same_logs(leader.newest()),
+        },
+    );
     if let Some(sentence) = obstacle_to_saves(run) {
-        epilogue.state(sentence);
+        epilogue.add_final_state(sentence);
     }
     epilogue
 }
 
 /// Says why no save could be confirmed now, if that is so.
-fn obstacle_to_saves(run: &Finished<'_, LeaderFollower>) -> Option<String> {
+fn obstacle_to_saves(run: &FinishedRun<'_, LeaderFollower>) -> Option<String> {
     let (config, world) = (run.protocol, run.world);
     let running = replicas(world).filter(|(id, _)| world.slot(*id).status != Status::Down);
     let leaders: Vec<NodeId> = running.filter(|(_, it)| it.is_leader).map(|(id, _)| id).collect();
@@ -51,7 +53,7 @@ fn obstacle_to_saves(run: &Finished<'_, LeaderFollower>) -> Option<String> {
     }
 }
 
-fn add_failures(run: &Finished<'_, LeaderFollower>, epilogue: &mut Epilogue) {
+fn add_failures(run: &FinishedRun<'_, LeaderFollower>, epilogue: &mut Epilogue) {
     let (mut saves, mut reloads) = (Vec::new(), Vec::new());
     // Going backward, each reply comes before its request.
     let mut answered = Vec::new();
@@ -68,7 +70,7 @@ fn add_failures(run: &Finished<'_, LeaderFollower>, epilogue: &mut Epilogue) {
     }
     saves.reverse();
     for sentence in [text::unconfirmed(&saves), text::not_loaded(&reloads)].into_iter().flatten() {
-        epilogue.failed(sentence);
+        epilogue.add_failed_requests(sentence);
     }
 }
 
@@ -85,7 +87,7 @@ fn add_harms(world: &Cluster, epilogue: &mut Epilogue) {
         [(DURABLE, text::lost(&lost)), (OWN_WRITES, own), (FRESH, stale), (MONOTONIC, back)]
     {
         if let Some(sentence) = sentence {
-            epilogue.harm(&[guarantee], &sentence);
+            epilogue.set_violation_text(&[guarantee], &sentence);
         }
     }
 }

@@ -47,14 +47,18 @@ pub(crate) fn narration() -> Narration<LeaderFollower> {
         .part(part("who-leads", who_leads))
         .question("saved", questions::own_reload)
         .question("promotion", questions::old_leader)
-        .retold("saved", |now| Some(if is_saved_in_vain(now)? { "lost" } else { "kept" }))
-        .retold("read-waits", |now| Some(if now.arrived()?.0 == ANA { "Ana" } else { "Ben" }))
-        .retold("stale", |now| Some(if lacks_lost_save(loaded(now)?.1) { "lost" } else { "late" }))
-        .retold("up-to-date", |now| match loaded(now)?.1 {
+        .once_per_outcome("saved", |now| Some(if is_saved_in_vain(now)? { "lost" } else { "kept" }))
+        .once_per_outcome("read-waits", |now| {
+            Some(if now.arrived()?.0 == ANA { "Ana" } else { "Ben" })
+        })
+        .once_per_outcome("stale", |now| {
+            Some(if lacks_lost_save(loaded(now)?.1) { "lost" } else { "late" })
+        })
+        .once_per_outcome("up-to-date", |now| match loaded(now)?.1 {
             page if !has_waited(page) => Some("at once"),
             page => Some(if page.reply.user == ANA { "Ana waited" } else { "Ben waited" }),
         })
-        .retold("promotion", |now| {
+        .once_per_outcome("promotion", |now| {
             find_note(now, |_, note| {
                 let Note::Promoted { inherited, .. } = note else { return None };
                 let missing = now.world.history().missing_from(*inherited).next();
@@ -65,14 +69,14 @@ pub(crate) fn narration() -> Narration<LeaderFollower> {
 
 /// Returns the replication mode, unless the rule that it relies on is off.
 pub(crate) fn replication(config: &LeaderFollower) -> Option<Replication> {
-    let is_broken = config.acks_needed() > 0 && config.off.meets(Line::WaitForAcks.into());
+    let is_broken = config.acks_needed() > 0 && config.off.intersects(Line::WaitForAcks.into());
     (!is_broken).then_some(config.replication)
 }
 
 /// Returns the read mode, unless a rule that it relies on is off.
 pub(crate) fn reads(config: &LeaderFollower) -> Option<Reads> {
     let rules = [Line::RememberWrite, Line::RememberRead, Line::WaitForPosition];
-    let is_broken = rules.into_iter().any(|line| switched_off(config).meets(line.into()));
+    let is_broken = rules.into_iter().any(|line| switched_off(config).intersects(line.into()));
     (config.reads != Reads::Session || !is_broken).then_some(config.reads)
 }
 

@@ -10,11 +10,11 @@ use crate::engine::cast::FIRST_LEADER;
 use crate::engine::message::{Attempt, Message};
 use crate::engine::note::Note;
 use crate::settings::Reads;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::{NodeId, Status};
 
 pub(super) fn is_on(run: &Run, rule: Line) -> bool {
-    !switched_off(run.settings).meets(rule.into())
+    !switched_off(run.settings).intersects(rule.into())
 }
 
 /// Whether the leader waits for a follower before it confirms a change.
@@ -77,11 +77,12 @@ impl Transit {
         }
         let mut all = run.trace.messages.iter();
         let copy = all.find(|it| it.name.from == FIRST_LEADER && it.name.to == follower)?;
-        if matches!(copy.ending, Ending::Lost(lost, _) if lost <= event) {
+        if matches!(copy.outcome, MessageOutcome::Lost(lost, _) if lost <= event) {
             return Some(Transit::Lost);
         }
         let usual = run.settings.lag.0 * 3 / 2;
-        let is_usual = run.trace.end_time(copy).is_some_and(|end| end.since(copy.sent).0 <= usual);
+        let is_usual =
+            run.trace.message_end_time(copy).is_some_and(|end| end.since(copy.sent_at).0 <= usual);
         Some(if is_usual { Transit::Lagging } else { Transit::Slow })
     }
 

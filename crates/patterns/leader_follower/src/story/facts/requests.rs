@@ -7,7 +7,7 @@ use crate::engine::address::Address;
 use crate::engine::cast::ANA;
 use crate::engine::message::Message;
 use crate::engine::note::Note;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::{NodeId, OpId, Span};
 
 /// The shortest wait that annoys a user.
@@ -71,7 +71,7 @@ impl<'r> Request<'r> {
         saves: Option<&'r Address>,
     ) -> Self {
         let mut request = Request {
-            user: op.at,
+            user: op.node,
             node,
             saves,
             began,
@@ -97,7 +97,7 @@ impl<'r> Request<'r> {
             } else if message.sent_by != self.began {
                 continue;
             }
-            if let Ending::Arrived(event) = message.ending
+            if let MessageOutcome::Arrived(event) = message.outcome
                 && holds_read(run, event)
             {
                 self.held.get_or_insert(event);

@@ -1,7 +1,7 @@
 //! The result of a failover, and the state in which a run ends: whether the users can still save,
 //! and which followers keep up.
 
-use super::{Order, TOLERANCE, copy_setbacks, lacks_new_leader, reasons, setbacks};
+use super::{Order, TOLERANCE, copy_setbacks, lacks_new_leader, message_obstacles, reasons};
 use crate::engine::algorithm::Line;
 use crate::engine::cast::{FIRST_LEADER, USERS, name};
 use crate::engine::message::Message;
@@ -11,17 +11,20 @@ use crate::story::Run;
 use crate::story::facts::{is_on, leader_waits};
 use lesson::kit::words::capitalize;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{barrier, because, clause, one_way_barrier, timed};
+use pieces::causes::{
+    because_clause, clause, connection_obstacle, one_way_obstacle, with_wait_and_holdups,
+};
 
 pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
     let row = |outcome: Outcome, cell: &str| outcome.row(&order.key, "The failover", cell);
-    let started = run.first(order.due, |note| match note {
+    let started = run.first(order.due_event, |note| match note {
         Note::StartedEpoch { epoch } => Some(*epoch),
         _ => None,
     });
     let Some((start, own)) = started.filter(|(at, _)| Some(*at) == order.event) else {
-        let why = because(run, run.stoppage(order.node, order.due), order.due);
-        let outcome = Outcome::new(order.due, "The failover never starts.");
+        let why =
+            because_clause(run, run.crash_or_pause(order.node, order.due_event), order.due_event);
+        let outcome = Outcome::new(order.due_event, "The failover never starts.");
         return row(outcome.because(format!("No follower is promoted{why}.")), "Never starts")
             .failed();
     };
@@ -39,28 +42,38 @@ pub(super) fn failover(run: &Run, order: &Order) -> Outcome {
     let faults = failover_setbacks(run, *at);
     let outcome = Outcome::new(*at, format!("{node} becomes the leader of epoch {own}."))
         .because(format!("{rule}{}.", reasons(run, "while", &faults, *at)));
-    timed(run, row(outcome, &format!("Promotes {node}")), order.time.unwrap_or_default(), TOLERANCE)
+    with_wait_and_holdups(
+        run,
+        row(outcome, &format!("Promotes {node}")),
+        order.time.unwrap_or_default(),
+        TOLERANCE,
+    )
 }
 
 /// Returns the faults that have hit a failover by `event`, which is meant to do without the first
 /// leader.
 pub(super) fn failover_setbacks(run: &Run, event: u32) -> Vec<Obstacle> {
-    let mut all = setbacks(run, event, &|message, payload| match payload {
+    let mut all = message_obstacles(run, event, &|message, payload| match payload {
         Message::NewEpoch { .. } => message.name.to != FIRST_LEADER,
         _ => matches!(payload, Message::Report { .. } | Message::Promote { .. }),
     });
-    let is_due = |it: &Order| it.node == run.settings.manager() && it.due <= event;
-    all.extend(run.orders().into_iter().rfind(is_due).and_then(|it| run.stoppage(it.node, it.due)));
+    let is_due = |it: &Order| it.node == run.settings.manager() && it.due_event <= event;
+    all.extend(
+        run.orders()
+            .into_iter()
+            .rfind(is_due)
+            .and_then(|it| run.crash_or_pause(it.node, it.due_event)),
+    );
     all
 }
 
 fn why_unfinished(run: &Run, start: u32) -> String {
     let last = run.trace.last();
     if run.events(|note| matches!(note, Note::Chose { .. })).pop() > Some(start) {
-        let why = because(run, failover_setbacks(run, last).pop(), last);
+        let why = because_clause(run, failover_setbacks(run, last).pop(), last);
         return format!("The chosen node does not learn of its promotion{why}.");
     }
-    let mut faults = setbacks(run, last, &|it, _| it.sent_by == start);
+    let mut faults = message_obstacles(run, last, &|it, _| it.sent_by == start);
     faults.extend(failover_setbacks(run, last));
     let why = reasons(run, "because", &faults, last);
     format!("The manager needs reports from all nodes but one, and gets too few{why}.")
@@ -73,17 +86,17 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
     };
     if let Some(cause) = why_leaderless(run) {
         return row("In the end, the newest leader cannot take a save.", "Not possible", cause)
-            .failures(USERS.len());
+            .failed_results(USERS.len());
     }
     let leader = newest_leader(run.end.world).0;
     let node = name(leader);
-    let ways_in = USERS.map(|id| one_way_barrier(run, id, leader, last));
+    let ways_in = USERS.map(|id| one_way_obstacle(run, id, leader, last));
     let mut connected = USERS.into_iter().zip(ways_in).filter(|(_, obstacle)| obstacle.is_none());
     if let Some((id, _)) = connected.find(|(id, _)| user(run.end.world, *id).leader != leader) {
-        let mut news = setbacks(run, last, &|message, payload| {
+        let mut news = message_obstacles(run, last, &|message, payload| {
             message.name.to == id && matches!(payload, Message::NewLeader { .. })
         });
-        let why = because(run, news.pop(), last);
+        let why = because_clause(run, news.pop(), last);
         let who = name(id);
         let result = format!("{who}’s next save would go to the old leader.");
         let cause = format!(
@@ -93,7 +106,8 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
         return row(&result, &format!("{who}’s goes astray"), cause).failed();
     }
     let acks = missing_acks(run);
-    let trips = USERS.map(|id| barrier(run, id, leader, last).or(acks.first().copied()));
+    let trips =
+        USERS.map(|id| connection_obstacle(run, id, leader, last).or(acks.first().copied()));
     let (fate, cell) = match (ways_in, trips) {
         (_, [None, None]) => ("both users can save", "Possible"),
         ([Some(_), Some(_)], _) => ("neither user can save", "Not possible"),
@@ -110,14 +124,15 @@ pub(super) fn further_saves(run: &Run) -> Outcome {
     } else {
         format!("{node} leads{waits}{}.", reasons(run, "but", &faults, last))
     };
-    row(&format!("In the end, {fate}."), cell, cause).failures(trips.iter().flatten().count())
+    row(&format!("In the end, {fate}."), cell, cause).failed_results(trips.iter().flatten().count())
 }
 
 /// Returns the faults that leave the leader too few followers to confirm a save, if they do.
 fn missing_acks(run: &Run) -> Vec<Obstacle> {
     let leader = newest_leader(run.end.world).0;
     let peers = run.settings.peers(leader);
-    let all: Vec<_> = peers.filter_map(|id| barrier(run, id, leader, run.trace.last())).collect();
+    let all: Vec<_> =
+        peers.filter_map(|id| connection_obstacle(run, id, leader, run.trace.last())).collect();
     let spare = run.settings.followers() - run.settings.acks_needed();
     if leader_waits(run) && all.len() > spare.into() { all } else { Vec::new() }
 }
@@ -126,7 +141,7 @@ fn why_leaderless(run: &Run) -> Option<String> {
     let last = run.trace.last();
     let (leader, state) = newest_leader(run.end.world);
     let why = reasons(run, "because", &failover_setbacks(run, last), last);
-    let Some(obstacle) = run.stoppage(leader, last) else {
+    let Some(obstacle) = run.crash_or_pause(leader, last) else {
         let node = name(leader);
         let cause = format!("{node} has stepped down for a failover that does not finish{why}.");
         return (!state.is_leader).then_some(cause);
@@ -157,7 +172,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
     let mut overcome = Vec::new();
     for (id, follower) in replicas(run.end.world).filter(|(id, _)| *id != leader) {
         let node = name(id);
-        if let Some(obstacle) = one_way_barrier(run, leader, id, last) {
+        if let Some(obstacle) = one_way_obstacle(run, leader, id, last) {
             let fault = capitalize(&clause(run, obstacle, last));
             causes.push(format!("{fault}, so that follower gets no further changes."));
         } else if follower.epoch > newest.epoch && is_on(run, Line::Fence) {
@@ -166,7 +181,7 @@ pub(super) fn followers(run: &Run) -> Outcome {
             let why = reasons(run, "because", &copy_setbacks(run, id, last), last);
             causes.push(format!("{node} lacks the leader’s log{why}. It is never resent."));
         }
-        overcome.extend(one_way_barrier(run, id, leader, last));
+        overcome.extend(one_way_obstacle(run, id, leader, last));
     }
     if causes.is_empty() {
         let faults = reasons(run, "although", &overcome, last);

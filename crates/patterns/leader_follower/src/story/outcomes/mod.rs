@@ -8,13 +8,13 @@ use crate::engine::cast::USERS;
 use crate::engine::message::{Command, Message};
 use crate::engine::note::Note;
 use crate::engine::protocol::newest_leader;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{clauses, setbacks};
+use pieces::causes::{clauses, message_obstacles};
 use sim::sorted::sort_by_key;
 use sim::{NodeId, Span};
 
-type Order<'r> = lesson::telling::Order<'r, crate::LeaderFollower>;
+type Order<'r> = lesson::telling::PlannedCommand<'r, crate::LeaderFollower>;
 
 /// More saves than this are told as one outcome.
 const SAVES_MAX: usize = 3;
@@ -62,12 +62,12 @@ fn many_saves(run: &Run, total: usize) -> Outcome {
     Outcome::new(run.trace.last(), format!("The leader confirms {confirmed} of {total} saves."))
         .because(format!("The last leader’s log lacks {lost} of the confirmed changes."))
         .row("saves", "All saves", &format!("{confirmed} saved, {lost} lost"))
-        .failures(lost + total.saturating_sub(confirmed))
+        .failed_results(lost + total.saturating_sub(confirmed))
 }
 
 /// Returns the faults that have hit a save, a promotion or a copy for `follower` by `event`.
 fn copy_setbacks(run: &Run, follower: NodeId, event: u32) -> Vec<Obstacle> {
-    setbacks(run, event, &|message, payload| match payload {
+    message_obstacles(run, event, &|message, payload| match payload {
         Message::Replicate { .. } => message.name.to == follower,
         _ => matches!(payload, Message::Write { .. } | Message::Promote { .. }),
     })
@@ -78,5 +78,5 @@ fn reasons(run: &Run, conjunction: &str, obstacles: &[Obstacle], event: u32) -> 
     let latest_first: Vec<Obstacle> = obstacles.iter().rev().copied().collect();
     let mut all = clauses(run, &latest_first, event);
     all.truncate(2);
-    if all.is_empty() { String::new() } else { format!(", {conjunction} {}", listed(&all)) }
+    if all.is_empty() { String::new() } else { format!(", {conjunction} {}", english_list(&all)) }
 }

@@ -1,7 +1,9 @@
 //! The result of one save or reload, and its cause.
 
 use super::cluster::{failover, failover_setbacks};
-use super::{Order, TOLERANCE, copy_setbacks, is_save, lacks_new_leader, reasons, setbacks};
+use super::{
+    Order, TOLERANCE, copy_setbacks, is_save, lacks_new_leader, message_obstacles, reasons,
+};
 use crate::checks::history::PageLoad;
 use crate::engine::address::Address;
 use crate::engine::algorithm::Line;
@@ -15,14 +17,15 @@ use crate::story::facts::requests::{End, Request, requests};
 use crate::story::phrases::{confirmation_rule, session_gap};
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{because, clause, outage, timed};
+use pieces::causes::{because_clause, clause, outage, with_wait_and_holdups};
 
 /// Returns the outcome of `order`, which is one of `orders`.
 pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
     let subject = subject(order, orders);
     let Some(request) = requests(run).find(|it| Some(it.began) == order.event) else {
-        let why = because(run, run.stoppage(order.node, order.due), order.due);
-        return Outcome::new(order.due, format!("{subject} does not take place."))
+        let why =
+            because_clause(run, run.crash_or_pause(order.node, order.due_event), order.due_event);
+        return Outcome::new(order.due_event, format!("{subject} does not take place."))
             .because(format!("The app sends nothing{why}."))
             .row(&order.key, &subject, "Not sent")
             .failed();
@@ -60,11 +63,12 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order]) -> Outcome {
         }
     };
     let outcome = Outcome::new(request.ended, format!("{subject} {result}.")).because(cause);
-    let outcome = outcome.row(&order.key, &subject, &cell).failures(failures);
-    let mut outcome = timed(run, outcome, order.time.unwrap_or_default(), TOLERANCE);
+    let outcome = outcome.row(&order.key, &subject, &cell).failed_results(failures);
+    let mut outcome =
+        with_wait_and_holdups(run, outcome, order.time.unwrap_or_default(), TOLERANCE);
     if request.held.is_some() || is_save(order) && save_setbacks(run, &request).len() > 1 {
         // The cause already says why the request waits for a copy.
-        outcome.holdups.retain(|it| Some(it.obstacle) == own_setback(run, &request));
+        outcome.fault_delays.retain(|it| Some(it.obstacle) == own_setback(run, &request));
     }
     outcome
 }
@@ -98,15 +102,16 @@ fn after_failover(run: &Run, save: &Request, orders: &[Order]) -> Option<(Outcom
     let change = format!("{}’s saved change to {address}", name(save.user));
     let mut lost = run.end.world.history().lost_by(newest);
     if lost.any(|it| it.user == save.user && it.address == *address) {
-        let copies =
-            setbacks(run, event, &|it, _| (it.name.from, it.name.to) == (save.node, leader));
+        let copies = message_obstacles(run, event, &|it, _| {
+            (it.name.from, it.name.to) == (save.node, leader)
+        });
         let why = reasons(run, "because", &copies, event);
         let cause = format!("{node} becomes the leader without a copy of the change{why}.");
         let outcome = Outcome::new(event, format!("The failover loses {change}.")).failed();
         return Some((outcome.because(cause), "Saved, then lost"));
     }
     let order =
-        orders.iter().find(|it| it.node == run.settings.manager() && it.due > save.began)?;
+        orders.iter().find(|it| it.node == run.settings.manager() && it.due_event > save.began)?;
     let cause = if promoted.is_none() {
         let why = failover(run, order).cause;
         format!("No new leader overwrites it. {why}")
@@ -128,13 +133,13 @@ fn leaders_return(run: &Run, orders: &[Order]) -> Option<u32> {
         .fault_intervals
         .iter()
         .rfind(|it| it.kind == FaultIntervalKind::Down(FIRST_LEADER))?;
-    crash.to.filter(|restart| orders.iter().all(|order| order.due < *restart))
+    crash.end_event.filter(|restart| orders.iter().all(|order| order.due_event < *restart))
 }
 
 /// Returns a clause about the faults that have hit the latest save before `read`, or its “Saved”.
 fn why_unsaved(run: &Run, read: &Request) -> String {
-    let order = run.orders().into_iter().rfind(|it| is_save(it) && it.due < read.began);
-    let mut faults = Vec::from_iter(order.and_then(|it| run.stoppage(it.node, it.due)));
+    let order = run.orders().into_iter().rfind(|it| is_save(it) && it.due_event < read.began);
+    let mut faults = Vec::from_iter(order.and_then(|it| run.crash_or_pause(it.node, it.due_event)));
     let save = requests(run).filter(|it| it.saves.is_some() && it.began < read.began).last();
     faults.extend(
         save.map(|it| save_setbacks(run, &Request { ended: read.began, ..it })).unwrap_or_default(),
@@ -173,7 +178,7 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
                  and its page does not count as stale."
             );
         }
-        let mut delays = setbacks(run, answered, &|it, _| it.sent_by == read.began);
+        let mut delays = message_obstacles(run, answered, &|it, _| it.sent_by == read.began);
         delays.extend(pause_before(run, read));
         let conjunction = if delays.is_empty() { "although" } else { "while" };
         let why = reasons(run, conjunction, &[copies, delays].concat(), answered);
@@ -200,7 +205,7 @@ fn why_shown(run: &Run, read: &Request, page: &PageLoad) -> String {
 
 /// Returns the first fault that hits the request or its reply.
 fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
-    let all = setbacks(run, request.ended, &|message, _| {
+    let all = message_obstacles(run, request.ended, &|message, _| {
         let is_reply = Some(message.sent_by) == request.answered && message.name.to == request.user;
         is_reply || message.sent_by == request.began
     });
@@ -209,7 +214,7 @@ fn own_setback(run: &Run, request: &Request) -> Option<Obstacle> {
 
 /// Returns the faults that hit a save, its reply, or more copies and ACKs than it can spare.
 fn save_setbacks(run: &Run, save: &Request) -> Vec<Obstacle> {
-    let mut all = setbacks(run, save.ended, &|message, payload| {
+    let mut all = message_obstacles(run, save.ended, &|message, payload| {
         let is_own = leader_waits(run) && [message.name.from, message.name.to].contains(&save.node);
         is_own && matches!(payload, Message::Replicate { .. } | Message::Ack { .. })
     });
@@ -248,7 +253,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         });
         let mut faults = if leads { copy_setbacks(run, request.node, ended) } else { Vec::new() };
         faults.extend(failover_setbacks(run, ended));
-        faults.extend(run.stoppage(leader, ended).into_iter().chain(stopped));
+        faults.extend(run.crash_or_pause(leader, ended).into_iter().chain(stopped));
         let why = reasons(run, "because", &faults, ended);
         let lack = if leads { "No page comes in time" } else { "The failover leaves no leader" };
         return format!("The read waits for a change that {node} lacks. {lack}{why}.");
@@ -263,7 +268,7 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
         return format!("{node} does not get enough acknowledgments in time{why}.");
     }
     if matches!(request.end, End::Abandoned) {
-        let why = because(run, pause_before(run, request), ended);
+        let why = because_clause(run, pause_before(run, request), ended);
         return format!(
             "The next request follows closely{why}, and the app waits only for that one."
         );
@@ -274,5 +279,5 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
 /// Returns the pause of its app that has kept `request` from being sent when it was due.
 fn pause_before(run: &Run, request: &Request) -> Option<Obstacle> {
     let order = run.orders().into_iter().find(|it| it.event == Some(request.began))?;
-    run.stoppage(order.node, order.due)
+    run.crash_or_pause(order.node, order.due_event)
 }

@@ -41,11 +41,11 @@ impl Faults {
             } else {
                 "There is no lease, so every node may change its own copy of the price."
             };
-            journal.tell(Journal::GREETING, rule);
+            journal.add_sentence(Journal::GREETING, rule);
         }
         let holder = running_holder(moment);
         if let Some(entry) =
-            journal.action().filter(|_| moment.step.applied.outcome == Outcome::Done)
+            journal.current_action_entry().filter(|_| moment.step.applied.outcome == Outcome::Done)
         {
             self.on_action(moment, entry, holder.map(|(id, _)| id), journal);
         }
@@ -56,7 +56,8 @@ impl Faults {
             }
             (_, Some((id, _))) if is_renewed(moment, id) && can_renew(moment, id) => {
                 for entry in self.threats.drain(..) {
-                    journal.tell(entry, &format!("{} renewed the lease in time.", node(id)));
+                    journal
+                        .add_sentence(entry, &format!("{} renewed the lease in time.", node(id)));
                 }
             }
             _ => {}
@@ -74,7 +75,7 @@ impl Faults {
             self.overlaps += 1;
             let reason =
                 format!("{} still treats its lease with token {token} as valid.", node(id));
-            journal.incident("Two nodes hold the lease.", &reason);
+            journal.add_incident("Two nodes hold the lease.", &reason);
         }
         self.is_overlapping = old.is_some();
     }
@@ -82,7 +83,7 @@ impl Faults {
     pub(super) fn time_without_holder(&self) -> (Figure, Tone) {
         match (self.latest, self.vacant_since) {
             (None, _) => (Figure::None, Tone::Plain),
-            (_, Some(since)) => (Figure::Running(self.past_vacancies, since), Tone::Warn),
+            (_, Some(since)) => (Figure::GrowingSpan(self.past_vacancies, since), Tone::Warn),
             (_, None) => (Figure::Span(self.past_vacancies), Tone::Plain),
         }
     }
@@ -90,8 +91,8 @@ impl Faults {
     fn on_vacancy(&mut self, now: Time, former: NodeId, journal: &mut Journal) {
         self.vacant_since = Some(now);
         for entry in self.threats.drain(..) {
-            journal.tell(entry, &format!("{} stopped using the lease.", node(former)));
-            journal.pend(entry, NO_HOLDER);
+            journal.add_sentence(entry, &format!("{} stopped using the lease.", node(former)));
+            journal.set_pending(entry, NO_HOLDER);
             self.waiting.push(entry);
         }
     }
@@ -103,7 +104,7 @@ impl Faults {
         let text = format!("{} holds the lease with token {token}{after}.", node(id));
         let greeting = self.latest.is_none().then_some(Journal::GREETING);
         for entry in self.waiting.drain(..).chain(self.threats.drain(..)).chain(greeting) {
-            journal.tell(entry, &text);
+            journal.add_sentence(entry, &text);
         }
         self.latest = Some(id);
     }
@@ -117,7 +118,7 @@ impl Faults {
     ) {
         let is_threat = match &moment.step.event {
             Some(Event::Fault(fault)) => {
-                journal.tell(entry, explain(moment, fault, self.holder));
+                journal.add_sentence(entry, explain(moment, fault, self.holder));
                 let is_blocked = holder.is_some_and(|id| !can_renew(moment, id));
                 match fault {
                     Fault::Crash(id) | Fault::Pause(id) => {
@@ -130,7 +131,7 @@ impl Faults {
             Some(Event::Command { command: Command::Release, .. }) => {
                 let is_deferred = moment.notes().any(|(_, note)| *note == Note::Finishes);
                 if is_deferred {
-                    journal.tell(entry, "It finishes its pending writes first.");
+                    journal.add_sentence(entry, "It finishes its pending writes first.");
                 }
                 is_deferred
             }
@@ -140,15 +141,15 @@ impl Faults {
                 } else {
                     "The store records prices in the order in which they arrive."
                 };
-                return journal.tell(entry, text);
+                return journal.add_sentence(entry, text);
             }
             _ => return,
         };
         if self.holder.is_some() && holder.is_none() {
-            journal.pend(entry, NO_HOLDER);
+            journal.set_pending(entry, NO_HOLDER);
             self.waiting.push(entry);
         } else if is_threat {
-            journal.pend(entry, "The lease has been running out");
+            journal.set_pending(entry, "The lease has been running out");
             self.threats.push(entry);
         }
     }
@@ -183,7 +184,7 @@ fn tell_slow_renewal(moment: &Moment<'_, Lease>, journal: &mut Journal) {
              another {round_trip}.",
             node(id)
         );
-        journal.incident("A lease ran out before it was renewed.", &reason);
+        journal.add_incident("A lease ran out before it was renewed.", &reason);
     }
 }
 
@@ -194,8 +195,9 @@ fn is_renewed(moment: &Moment<'_, Lease>, holder: NodeId) -> bool {
 /// Whether `holder` is connected to a majority of running coordinators.
 fn can_renew(moment: &Moment<'_, Lease>, holder: NodeId) -> bool {
     let (lease, world) = (moment.protocol, moment.world);
-    let answers =
-        |id: &NodeId| world.is_up(*id) && world.reaches(holder, *id) && world.reaches(*id, holder);
+    let answers = |id: &NodeId| {
+        world.is_up(*id) && world.is_link_intact(holder, *id) && world.is_link_intact(*id, holder)
+    };
     lease.coordinator_ids().filter(answers).count() >= lease.majority()
 }
 

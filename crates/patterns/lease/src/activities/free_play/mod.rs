@@ -10,21 +10,21 @@ use crate::engine::message::{Command, Note, SHARES, Tenure};
 use crate::engine::roles::FIRST_PRICE;
 use crate::text::{node, price, role};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target,
-    Task, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
+    Setup, Target, Task, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{Event, Fault, Intervention, NodeId, Span, Status, Time, World};
 
 const HOLDER: Target = Target::role("holder");
 
-const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated trades" };
-const REJECTED: ScoreName = ScoreName { id: "rejected", label: "Writes rejected" };
-const OVERWRITTEN: ScoreName = ScoreName { id: "overwritten", label: "Late overwrites" };
-const OUT_OF_ORDER: ScoreName = ScoreName { id: "out-of-order", label: "Prices out of order" };
-const OVERLAPS: ScoreName = ScoreName { id: "overlaps", label: "Lease overlaps" };
-const RENEWALS: ScoreName = ScoreName { id: "renewals", label: "Renewals" };
-const WITHOUT_HOLDER: ScoreName = ScoreName { id: "vacant", label: "Without a holder" };
+const OUTDATED: ScoreSpec = ScoreSpec { id: "outdated", label: "Outdated trades" };
+const REJECTED: ScoreSpec = ScoreSpec { id: "rejected", label: "Writes rejected" };
+const OVERWRITTEN: ScoreSpec = ScoreSpec { id: "overwritten", label: "Late overwrites" };
+const OUT_OF_ORDER: ScoreSpec = ScoreSpec { id: "out-of-order", label: "Prices out of order" };
+const OVERLAPS: ScoreSpec = ScoreSpec { id: "overlaps", label: "Lease overlaps" };
+const RENEWALS: ScoreSpec = ScoreSpec { id: "renewals", label: "Renewals" };
+const WITHOUT_HOLDER: ScoreSpec = ScoreSpec { id: "vacant", label: "Without a holder" };
 
 const MOVE: Task = Task {
     id: "move",
@@ -61,7 +61,7 @@ pub(crate) struct FreePlay {
 
 impl Play<Lease> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&delay=400ms&latency=constant&retry=1s&work=1s",
+        opening_query: "skip=all&delay=400ms&latency=constant&retry=1s&work=1s",
         opens_at: Time(800_000),
         slowdown_tenths: 15,
         greeting: "The market is open.",
@@ -71,7 +71,7 @@ impl Play<Lease> for FreePlay {
         )),
         tasks: &[MOVE, LATE_WRITE, OVERWRITE],
         scores: &[OUTDATED, REJECTED, OVERLAPS, WITHOUT_HOLDER, RENEWALS],
-        requests: "Wait for each trade",
+        request_bars_label: "Wait for each trade",
     };
 
     fn setup(lease: &Lease) -> Setup {
@@ -89,11 +89,11 @@ impl Play<Lease> for FreePlay {
         } else {
             (["Pause a node", "Crash a node"], "no node is running")
         };
-        let update = Button::new("update", "Set a new price", Style::Request);
-        let pause = Button::new("pause", labels[0], Style::Pause);
+        let update = Button::new("update", "Set a new price", ActionStyle::Request);
+        let pause = Button::new("pause", labels[0], ActionStyle::Pause);
         let cut = cut_off_holder(lease);
         let (id, style) =
-            if cut.is_some() { ("cut", Style::Split) } else { ("crash", Style::Crash) };
+            if cut.is_some() { ("cut", ActionStyle::Split) } else { ("crash", ActionStyle::Crash) };
         let fault = Button::new(id, labels[1], style);
         let [update, pause, fault] = match holder(lease, world) {
             Some(id) => {
@@ -106,17 +106,17 @@ impl Play<Lease> for FreePlay {
                 };
                 let target = format!("{} at {}", price(next), node(writer));
                 let pause = if world.is_up(id) {
-                    pause.does(AnyIntervention::pause(HOLDER), node(id))
+                    pause.with_action(AnyIntervention::pause(HOLDER), node(id))
                 } else {
                     pause.unavailable("already paused")
                 };
-                let update = update.does(intervention, target);
+                let update = update.with_action(intervention, target);
                 let fault = match cut {
-                    None => fault.does(AnyIntervention::crash(HOLDER), node(id)),
-                    Some(_) if lease.coordinator_ids().all(|it| !world.reaches(id, it)) => {
+                    None => fault.with_action(AnyIntervention::crash(HOLDER), node(id)),
+                    Some(_) if lease.coordinator_ids().all(|it| !world.is_link_intact(id, it)) => {
                         fault.unavailable("already cut off")
                     }
-                    Some(cut) => fault.does(cut, node(id)),
+                    Some(cut) => fault.with_action(cut, node(id)),
                 };
                 [update, pause, fault]
             }
@@ -125,22 +125,24 @@ impl Play<Lease> for FreePlay {
         let mut all = vec![update, buy_button(lease, shot), pause, fault];
         // An exercise shows only the buttons that its task allows, so it has room for a crash.
         if lease.is_leased() && shot.trace.live().is_none() {
-            let crash = Button::new("crash", "Crash the holder", Style::Crash);
+            let crash = Button::new("crash", "Crash the holder", ActionStyle::Crash);
             all.push(match holder(lease, world) {
-                Some(id) => crash.does(AnyIntervention::crash(HOLDER), node(id)),
+                Some(id) => crash.with_action(AnyIntervention::crash(HOLDER), node(id)),
                 None => crash.unavailable(missing),
             });
         }
         all
     }
 
-    fn click(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<Click> {
-        let fencing = |tooltip: &str, value| Click::Set(tooltip.to_string(), "fencing", value);
+    fn click_effect(lease: &Lease, shot: &Shot<'_, Lease>, key: &str) -> Option<ClickEffect> {
+        let fencing = |tooltip: &str, value| {
+            ClickEffect::ChangeSetting(tooltip.to_string(), "fencing", value)
+        };
         let buy = |number: u16| {
             let own = NodeId((number - 1) * (lease.nodes - 1));
             let running = lease.clients().filter(|id| shot.world.is_up(*id));
             let nearest = running.min_by_key(|id| id.0.abs_diff(own.0)).unwrap_or(own);
-            Click::Intervention(
+            ClickEffect::Intervention(
                 format!("Buy shares at {}", node(nearest)),
                 trade(lease, number, nearest),
             )
@@ -152,18 +154,25 @@ impl Play<Lease> for FreePlay {
             "no-gate" => Some(fencing("Turn fencing on", "on")),
             _ => {
                 let (code, _) = key.strip_prefix("/node-")?.split_once("/key-")?;
-                let id = shot.trace.node(code).filter(|id| shot.world.is_up(*id))?;
+                let id = shot.trace.node_by_code(code).filter(|id| shot.world.is_up(*id))?;
                 let tooltip = format!("Let {} release the lease", node(id));
-                Some(Click::Intervention(tooltip, AnyIntervention::command(id, "release", [])))
+                Some(ClickEffect::Intervention(
+                    tooltip,
+                    AnyIntervention::command(id, "release", []),
+                ))
             }
         }
     }
 
-    fn role(lease: &Lease, world: &World<Lease>, role: &str) -> Option<NodeId> {
+    fn node_with_role(lease: &Lease, world: &World<Lease>, role: &str) -> Option<NodeId> {
         holder(lease, world).filter(|_| role == "holder")
     }
 
-    fn title(lease: &Lease, world: &World<Lease>, action: &Intervention<Lease>) -> Option<String> {
+    fn feed_title(
+        lease: &Lease,
+        world: &World<Lease>,
+        action: &Intervention<Lease>,
+    ) -> Option<String> {
         let is_holder = |id: &NodeId| lease.is_leased() && holder(lease, world) == Some(*id);
         let is_only_coordinator = |id: &NodeId| lease.coordinator_ids().eq([*id]);
         Some(match action {
@@ -218,7 +227,11 @@ impl Play<Lease> for FreePlay {
         requests
     }
 
-    fn chaos(lease: &Lease, world: &World<Lease>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
+    fn chaos_episode(
+        lease: &Lease,
+        world: &World<Lease>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let mut faults = Vec::new();
         if let Some(id) = holder(lease, world).filter(|id| world.is_up(*id)) {
             faults.extend([
@@ -245,18 +258,18 @@ impl Play<Lease> for FreePlay {
             u64::from(has_note(|it| matches!(it, Note::Holds { tenure: Tenure::Renewed, .. })));
         if let Trades { made: made @ 1.., stale, .. } = history.trades {
             let tone = if stale > 0 { Tone::Bad } else { Tone::Plain };
-            journal.score(OUTDATED, Figure::Text(format!("{stale} of {made}")), tone);
+            journal.set_score(OUTDATED, Figure::Text(format!("{stale} of {made}")), tone);
         }
-        journal.count(OVERWRITTEN, self.overwrites, Tone::Bad);
-        journal.count(OUT_OF_ORDER, history.ledger().out_of_order.into(), Tone::Bad);
-        journal.count(OVERLAPS, self.faults.overlaps, Tone::Bad);
-        journal.count(RENEWALS, self.renewals, Tone::Plain);
-        journal.count(REJECTED, history.writes.rejected.into(), Tone::Warn);
+        journal.set_count(OVERWRITTEN, self.overwrites, Tone::Bad);
+        journal.set_count(OUT_OF_ORDER, history.ledger().out_of_order.into(), Tone::Bad);
+        journal.set_count(OVERLAPS, self.faults.overlaps, Tone::Bad);
+        journal.set_count(RENEWALS, self.renewals, Tone::Plain);
+        journal.set_count(REJECTED, history.writes.rejected.into(), Tone::Warn);
         let (figure, tone) = self.faults.time_without_holder();
-        journal.score(WITHOUT_HOLDER, figure, tone);
+        journal.set_score(WITHOUT_HOLDER, figure, tone);
         let has_late_write = moment.notes().any(|(_, note)| match note {
             Note::Accepted { op, token, .. } | Note::Rejected { op, token, .. } => {
-                history.holders.newer_than(*token).is_some_and(|(holder, _)| holder != op.at)
+                history.holders.newer_than(*token).is_some_and(|(holder, _)| holder != op.node)
             }
             _ => false,
         });
@@ -265,14 +278,14 @@ impl Play<Lease> for FreePlay {
             Some(Event::Command { command: Command::Read(_) | Command::Update(_), .. })
                 | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
-        if journal.action().is_some() && !is_harmless {
-            let [_, is_chaos] = journal.switches_at(moment.step.time);
+        if journal.current_action_entry().is_some() && !is_harmless {
+            let [_, is_chaos] = journal.traffic_and_chaos_at(moment.step.time);
             self.is_provoked = !is_chaos;
         }
         for (task, is_done) in
             [(MOVE, has_moved), (LATE_WRITE, has_late_write), (OVERWRITE, is_overwrite)]
         {
-            journal.task(task, is_done && self.is_provoked);
+            journal.complete_task_if(task, is_done && self.is_provoked);
         }
     }
 }
@@ -327,14 +340,16 @@ fn next_price(lease: &Lease, world: &World<Lease>) -> i64 {
 
 /// Returns the button with which the running traders buy in turn.
 fn buy_button(lease: &Lease, shot: &Shot<'_, Lease>) -> Button {
-    let (button, world) = (Button::new("read", "Buy shares", Style::Read), shot.world);
+    let (button, world) = (Button::new("read", "Buy shares", ActionStyle::Read), shot.world);
     let last = shot.notes().iter().rfind(|(.., note)| matches!(note, Note::Asked { .. }));
     let turns = if last.is_some_and(|it| it.1 == lease.trader_id(1)) { [2, 1] } else { [1, 2] };
     let trader = turns.into_iter().find(|number| world.is_up(lease.trader_id(*number)));
     let at = holder(lease, world).into_iter().chain(lease.clients()).find(|id| world.is_up(*id));
     match (trader, at) {
-        (Some(number), Some(at)) => button
-            .does(trade(lease, number, at), format!("{} at {}", role::trader(number), node(at))),
+        (Some(number), Some(at)) => button.with_action(
+            trade(lease, number, at),
+            format!("{} at {}", role::trader(number), node(at)),
+        ),
         (None, _) => button.unavailable("no trader can buy"),
         (_, None) => button.unavailable("no node is running"),
     }

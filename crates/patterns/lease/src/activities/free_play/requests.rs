@@ -5,7 +5,7 @@ use crate::engine::client::Stage;
 use crate::engine::message::Note;
 use crate::text::{node, price, role};
 use lesson::Moment;
-use lesson::live::{EntryId, Journal, Request, duration};
+use lesson::live::{EntryId, Journal, ScoredRequest, duration};
 use sim::{Event, Fault, NodeId, OpId, Status, Time};
 
 const WRITE_FAILED: &str = "A new price was not set.";
@@ -54,7 +54,7 @@ impl Requests {
             if open.progress == Progress::Abandoned {
                 return now.since(open.since) < timeout.times(3);
             }
-            if moment.world.slot(open.op.at).status != Status::Down {
+            if moment.world.slot(open.op.node).status != Status::Down {
                 return true;
             }
             let text = match open.progress {
@@ -62,31 +62,36 @@ impl Requests {
                 Progress::Preparing => "The node crashed before it sent the write.",
                 Progress::Sent | Progress::Abandoned => "The node crashed after it sent the write.",
             };
-            journal.tell(open.entry, text);
+            journal.add_sentence(open.entry, text);
             std::mem::replace(&mut open.progress, Progress::Abandoned) == Progress::Sent
         });
     }
 
     /// Lets the entry of a resume show the outcome of the write that the pause has delayed.
-    fn follow_unsent_write(&mut self, moment: &Moment<'_, Lease>, at: NodeId, journal: &Journal) {
-        let Some(client) = moment.world.node(at).client() else { return };
+    fn follow_unsent_write(&mut self, moment: &Moment<'_, Lease>, node: NodeId, journal: &Journal) {
+        let Some(client) = moment.world.node(node).client() else { return };
         let unsent = client.writing.iter().find(|(_, write)| write.stage == Stage::Working);
         if let Some((number, _)) = unsent {
-            self.begin(OpId { at, number: *number }, Progress::Preparing, moment, journal);
+            self.begin(OpId { node, number: *number }, Progress::Preparing, moment, journal);
         }
     }
 
     fn begin(&mut self, op: OpId, progress: Progress, moment: &Moment<'_, Lease>, feed: &Journal) {
-        self.open.push(Open { op, entry: feed.action(), since: moment.step.time, progress });
+        self.open.push(Open {
+            op,
+            entry: feed.current_action_entry(),
+            since: moment.step.time,
+            progress,
+        });
     }
 
     /// Tells `text` under every entry of `op`, and forgets the operation. If it has no entry and
     /// `incident` is a title, adds an incident instead.
     fn finish(&mut self, op: OpId, text: &str, incident: Option<&str>, journal: &mut Journal) {
         let finished: Vec<Open> = self.open.extract_if(.., |open| open.op == op).collect();
-        finished.iter().for_each(|open| journal.tell(open.entry, text));
+        finished.iter().for_each(|open| journal.add_sentence(open.entry, text));
         if let Some(title) = incident.filter(|_| finished.iter().all(|it| it.entry.is_none())) {
-            journal.incident(title, text);
+            journal.add_incident(title, text);
         }
     }
 
@@ -102,9 +107,12 @@ impl Requests {
                 if moment.world.slot(at).status == Status::Down {
                     let (at, patience) = (node(at), duration(moment.protocol.reply_timeout()));
                     let text = format!("{at} is down. The trader will give up after {patience}.");
-                    journal.tell(journal.action(), &text);
+                    journal.add_sentence(journal.current_action_entry(), &text);
                 }
-                journal.pend(journal.action(), &format!("No answer from {}", node(at)));
+                journal.set_pending(
+                    journal.current_action_entry(),
+                    &format!("No answer from {}", node(at)),
+                );
                 return self.begin(op, Progress::Reading, moment, journal);
             }
             Note::Traded { op, .. } | Note::Unanswered { op } => op,
@@ -125,7 +133,7 @@ impl Requests {
             _ => (format!("{trader} got no price and gave up after {waited}."), Some(NO_TRADE)),
         };
         self.outdated = history.trades.stale;
-        journal.request(Request { wait, is_bad: incident.is_some() });
+        journal.record_request(ScoredRequest { wait, is_bad: incident.is_some() });
         self.finish(op, &text, incident, journal);
     }
 
@@ -133,26 +141,27 @@ impl Requests {
         let ledger = moment.world.history().ledger();
         let (op, text, incident) = match *note {
             Note::Checked { op, .. } | Note::Unchecked { op, .. } => {
-                journal.pend(journal.action(), "Preparing the write");
+                journal.set_pending(journal.current_action_entry(), "Preparing the write");
                 return self.begin(op, Progress::Preparing, moment, journal);
             }
             Note::Writing { op, .. } => {
                 for open in self.open.iter_mut().filter(|open| open.op == op) {
                     open.progress = Progress::Sent;
-                    journal.pend(open.entry, "Waiting on the store");
+                    journal.set_pending(open.entry, "Waiting on the store");
                 }
                 return;
             }
             Note::Unknown { op, .. } => {
                 for open in self.open.iter_mut().filter(|open| open.op == op) {
                     (open.progress, open.since) = (Progress::Abandoned, moment.step.time);
-                    journal.tell(open.entry, "The node got no reply, and no longer retries.");
+                    journal
+                        .add_sentence(open.entry, "The node got no reply, and no longer retries.");
                 }
                 return;
             }
             Note::Changed { .. } => {
                 let text = "The node changed its own copy, but the other nodes are never told.";
-                return journal.tell(journal.action(), text);
+                return journal.add_sentence(journal.current_action_entry(), text);
             }
             Note::Stored { op, .. } => {
                 let Some((older, newer)) = ledger.last_inversion() else { return };
@@ -162,11 +171,11 @@ impl Requests {
             }
             Note::NotHolder { op, price: to } => {
                 self.begin(op, Progress::Preparing, moment, journal);
-                let (at, to) = (node(op.at), price(to));
+                let (at, to) = (node(op.node), price(to));
                 (op, format!("{at} rejected {to}, because it has no lease."), Some(WRITE_FAILED))
             }
             Note::Dropped { op, price: to } => {
-                let (at, to) = (node(op.at), price(to));
+                let (at, to) = (node(op.node), price(to));
                 (op, format!("{at} lost the lease, so it did not send {to}."), Some(WRITE_FAILED))
             }
             Note::Rejected { op, price: to, token, highest } => {

@@ -55,7 +55,7 @@ impl Lease {
         for (number, price) in prepared {
             client.writing.remove(&number);
             io.disarm(Timer::Work(number));
-            io.note(Note::Dropped { op: OpId { at: io.me(), number }, price });
+            io.note(Note::Dropped { op: OpId { node: io.me(), number }, price });
         }
         match (why, leaving) {
             // Wait one full lease duration before asking again, to give another node a chance.

@@ -8,38 +8,43 @@ use crate::Lease;
 use crate::checks::guarantees::{FRESH, HIGHEST, ORDER};
 use crate::checks::ledger::Entry;
 use crate::engine::message::Note;
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::sorted::{SortedMap, SortedSet};
 use sim::{NodeId, OpId, Status};
 
-pub(crate) fn ending(run: &Finished<'_, Lease>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, Lease>) -> Epilogue {
     let (mut ending, history) = (Epilogue::default(), run.world.history());
     match &failures(run)[..] {
-        few @ ([] | [_] | [_, _]) => few.iter().for_each(|it| ending.failed(text::failure(*it))),
-        many => ending.failed(text::failures(many)),
+        few @ ([] | [_] | [_, _]) => {
+            few.iter().for_each(|it| ending.add_failed_requests(text::failure(*it)))
+        }
+        many => ending.add_failed_requests(text::failures(many)),
     }
     if let Some(first) = history.trades.first {
         let paid_newer = has_paid_newer(run.protocol, run.world);
         let describe = if paid_newer { text::trades_after_overwrite } else { text::stale_trades };
-        ending.harm(&[FRESH], &describe(first, history.trades.stale, history.trades.off));
+        ending.set_violation_text(
+            &[FRESH],
+            &describe(first, history.trades.stale, history.trades.off),
+        );
     }
     if let Some(write) = history.writes.disorder {
-        ending.harm(&[ORDER, HIGHEST], &text::overwrote(write));
+        ending.set_violation_text(&[ORDER, HIGHEST], &text::overwrote(write));
     }
     let ledger = history.ledger();
     if let Some(Entry { price, newer: Some(newer), .. }) = ledger.first_out_of_order {
-        ending.state(text::out_of_order((price, newer), ledger.out_of_order));
+        ending.add_final_state(text::out_of_order((price, newer), ledger.out_of_order));
     }
-    ending.state(final_state(run));
+    ending.add_final_state(final_state(run));
     ending
 }
 
 /// Returns the requests that had no effect. In an incomplete run, open requests do not count.
-fn failures(run: &Finished<'_, Lease>) -> Vec<Failure> {
+fn failures(run: &FinishedRun<'_, Lease>) -> Vec<Failure> {
     let mut all: SortedMap<OpId, Failure> = SortedMap::new();
     // A resent write can be rejected although its first copy was accepted.
     let mut succeeded: SortedSet<OpId> = SortedSet::new();
-    let no_price = |op: OpId| Failure::NoPrice(op.at.0 - run.protocol.store().0);
+    let no_price = |op: OpId| Failure::NoPrice(op.node.0 - run.protocol.store().0);
     for (.., note) in run.notes {
         let (op, failure) = match *note {
             Note::Accepted { op, .. } | Note::Traded { op, .. } => {
@@ -49,13 +54,13 @@ fn failures(run: &Finished<'_, Lease>) -> Vec<Failure> {
             Note::Checked { op, price, .. } | Note::Unchecked { op, price, .. }
                 if run.is_complete =>
             {
-                (op, Failure::NotApplied(op.at, price))
+                (op, Failure::NotApplied(op.node, price))
             }
             Note::Asked { op, .. } if run.is_complete => (op, no_price(op)),
             Note::Unanswered { op } => (op, no_price(op)),
-            Note::NotHolder { op, price } => (op, Failure::NoLease(op.at, price)),
-            Note::Dropped { op, price } => (op, Failure::Dropped(op.at, price)),
-            Note::Rejected { op, price, .. } => (op, Failure::Fenced(op.at, price)),
+            Note::NotHolder { op, price } => (op, Failure::NoLease(op.node, price)),
+            Note::Dropped { op, price } => (op, Failure::Dropped(op.node, price)),
+            Note::Rejected { op, price, .. } => (op, Failure::Fenced(op.node, price)),
             _ => continue,
         };
         all.insert(op, failure);
@@ -63,7 +68,7 @@ fn failures(run: &Finished<'_, Lease>) -> Vec<Failure> {
     all.iter().filter(|(op, _)| !succeeded.contains(op)).map(|(_, failure)| *failure).collect()
 }
 
-fn final_state(run: &Finished<'_, Lease>) -> String {
+fn final_state(run: &FinishedRun<'_, Lease>) -> String {
     let client = |id: NodeId| run.world.node(id).client();
     if !run.protocol.is_leased() {
         let copies = run.protocol.clients().filter_map(|id| Some(client(id)?.copied?.price));

@@ -59,9 +59,11 @@ pub(crate) fn narration() -> Narration<Lease> {
         .question("update", questions::price_at_b)
         .question("crash", questions::takeover)
         .question("old-token", questions::old_token)
-        .retold("step-down", reason_to_step_down)
-        .retold("new-lease", |now| Some(if has_asked_twice(now)? { "twice" } else { "again" }))
-        .retold("late-write", outcome_of_write);
+        .once_per_outcome("step-down", reason_to_step_down)
+        .once_per_outcome("new-lease", |now| {
+            Some(if has_asked_twice(now)? { "twice" } else { "again" })
+        })
+        .once_per_outcome("late-write", outcome_of_write);
     writers::declare(narration)
 }
 
@@ -110,7 +112,7 @@ fn deadline_rule(lease: &Lease) -> DeadlineRule {
 }
 
 fn asks(now: &Now) -> Option<String> {
-    let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+    let mut sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
     let asks = |it: &&Envelope<Lease>| matches!(it.message, Message::Acquire { .. });
     Some(wording::asks(sent.find(asks)?.name.from, deadline_rule(now.protocol)))
 }
@@ -151,7 +153,7 @@ fn update(now: &Now) -> Option<String> {
     now.notes().find_map(|(who, note)| match note {
         Note::Changed { price, .. } => Some(wording::changes_copy(who, *price)),
         Note::Accepted { op, price, token } => {
-            Some(wording::update(op.at, *price, *token, now.protocol.token_policy()))
+            Some(wording::update(op.node, *price, *token, now.protocol.token_policy()))
         }
         _ => None,
     })
@@ -229,7 +231,7 @@ fn step_down(now: &Now) -> Option<String> {
 fn expiry(now: &Now) -> Option<String> {
     now.notes().find_map(|(_, note)| match note {
         Note::RanOut { of } => {
-            let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+            let sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
             let free = sent.filter(|it| it.message == Message::Free && it.copy_of.is_none());
             let notified: Vec<NodeId> = free.map(|it| it.name.to).collect();
             Some(wording::expiry(*of, now.protocol.keeping, &notified))
@@ -250,7 +252,8 @@ fn restart(now: &Now) -> Option<String> {
 fn has_asked_twice(now: &Now) -> Option<bool> {
     let (who, _) = new_holder(now)?;
     let (.., Message::Grant { request, .. }) = now.arrived()? else { return None };
-    let first_of_step = now.step.sent.first().map_or(now.envelopes.len(), |id| *id as usize);
+    let first_of_step =
+        now.step.sent_envelopes.first().map_or(now.envelopes.len(), |id| *id as usize);
     let earlier = || now.envelopes[..first_of_step].iter().filter(|it| it.name.from == who);
     // Every new holder sends `Load` to the store.
     let load = earlier().rfind(|it| matches!(it.message, Message::Load { .. }))?;
@@ -305,7 +308,7 @@ pub(crate) fn outdated_write<'m>(now: &Now<'m>) -> Option<&'m Envelope<Lease>> {
     };
     now.sent().find(is_old).or_else(|| {
         let (_, later) = new_holder(now)?;
-        let mut in_flight = now.envelopes.iter().filter(|it| it.journey.is_in_flight());
+        let mut in_flight = now.envelopes.iter().filter(|it| it.status.is_in_flight());
         in_flight.find(|it| as_write(it).is_some_and(|(_, token, _)| token < later))
     })
 }
@@ -320,7 +323,7 @@ fn old_token(now: &Now) -> Option<String> {
 
 /// Whether a token above `old` has reached the store.
 fn has_received_above(now: &Now, old: u32) -> bool {
-    now.envelopes.iter().any(|it| match (&it.message, it.journey) {
+    now.envelopes.iter().any(|it| match (&it.message, it.status) {
         (Message::Load { token } | Message::Write { token, .. }, DeliveryStatus::Arrived(_)) => {
             *token > old
         }
@@ -332,14 +335,14 @@ pub(crate) fn late_write(now: &Now) -> Option<String> {
     let newer_holder = |token| now.world.history().holders.newer_than(token);
     let decided = now.notes().find_map(|(_, note)| match note {
         Note::Rejected { op, price, token, highest } if *token > 0 => {
-            Some(wording::late_write_rejected((op.at, *token, *price), *highest))
+            Some(wording::late_write_rejected((op.node, *token, *price), *highest))
         }
         Note::Accepted { op, price, token } if *token > 0 => {
             let later = newer_holder(*token)?;
             // Blame the missing fencing check only if a higher token had reached the store.
             // Otherwise fencing would not have stopped the write either.
             let policy = has_received_above(now, *token).then(|| now.protocol.token_policy());
-            Some(wording::late_write_accepted((op.at, *token, *price), later, policy))
+            Some(wording::late_write_accepted((op.node, *token, *price), later, policy))
         }
         _ => None,
     });

@@ -14,47 +14,47 @@ use crate::{Lease, Line};
 use lesson::AlternateAnswer;
 use lesson::kit::faults::crashed;
 use lesson::kit::story::find_note;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::{Event, NodeId, OpId, Time};
 
 /// The runs that are offered after a wrong answer. Each entry has the story part that asks, the
 /// answer that is right in that run, and a link that opens at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("holds", 1, "off=one-at-a-time&at=2"),
-    when("update", 1, "coordination=none&at=1"),
-    when("update", 2, "do=1.2s.crash.B&at=10"),
-    when("crash", 0, "off=wait-after-crash&do=5.1s.crash.L~5.15s.restart.L&at=27"),
-    when("crash", 2, "do=6s.restart.A&at=27"),
-    when(
+    alternate_answer("holds", 1, "off=one-at-a-time&at=2"),
+    alternate_answer("update", 1, "coordination=none&at=1"),
+    alternate_answer("update", 2, "do=1.2s.crash.B&at=10"),
+    alternate_answer("crash", 0, "off=wait-after-crash&do=5.1s.crash.L~5.15s.restart.L&at=27"),
+    alternate_answer("crash", 2, "do=6s.restart.A&at=27"),
+    alternate_answer(
         "old-token",
         0,
         "latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~8s.resume.A&\
          at=24",
     ),
-    when(
+    alternate_answer(
         "old-token",
         1,
         "fencing=off&latency=constant&skip=all&do=1s.update.A.95~1.01s.pause.A~6s.update.B.96~\
          8s.resume.A&at=24",
     ),
-    when(
+    alternate_answer(
         "asks",
         1,
         "off=check-first&latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97&at=0",
     ),
-    when(
+    alternate_answer(
         "race",
         0,
         "coordination=none&latency=constant&skip=all&do=1s.update.A.95~1.01s.update.B.97&at=2",
     ),
-    when(
+    alternate_answer(
         "race",
         1,
         "coordination=none&latency=constant&skip=all&do=1s.update.A.95~1s.delay.A-S.1.100ms~\
          1.01s.update.B.97&at=3",
     ),
-    when(
+    alternate_answer(
         "untold",
         0,
         "off=check-first&latency=constant&skip=all&do=0.cut.L-B~1.5s.update.B.97&at=6",
@@ -86,7 +86,7 @@ pub(crate) fn second_request(now: &Now) -> Option<Question<Lease>> {
 fn next_read_at_b(now: &Now, since: usize) -> Option<OpId> {
     now.envelopes[since..].iter().find_map(|it| match it.message {
         Message::Ask { number } if it.name.to == B && it.copy_of.is_none() => {
-            Some(OpId { at: it.name.from, number })
+            Some(OpId { node: it.name.from, number })
         }
         _ => None,
     })
@@ -102,7 +102,7 @@ pub(crate) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
     let trade = move |now: &Now| {
         find_note(now, |_, note| match *note {
             Note::Traded { op, price, .. } if next_read_at_b(now, since) == Some(op) => {
-                let fetch = Message::Fetch { trader: op.at, number: op.number };
+                let fetch = Message::Fetch { trader: op.node, number: op.number };
                 Some((price, now.envelopes[since..].iter().any(|it| it.message == fetch)))
             }
             _ => None,
@@ -115,7 +115,7 @@ pub(crate) fn price_at_b(now: &Now) -> Option<Question<Lease>> {
     let is_unanswered = move |now: &Now| {
         now.notes().any(|(_, note)| {
             let Note::Unanswered { op } = *note else { return false };
-            let mut replies = now.envelopes[since..].iter().filter(|it| it.name.to == op.at);
+            let mut replies = now.envelopes[since..].iter().filter(|it| it.name.to == op.node);
             let is_reply =
                 |it: &Message| matches!(*it, Message::Price { number, .. } if number == op.number);
             next_read_at_b(now, since) == Some(op) && !replies.any(|it| is_reply(&it.message))
@@ -183,7 +183,7 @@ pub(crate) fn old_token(now: &Now) -> Option<Question<Lease>> {
     let envelope = outdated_write(now)?;
     let Message::Write { number, token, .. } = envelope.message else { return None };
     let (sender, write) = (envelope.name.from, envelope.message.clone());
-    let own = OpId { at: sender, number };
+    let own = OpId { node: sender, number };
     let question = Question::new(text::old_token(sender, token))
         .answer(text::REJECT, move |now| {
             let rejects = |note: &Note| matches!(note, Note::Rejected { op, .. } if *op == own);

@@ -32,17 +32,15 @@ fn racing_updates(now: &Now) -> Option<((OpId, i64), Update)> {
         Note::Changed { op, price } => Some((op, price)),
         _ => None,
     })?;
-    let rival = now.world.history().ledger().rival_of(op.at).filter(|it| it.price != price)?;
+    let rival = now.world.history().ledger().rival_of(op.node).filter(|it| it.price != price)?;
     let write = Message::Write { number: rival.op.number, token: 0, price: rival.price };
-    let mut writes = now.envelopes.iter().filter(|it| it.name.from == rival.op.at);
-    writes
-        .any(|it| it.message == write && it.journey.is_in_flight())
-        .then_some(((op, price), rival))
+    let mut writes = now.envelopes.iter().filter(|it| it.name.from == rival.op.node);
+    writes.any(|it| it.message == write && it.status.is_in_flight()).then_some(((op, price), rival))
 }
 
 fn race(now: &Now) -> Option<String> {
     let ((op, price), rival) = racing_updates(now)?;
-    Some(text::race((rival.op.at, rival.price), (op.at, price)))
+    Some(text::race((rival.op.node, rival.price), (op.node, price)))
 }
 
 /// Returns the update that the store records now, in a run without leases.
@@ -55,7 +53,7 @@ fn stored(now: &Now) -> Option<OpId> {
 
 fn reordered(now: &Now) -> Option<String> {
     let (op, (price, newer)) = stored(now).zip(now.world.history().ledger().last_inversion())?;
-    Some(text::reordered((op.at, price), newer))
+    Some(text::reordered((op.node, price), newer))
 }
 
 /// Asks which of two racing prices the store records last.
@@ -89,13 +87,13 @@ fn writer_count(_: &Now) -> Option<Question<Lease>> {
     let question = Question::new(text::WRITER_COUNT)
         .answer(text::ONLY_ONE, |now| match second_request(now)? {
             (Note::NotHolder { op, price }, first) => {
-                Some(text::one_writer((first.op.at, first.price), (op.at, price)))
+                Some(text::one_writer((first.op.node, first.price), (op.node, price)))
             }
             _ => None,
         })
         .answer(text::BOTH, |now| match second_request(now)? {
-            (Note::Checked { op, .. }, _) => Some(text::also_holds(op.at)),
-            (Note::Unchecked { op, .. }, _) => Some(text::does_not_check(op.at)),
+            (Note::Checked { op, .. }, _) => Some(text::also_holds(op.node)),
+            (Note::Unchecked { op, .. }, _) => Some(text::does_not_check(op.node)),
             _ => None,
         })
         .until(|now| second_request(now).is_some());
@@ -110,10 +108,11 @@ pub(crate) fn is_untold(
 ) -> bool {
     let is_news = |it: &Envelope<Lease>| {
         it.name.to == who
-            && matches!(it.journey, DeliveryStatus::Arrived(_))
+            && matches!(it.status, DeliveryStatus::Arrived(_))
             && lease.coordinator_ids().any(|id| id == it.name.from)
     };
-    lease.coordinator_ids().all(|id| !world.reaches(id, who)) && !envelopes.iter().any(is_news)
+    lease.coordinator_ids().all(|id| !world.is_link_intact(id, who))
+        && !envelopes.iter().any(is_news)
 }
 
 /// Returns a node that asks for the lease now and cannot hear the reply, and the lease holder.

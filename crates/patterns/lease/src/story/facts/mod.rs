@@ -23,5 +23,5 @@ pub(super) fn next_fault_interval<'r>(
     event: u32,
     kind: &FaultIntervalKind,
 ) -> Option<&'r FaultInterval> {
-    run.trace.fault_intervals.iter().find(|it| it.kind == *kind && it.from > event)
+    run.trace.fault_intervals.iter().find(|it| it.kind == *kind && it.start_event > event)
 }

@@ -48,7 +48,7 @@ impl Update {
 
     /// Returns the node's first change to this price.
     pub(crate) fn find(run: &Run, node: NodeId, price: i64) -> Option<Update> {
-        Update::all(run).into_iter().find(|it| it.op.at == node && it.price == price)
+        Update::all(run).into_iter().find(|it| it.op.node == node && it.price == price)
     }
 
     /// Like [`Update::find`], but only if the store accepts the change.
@@ -89,7 +89,7 @@ impl Trade {
                 _ => None,
             });
             let (ended, paid) = end.unwrap_or((run.trace.last(), None));
-            Some(Trade { trader: asked.at, node, began: *began, ended, paid })
+            Some(Trade { trader: asked.node, node, began: *began, ended, paid })
         });
         begun.collect()
     }

@@ -10,17 +10,17 @@ use crate::story::facts::leases::time_left;
 use crate::story::facts::requests::{Fate, Update};
 use crate::story::wording::without_fencing;
 use crate::text::{node, price};
-use lesson::kit::words::listed;
-use lesson::run::trace::Ending;
+use lesson::kit::words::english_list;
+use lesson::run::trace::MessageOutcome;
 use lesson::telling::Outcome;
-use pieces::causes::{because, clauses, one_way_barrier, outage, timed};
+use pieces::causes::{because_clause, clauses, one_way_obstacle, outage, with_wait_and_holdups};
 
 /// Returns the outcome of `order`, if it sets the price.
 pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Outcome> {
     let new = ordered_price(order)?;
     let subject = format!("The change to {new}");
     let Some(update) = updates.iter().find(|it| Some(it.began) == order.event) else {
-        let outcome = Outcome::new(order.due, format!("{subject} is never made."));
+        let outcome = Outcome::new(order.due_event, format!("{subject} is never made."));
         return Some(
             outcome
                 .because(why_not_begun(run, order))
@@ -33,8 +33,12 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
     let writer = node(order.node);
     let has_arrived = matches!(update.fate, Fate::Fenced(_));
     let obstacle = setback(run, &[order.node, run.settings.store()], began, ended);
-    let obstacle = obstacle.or(run.stoppage(order.node, ended).filter(|_| !has_arrived));
-    let why = because(run, obstacle.or(outage(run.trace, order.node, order.due, ended)), ended);
+    let obstacle = obstacle.or(run.crash_or_pause(order.node, ended).filter(|_| !has_arrived));
+    let why = because_clause(
+        run,
+        obstacle.or(outage(run.trace, order.node, order.due_event, ended)),
+        ended,
+    );
     let (result, cell, cause) = match update.fate {
         Fate::Stored => match overwritten(updates, update) {
             Some(newer) => {
@@ -73,8 +77,8 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
     };
     let outcome = Outcome::new(ended, result).because(cause).row(&order.key, &subject, cell);
     Some(match update.fate {
-        Fate::Stored if overwritten(updates, update).is_some() => outcome.failures(2),
-        Fate::Stored => timed(run, outcome, order.time?, TOLERANCE),
+        Fate::Stored if overwritten(updates, update).is_some() => outcome.failed_results(2),
+        Fate::Stored => with_wait_and_holdups(run, outcome, order.time?, TOLERANCE),
         // The lease does its job, although the change is not saved.
         Fate::Fenced(_) | Fate::NoLease | Fate::Dropped => outcome.costing(2),
         Fate::Missing => outcome.failed(),
@@ -84,9 +88,9 @@ pub(super) fn outcome(run: &Run, order: &Order, updates: &[Update]) -> Option<Ou
 /// Returns the event at which the write of `update` is first lost.
 fn first_loss(run: &Run, update: &Update) -> Option<u32> {
     let mut sent = run.trace.messages.iter().zip(run.end.payloads);
-    sent.find_map(|(message, payload)| match (message.ending, payload) {
-        (Ending::Lost(at, _), Message::Write { number, .. })
-            if (message.name.from, *number) == (update.op.at, update.op.number) =>
+    sent.find_map(|(message, payload)| match (message.outcome, payload) {
+        (MessageOutcome::Lost(at, _), Message::Write { number, .. })
+            if (message.name.from, *number) == (update.op.node, update.op.number) =>
         {
             Some(at)
         }
@@ -95,20 +99,23 @@ fn first_loss(run: &Run, update: &Update) -> Option<u32> {
 }
 
 fn why_accepted(run: &Run, update: &Update) -> String {
-    let writer = node(update.op.at);
+    let writer = node(update.op.node);
     if !run.settings.is_leased() {
         return format!("{writer} needs only the store to save a price.");
     }
-    if time_left(run, update.op.at, update.ended).is_some() {
+    if time_left(run, update.op.node, update.ended).is_some() {
         // Only a successor that writes before the first lease could expire needs explaining.
-        if update.op.at == A || run.span(0, update.began) > run.settings.lease {
+        if update.op.node == A || run.span(0, update.began) > run.settings.lease {
             return format!("{writer} holds a valid lease, so it may set the price.");
         }
-        return how_obtained(run, update.op.at, update.ended);
+        return how_obtained(run, update.op.node, update.ended);
     }
-    let mut rivals = run.settings.clients().filter(|id| *id != update.op.at);
-    let why =
-        because(run, rivals.find_map(|id| writing_barrier(run, id, update.ended)), update.ended);
+    let mut rivals = run.settings.clients().filter(|id| *id != update.op.node);
+    let why = because_clause(
+        run,
+        rivals.find_map(|id| writing_barrier(run, id, update.ended)),
+        update.ended,
+    );
     match without_fencing(run.settings) {
         Some(setting) => format!("{setting}, the store accepts a write without a valid lease."),
         None => format!("{writer} has no lease, but the store has seen no higher token{why}."),
@@ -119,7 +126,7 @@ fn why_accepted(run: &Run, update: &Update) -> String {
 pub(super) fn further_changes(run: &Run) -> Outcome {
     let lease = run.settings;
     let last = run.trace.last();
-    let obstacles = lease.clients().filter_map(|id| one_way_barrier(run, id, lease.store(), last));
+    let obstacles = lease.clients().filter_map(|id| one_way_obstacle(run, id, lease.store(), last));
     let obstacles: Vec<_> = obstacles.collect();
     let unable = obstacles.len();
     let able = usize::from(lease.nodes) - unable;
@@ -127,12 +134,15 @@ pub(super) fn further_changes(run: &Run) -> Outcome {
     let cause = if obstacles.is_empty() {
         "Every node’s writes reach the store.".to_string()
     } else {
-        format!("A write must reach the store, but {}.", listed(&clauses(run, &obstacles, last)))
+        format!(
+            "A write must reach the store, but {}.",
+            english_list(&clauses(run, &obstacles, last))
+        )
     };
     Outcome::new(last, format!("In the end, {nodes} can save a new price."))
         .because(cause)
         .row("saving", "Further changes", &format!("At {nodes}"))
-        .failures(usize::from(able == 0))
+        .failed_results(usize::from(able == 0))
         .costing(unable as u64)
         .lasting()
 }

@@ -12,45 +12,54 @@ use crate::text::node;
 use lesson::kit::words::capitalize;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{barrier, because, clause, holdups, one_way_barrier, outage};
+use pieces::causes::{
+    because_clause, clause, connection_obstacle, holdups, one_way_obstacle, outage,
+};
 use sim::NodeId;
 
 /// Returns a fault that keeps the node from a majority of the coordinators at `event`.
 fn lease_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     let lease = run.settings;
     let spare = usize::from(lease.coordinators()) - lease.majority();
-    let obstacle = |it| barrier(run, id, it, event).or(run.slow_disk(it, event));
+    let obstacle = |it| connection_obstacle(run, id, it, event).or(run.slow_disk(it, event));
     lease.coordinator_ids().filter_map(obstacle).nth(spare)
 }
 
 /// Returns a fault that keeps the node from getting a lease, or from using it at the store.
 pub(super) fn writing_barrier(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
-    lease_barrier(run, id, event).or(one_way_barrier(run, id, run.settings.store(), event))
+    lease_barrier(run, id, event).or(one_way_obstacle(run, id, run.settings.store(), event))
 }
 
 /// Returns a fault that has hit the node's requests for the lease by `event`.
 fn lease_setback(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     let path: Vec<NodeId> = run.settings.coordinator_ids().chain([id]).collect();
-    run.stoppage(id, event).or(outage(run.trace, id, 0, event)).or(setback(run, &path, 0, event))
+    run.crash_or_pause(id, event)
+        .or(outage(run.trace, id, 0, event))
+        .or(setback(run, &path, 0, event))
 }
 
 /// Returns the fault that has cost the node its lease by `event`. A crash or pause is not to blame
 /// if an earlier fault has already left the node without one, or if it has missed a renewal.
 fn loss_of_lease(run: &Run, id: NodeId, event: u32) -> Option<Obstacle> {
     let stops = [FaultIntervalKind::Down(id), FaultIntervalKind::Paused(id)];
-    let stop =
-        run.trace.fault_intervals.iter().rfind(|it| it.from <= event && stops.contains(&it.kind));
-    let before = stop.and_then(|it| it.from.checked_sub(1));
+    let stop = run
+        .trace
+        .fault_intervals
+        .iter()
+        .rfind(|it| it.start_event <= event && stops.contains(&it.kind));
+    let before = stop.and_then(|it| it.start_event.checked_sub(1));
     let lease = run.settings;
     let earlier = before.and_then(|at| match time_left(run, id, at + 1) {
-        Some(left) => run.stoppage(id, at).filter(|_| left.0 + lease.renew.0 < lease.deadline.0),
+        Some(left) => {
+            run.crash_or_pause(id, at).filter(|_| left.0 + lease.renew.0 < lease.deadline.0)
+        }
         None => lease_setback(run, id, at),
     });
     earlier.or(lease_setback(run, id, event))
 }
 
 fn holder_at(run: &Run, event: u32) -> Option<NodeId> {
-    let running = run.settings.clients().filter(|id| run.stoppage(*id, event).is_none());
+    let running = run.settings.clients().filter(|id| run.crash_or_pause(*id, event).is_none());
     running.filter(|id| time_left(run, *id, event).is_some()).max()
 }
 
@@ -98,7 +107,7 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
         None => {}
     }
     if let Some(obstacle) = lease_barrier(run, id, event) {
-        let why = because(run, Some(obstacle), event);
+        let why = because_clause(run, Some(obstacle), event);
         return format!("{name} has not obtained or renewed a lease{why}.");
     }
     let mut earlier = run.notes(0).iter().filter(|(at, by, _)| *at <= event && *by == id);
@@ -114,7 +123,7 @@ pub(super) fn why_no_lease(run: &Run, id: NodeId, event: u32) -> String {
             format!("When {name} last asked, the lease was still reserved for {}.", node(*holder))
         }
         _ => {
-            let why = because(run, lease_setback(run, id, event), event);
+            let why = because_clause(run, lease_setback(run, id, event), event);
             format!("{name} is still waiting for a lease{why}.")
         }
     }
@@ -140,7 +149,7 @@ pub(super) fn last_holder(run: &Run) -> Outcome {
     };
     let name = node(holder);
     let result = format!("{name} holds the lease in the end.");
-    let Some(obstacle) = one_way_barrier(run, holder, lease.store(), last) else {
+    let Some(obstacle) = one_way_obstacle(run, holder, lease.store(), last) else {
         return timed_takeover(run, holder, row(&result, &name, how_obtained(run, holder, last)));
     };
     let cause = format!("The holder cannot write, because {}.", clause(run, obstacle, last));
@@ -154,9 +163,9 @@ fn timed_takeover(run: &Run, holder: NodeId, mut outcome: Outcome) -> Outcome {
     let mut earlier = run.notes(0).iter().filter(|(at, ..)| *at < held);
     let expiry = earlier.rfind(|(.., it)| matches!(it, Note::RanOut { of } if *of != holder));
     let Some(&(expiry, ..)) = expiry else { return outcome };
-    outcome.holdups = holdups(run, run.trace.record(expiry).time, held);
-    for holdup in &mut outcome.holdups {
-        let why = because(run, Some(holdup.obstacle), held);
+    outcome.fault_delays = holdups(run, run.trace.record(expiry).time, held);
+    for holdup in &mut outcome.fault_delays {
+        let why = because_clause(run, Some(holdup.obstacle), held);
         holdup.sentence = format!("After the old lease expires, the takeover takes longer{why}.");
     }
     outcome.waited(run.span(expiry, held), TOLERANCE)
@@ -182,6 +191,6 @@ pub(super) fn overlap(run: &Run) -> Outcome {
     } else {
         format!("{} uses its lease for longer than it is reserved.", node(holder))
     };
-    let event = run.trace.state_intervals[new as usize].from;
+    let event = run.trace.state_intervals[new as usize].start_event;
     row(Outcome::new(event, "Two nodes hold the lease at once.").because(cause), "Two").failed()
 }

@@ -12,13 +12,13 @@ use crate::engine::message::Command;
 use crate::engine::roles::B;
 use crate::text::price;
 use lesson::telling::{self, Obstacle, Outcome};
-use pieces::causes::{because, setbacks};
+use pieces::causes::{because_clause, message_obstacles};
 use sim::{NodeId, Span};
 
 /// The largest change in a wait that a trader does not notice.
 const TOLERANCE: Span = Span::ms(100);
 
-type Order<'r> = telling::Order<'r, Lease>;
+type Order<'r> = telling::PlannedCommand<'r, Lease>;
 
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let lease = run.settings;
@@ -61,16 +61,17 @@ fn overwritten(updates: &[Update], update: &Update) -> Option<i64> {
 
 fn why_not_begun(run: &Run, order: &Order) -> String {
     if order.time.is_none() {
-        let why = because(run, holders::writing_barrier(run, B, order.due), order.due);
+        let why =
+            because_clause(run, holders::writing_barrier(run, B, order.due_event), order.due_event);
         return format!("This request waits for a takeover that never completes{why}.");
     }
-    let why = because(run, run.stoppage(order.node, order.due), order.due);
+    let why = because_clause(run, run.crash_or_pause(order.node, order.due_event), order.due_event);
     format!("The request never starts{why}.")
 }
 
 /// Returns the latest fault that hits a message among the nodes of `path` between two events.
 fn setback(run: &Run, path: &[NodeId], from: u32, to: u32) -> Option<Obstacle> {
-    let mut all = setbacks(run, to, &|it, _| {
+    let mut all = message_obstacles(run, to, &|it, _| {
         (from..to).contains(&it.sent_by)
             && path.contains(&it.name.from)
             && path.contains(&it.name.to)

@@ -8,7 +8,7 @@ use crate::story::facts::requests::{Fate, Trade, Update};
 use crate::text::{node, price};
 use lesson::kit::words::capitalize;
 use lesson::telling::Outcome;
-use pieces::causes::{barrier, because, clause, outage, timed};
+use pieces::causes::{because_clause, clause, connection_obstacle, outage, with_wait_and_holdups};
 use sim::NodeId;
 
 /// Returns the outcome of `order`, which is one of `orders`.
@@ -21,7 +21,8 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Upd
         outcome.row(&order.key, &subject, cell)
     };
     let Some(trade) = trade else {
-        return row(order.due, "does not buy", "Not made", why_not_begun(run, order)).failed();
+        return row(order.due_event, "does not buy", "Not made", why_not_begun(run, order))
+            .failed();
     };
     let Some(paid) = trade.paid else {
         return row(trade.ended, "gets no price", "No price", why_unanswered(run, &trade)).failed();
@@ -36,8 +37,8 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], updates: &[Upd
         None => (format!("buys at {amount}"), format!("Pays {amount}")),
     };
     let outcome = row(trade.ended, &result, &cell, why_paid(run, &trade, orders, updates));
-    timed(run, outcome, order.time.unwrap_or_default(), TOLERANCE)
-        .failures(usize::from(trade.missed_price(run).is_some()))
+    with_wait_and_holdups(run, outcome, order.time.unwrap_or_default(), TOLERANCE)
+        .failed_results(usize::from(trade.missed_price(run).is_some()))
 }
 
 /// Names a trade by its place among the trader's own. An early takeover can swap those places,
@@ -47,7 +48,7 @@ fn subject(run: &Run, order: &Order, orders: &[Order], trade: Option<Trade>) -> 
     let is_own = |it: &&Order| it.node == order.node;
     let place_in = |all: &[Order]| all.iter().filter(is_own).position(|it| it.key == order.key);
     if let Some(trade) = trade
-        && place_in(orders) != place_in(&Order::listed(run.trace))
+        && place_in(orders) != place_in(&Order::all_as_listed(run.trace))
     {
         return format!("{trader} at {}", node(trade.node));
     }
@@ -62,9 +63,9 @@ fn subject(run: &Run, order: &Order, orders: &[Order], trade: Option<Trade>) -> 
 
 /// Returns a clause about the fault that keeps the change `order` from being saved by `event`.
 fn why_unsaved(run: &Run, order: &Order, updates: &[Update], event: u32) -> String {
-    let stoppage = run.stoppage(order.node, order.due);
+    let stoppage = run.crash_or_pause(order.node, order.due_event);
     let Some(update) = updates.iter().find(|it| Some(it.began) == order.event) else {
-        return because(run, stoppage, event);
+        return because_clause(run, stoppage, event);
     };
     let obstacle = match update.fate {
         Fate::Fenced(_) if update.ended < event && update.token > 0 => {
@@ -79,11 +80,11 @@ fn why_unsaved(run: &Run, order: &Order, updates: &[Update], event: u32) -> Stri
             let path = [order.node, run.settings.store()];
             let setback = setback(run, &path, update.began, end);
             // The writer's later crash is not to blame for a write that could not arrive anyway.
-            let blocked = barrier(run, order.node, run.settings.store(), update.began);
-            blocked.and(setback).or(outage(run.trace, order.node, order.due, end)).or(setback)
+            let blocked = connection_obstacle(run, order.node, run.settings.store(), update.began);
+            blocked.and(setback).or(outage(run.trace, order.node, order.due_event, end)).or(setback)
         }
     };
-    because(run, obstacle, event)
+    because_clause(run, obstacle, event)
 }
 
 fn why_unanswered(run: &Run, trade: &Trade) -> String {
@@ -96,7 +97,7 @@ fn why_unanswered(run: &Run, trade: &Trade) -> String {
             "{asked} has no copy that it may use, so it asks the store. But {}.",
             clause(run, obstacle, ended)
         ),
-        _ => format!("No answer arrives in time{}.", because(run, direct, ended)),
+        _ => format!("No answer arrives in time{}.", because_clause(run, direct, ended)),
     }
 }
 
@@ -106,7 +107,7 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
     let source = format!("{} {source}.", node(trade.node));
     if trade.missed_price(run).is_some() {
         let is_replaced =
-            |it: &Update| it.op.at != trade.node && overwritten(updates, it).is_none();
+            |it: &Update| it.op.node != trade.node && overwritten(updates, it).is_none();
         if !run.settings.is_enabled(Line::StepDown)
             && stored_before(updates, trade.ended).is_some_and(is_replaced)
         {
@@ -120,7 +121,8 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
         }
         return format!("{source} It is not told when another node changes the price.");
     }
-    let changes = orders.iter().filter(|it| it.due < trade.began && ordered_price(it).is_some());
+    let changes =
+        orders.iter().filter(|it| it.due_event < trade.began && ordered_price(it).is_some());
     let explain = |order| why_unsaved(run, order, updates, trade.ended);
     let why_none = changes.clone().next().map(explain).unwrap_or_default();
     if updates.iter().all(|it| it.began > trade.ended) {
@@ -132,11 +134,11 @@ fn why_paid(run: &Run, trade: &Trade, orders: &[Order], updates: &[Update]) -> S
     let Some(stored) = stored_before(updates, trade.ended) else {
         return format!("{source} No change has been saved by then{why_none}.");
     };
-    let writer = node(stored.op.at);
+    let writer = node(stored.op.node);
     if let Some(newer) = overwritten(updates, stored).map(price) {
         return format!("{source} The store has let a late write of {writer} overwrite {newer}.");
     }
-    let later = changes.rev().find(|it| it.due > stored.began);
+    let later = changes.rev().find(|it| it.due_event > stored.began);
     match later.and_then(ordered_price).zip(later.map(explain)) {
         Some((other, why)) => {
             format!("{source} {writer} set this price. The change to {other} is not saved{why}.")
@@ -176,7 +178,7 @@ pub(super) fn further_trades(run: &Run) -> Outcome {
     Outcome::new(last, result)
         .because(cause)
         .row("trading", "Further trades", &format!("On {share}"))
-        .failures(stranded)
+        .failed_results(stranded)
         .costing((routes - open) as u64)
         .lasting()
 }
@@ -190,14 +192,16 @@ fn sales_obstacle(run: &Run, id: NodeId, trader: NodeId) -> Option<String> {
         return Some(format!("{} is cut off from every node", run.trace.name(trader)));
     }
     let is_apart = |number| are_apart(lease.trader_id(number), id);
-    if is_apart(1) && is_apart(2) && run.stoppage(id, last).is_none() {
+    if is_apart(1) && is_apart(2) && run.crash_or_pause(id, last).is_none() {
         return Some(format!("{} is cut off from both traders", node(id)));
     }
-    if let Some(obstacle) = run.stoppage(trader, last).or(barrier(run, id, trader, last)) {
+    if let Some(obstacle) =
+        run.crash_or_pause(trader, last).or(connection_obstacle(run, id, trader, last))
+    {
         return Some(clause(run, obstacle, last));
     }
     let slot = run.end.world.slot(id);
     let copy = lease.servable_price(slot.node.client()?, slot.clock.monotonic(run.end.now()));
-    let obstacle = barrier(run, id, lease.store(), last).filter(|_| copy.is_none())?;
+    let obstacle = connection_obstacle(run, id, lease.store(), last).filter(|_| copy.is_none())?;
     Some(clause(run, obstacle, last))
 }

@@ -5,7 +5,7 @@ use super::nouns::{name, noun};
 use lesson::kit::words::capitalize;
 
 pub(super) fn caption(now: &Now<'_>) -> Option<String> {
-    let (envelope, fate) = pieces::mishap(now)?;
+    let (envelope, fate) = pieces::disturbed_message(now)?;
     let message = capitalize(&noun(&envelope.message));
     let from = name(now.protocol, envelope.name.from);
     let to = name(now.protocol, envelope.name.to);

@@ -57,7 +57,7 @@ fn served_by(requests: &mut [Request], ballot: Ballot) -> &mut Request {
 impl Request {
     /// Returns the first request of `robot`.
     pub(crate) fn first(end: &Shot<'_, Paxos>, robot: NodeId) -> Option<Request> {
-        requests(end).into_iter().find(|request| request.id.at == robot)
+        requests(end).into_iter().find(|request| request.id.node == robot)
     }
 
     pub(crate) fn painted(&self) -> Option<Paint> {
@@ -66,14 +66,17 @@ impl Request {
 
     /// Returns the color that is chosen for it by `end`, whether or not its robot knows that.
     pub(crate) fn chosen(&self, end: &Shot<'_, Paxos>, q2: u16) -> Option<Paint> {
-        end.world.history().car(self.id.number).chosen_for(self.id.at, self.own_color, q2)
+        end.world.history().car(self.id.number).chosen_for(self.id.node, self.own_color, q2)
     }
 
     /// Creates a request with the fate that it has if its robot neither paints nor gives up.
     fn unfinished(end: &Shot<'_, Paxos>, began: u32, id: OpId, own_color: Paint) -> Request {
-        let outages =
-            end.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(id.at));
-        let crash = outages.map(|outage| outage.from).filter(|crash| *crash >= began).min();
+        let outages = end
+            .trace
+            .fault_intervals
+            .iter()
+            .filter(|it| it.kind == FaultIntervalKind::Down(id.node));
+        let crash = outages.map(|outage| outage.start_event).filter(|crash| *crash >= began).min();
         let fate = if crash.is_some() { Fate::Crashed } else { Fate::Open };
         Request { id, own_color, tries: 0, ballot: None, fate, ended: crash.unwrap_or(end.event) }
     }

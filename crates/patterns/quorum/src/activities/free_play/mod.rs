@@ -12,8 +12,8 @@ use crate::engine::message::{Command, Message, Note, OpKind};
 use crate::engine::record::{Copy, INITIAL_VALUE, Version, clinic, letter};
 use crate::text::{ENTRIES, chart_is_full};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, EntryId, Figure, Journal, Play, Request, ScoreName,
-    Setup, Style, Target, Task, fault_and_repair, split_off,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, EntryId, Figure, Journal, Play,
+    ScoreSpec, ScoredRequest, Setup, Target, Task, fault_and_repair, with_partition,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use sim::{
@@ -49,12 +49,12 @@ const TASK_FAILED_WRITE: Task = Task {
            timeout.",
 };
 
-const OUTDATED: ScoreName = ScoreName { id: "outdated", label: "Outdated reads" };
-const LOST: ScoreName = ScoreName { id: "lost", label: "Lost entries" };
-const FAILED: ScoreName = ScoreName { id: "failed", label: "Failed requests" };
-const READ_WAIT: ScoreName = ScoreName { id: "read-wait", label: "Typical read" };
-const READS_SURVIVE: ScoreName = ScoreName { id: "reads-survive", label: "Reads survive" };
-const WRITES_SURVIVE: ScoreName = ScoreName { id: "writes-survive", label: "Writes survive" };
+const OUTDATED: ScoreSpec = ScoreSpec { id: "outdated", label: "Outdated reads" };
+const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Lost entries" };
+const FAILED: ScoreSpec = ScoreSpec { id: "failed", label: "Failed requests" };
+const READ_WAIT: ScoreSpec = ScoreSpec { id: "read-wait", label: "Typical read" };
+const READS_SURVIVE: ScoreSpec = ScoreSpec { id: "reads-survive", label: "Reads survive" };
+const WRITES_SURVIVE: ScoreSpec = ScoreSpec { id: "writes-survive", label: "Writes survive" };
 
 /// A request that has no outcome yet.
 #[derive(Clone, Default)]
@@ -78,7 +78,7 @@ pub(crate) struct FreePlay {
 
 impl Play<Quorum> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "workload=empty&delay=20ms&latency=exponential&timeout=200ms",
+        opening_query: "workload=empty&delay=20ms&latency=exponential&timeout=200ms",
         opens_at: Time(0),
         slowdown_tenths: 500,
         greeting: "The clinics are open.",
@@ -89,7 +89,7 @@ impl Play<Quorum> for FreePlay {
         )),
         tasks: &[TASK_TWO_DOWN, TASK_OUTDATED, TASK_FAILED_WRITE],
         scores: &[OUTDATED, LOST, FAILED, READ_WAIT, READS_SURVIVE, WRITES_SURVIVE],
-        requests: "Wait for each read",
+        request_bars_label: "Wait for each read",
     };
 
     fn buttons(quorum: &Quorum, shot: &Shot<'_, Quorum>) -> Vec<Button> {
@@ -97,51 +97,51 @@ impl Play<Quorum> for FreePlay {
         let request =
             |button: Button, kind, action: AnyIntervention| match workplace(quorum, world, kind) {
                 Some(node) if action != READ && (kind == OpKind::Read || asks_first(quorum)) => {
-                    button.does(action, format!("reads first, at {}", letter(node.0)))
+                    button.with_action(action, format!("reads first, at {}", letter(node.0)))
                 }
-                Some(node) => button.does(action, format!("at {}", clinic(node))),
+                Some(node) => button.with_action(action, format!("at {}", clinic(node))),
                 None => button.unavailable("no clinic runs"),
             };
-        let write = Button::new("write", ADD_LABELS[0], Style::Request);
+        let write = Button::new("write", ADD_LABELS[0], ActionStyle::Request);
         let (kind, other) = next_add(world, Target::role("reader"), 1..KINDS.len());
-        let add = Button::new("add", ADD_LABELS[kind], Style::Request);
-        let read = Button::new("read", "Read the chart", Style::Read);
-        let crash = Button::new("crash", "Crash a clinic", Style::Crash);
-        let split = Button::new("split", "Split the network", Style::Split);
+        let add = Button::new("add", ADD_LABELS[kind], ActionStyle::Request);
+        let read = Button::new("read", "Read the chart", ActionStyle::Read);
+        let crash = Button::new("crash", "Crash a clinic", ActionStyle::Crash);
+        let split = Button::new("split", "Split the network", ActionStyle::Split);
         vec![
             request(write, OpKind::Write, next_allergy(world)),
             request(add, OpKind::Read, other),
             request(read, OpKind::Read, READ),
             match next_to_crash(quorum, world) {
                 Some(node) => {
-                    crash.does(AnyIntervention::crash(Target::role("next")), clinic(node))
+                    crash.with_action(AnyIntervention::crash(Target::role("next")), clinic(node))
                 }
                 None => crash.unavailable("no clinic runs"),
             },
             match minority(quorum).collect::<Vec<_>>() {
                 _ if quorum.n == 1 => split.unavailable("only one clinic"),
-                _ if !world.cuts().is_empty() => split.unavailable("already split"),
-                nodes => split_off(split, shot.trace, &nodes),
+                _ if !world.cut_links().is_empty() => split.unavailable("already split"),
+                nodes => with_partition(split, shot.trace, &nodes),
             },
         ]
     }
 
-    fn click(_: &Quorum, shot: &Shot<'_, Quorum>, key: &str) -> Option<Click> {
+    fn click_effect(_: &Quorum, shot: &Shot<'_, Quorum>, key: &str) -> Option<ClickEffect> {
         // The narrow layout has one coordinator box, which shows the latest request.
         let shows_read = || {
             let begun = shot.world.history().entries().map(|(_, it)| (it.began, it.ask));
             begun.max().is_some_and(|(_, kind)| kind == OpKind::Read)
         };
         if key.starts_with("reader") || (key == "seat" && shows_read()) {
-            Some(Click::Intervention("Read the chart".to_string(), READ))
+            Some(ClickEffect::Intervention("Read the chart".to_string(), READ))
         } else if key.starts_with("writer") || key == "seat" {
-            Some(Click::Intervention(ADD_LABELS[0].to_string(), next_allergy(shot.world)))
+            Some(ClickEffect::Intervention(ADD_LABELS[0].to_string(), next_allergy(shot.world)))
         } else {
             None
         }
     }
 
-    fn role(quorum: &Quorum, world: &World<Quorum>, role: &str) -> Option<NodeId> {
+    fn node_with_role(quorum: &Quorum, world: &World<Quorum>, role: &str) -> Option<NodeId> {
         let running = match role {
             "writer" | DOCTOR => workplace(quorum, world, OpKind::Write),
             "reader" => workplace(quorum, world, OpKind::Read),
@@ -168,7 +168,11 @@ impl Play<Quorum> for FreePlay {
         Some(Command::Write(whole.unwrap_or_else(|| chart::Value::Chart(vec![entry]).encode())))
     }
 
-    fn title(_: &Quorum, _: &World<Quorum>, intervention: &Intervention<Quorum>) -> Option<String> {
+    fn feed_title(
+        _: &Quorum,
+        _: &World<Quorum>,
+        intervention: &Intervention<Quorum>,
+    ) -> Option<String> {
         let Intervention::Command(node, command) = intervention else { return None };
         Some(match command {
             Command::Write(value) => match chart::added(value) {
@@ -190,13 +194,13 @@ impl Play<Quorum> for FreePlay {
         }
     }
 
-    fn chaos(
+    fn chaos_episode(
         quorum: &Quorum,
         world: &World<Quorum>,
         dice: &mut Dice,
     ) -> Vec<(Span, AnyIntervention)> {
         let mut running: Vec<NodeId> = quorum.replicas().filter(|id| world.is_up(*id)).collect();
-        let is_split = running.len() > 1 && world.cuts().is_empty() && dice.one_in(3);
+        let is_split = running.len() > 1 && world.cut_links().is_empty() && dice.one_in(3);
         let most = minority(quorum).len() as u64;
         let count = if is_split { most } else { dice.between(1, most.min(2)) };
         let mut chosen = Vec::new();
@@ -215,17 +219,17 @@ impl Play<Quorum> for FreePlay {
         let (quorum, step) = (moment.protocol, moment.step);
         match (&step.event, step.applied.outcome) {
             (Some(Event::Start), _) => {
-                journal.tell(Journal::GREETING, &wording::greeting(quorum));
-                journal.count(LOST, 0, Tone::Bad);
+                journal.add_sentence(Journal::GREETING, &wording::greeting(quorum));
+                journal.set_count(LOST, 0, Tone::Bad);
             }
             (Some(Event::Fault(fault)), Outcome::Done) => {
-                journal.tell(journal.action(), &fault_outcome(moment, fault));
+                journal.add_sentence(journal.current_action_entry(), &fault_outcome(moment, fault));
             }
             (Some(Event::Command { node, .. }), Outcome::Lost(_)) => {
-                self.fail(journal.action(), &wording::not_running(*node), journal);
+                self.fail(journal.current_action_entry(), &wording::not_running(*node), journal);
             }
             (_, Outcome::Done | Outcome::Lost(_)) if step.message_fault.is_some() => {
-                journal.tell(journal.action(), &wording::sizes(quorum));
+                journal.add_sentence(journal.current_action_entry(), &wording::sizes(quorum));
             }
             _ => {}
         }
@@ -237,13 +241,13 @@ impl Play<Quorum> for FreePlay {
         for (_, note) in moment.notes() {
             self.on_note(moment, note, journal);
         }
-        let is_lost = |op: &OpId| moment.world.slot(op.at).status == Status::Down;
+        let is_lost = |op: &OpId| moment.world.slot(op.node).status == Status::Down;
         for op in self.open.keys().copied().filter(is_lost).collect::<Vec<_>>() {
             let entry = self.open.remove(&op).and_then(|it| it.entry);
             let kind = moment.world.history().entries[&op].ask;
-            self.fail(entry, &wording::interrupted(op.at, kind), journal);
+            self.fail(entry, &wording::interrupted(op.node, kind), journal);
         }
-        journal.count(FAILED, self.failed, Tone::Warn);
+        journal.set_count(FAILED, self.failed, Tone::Warn);
         if matches!(step.event, Some(Event::Start | Event::Fault(_))) {
             score_survival(moment, journal);
         }
@@ -265,18 +269,18 @@ impl FreePlay {
             }
             Note::Saved { op, needs, .. } => {
                 let OpenRequest { entry, senders } = self.finish(*op, OpKind::Write, journal);
-                journal.tell(entry, &wording::saved(*needs, wait(op), &senders));
+                journal.add_sentence(entry, &wording::saved(*needs, wait(op), &senders));
                 self.report_losses(moment, journal);
             }
             Note::Answered { op, copy, heard, .. } => {
                 let is_bad = self.on_answer(moment, *op, (copy, heard), journal);
-                journal.request(Request { wait: wait(op), is_bad });
+                journal.record_request(ScoredRequest { wait: wait(op), is_bad });
                 score_reads(journal);
                 self.report_losses(moment, journal);
             }
             Note::Refused { op, ask, had, needs, sent } => {
                 let entry = self.finish(*op, *ask, journal).entry;
-                let cut = wording::cut_off(moment.protocol, moment.world, op.at);
+                let cut = wording::cut_off(moment.protocol, moment.world, op.node);
                 let reason = match (ask, sent) {
                     _ if note.is_full_chart() => chart_is_full(),
                     (OpKind::Write, true) => wording::unconfirmed(*had, *needs) + &cut,
@@ -284,7 +288,7 @@ impl FreePlay {
                 };
                 self.fail(entry, &reason, journal);
                 let has_timed_out = *ask == OpKind::Write && !note.is_full_chart();
-                journal.task(TASK_FAILED_WRITE, entry.is_some() && has_timed_out);
+                journal.complete_task_if(TASK_FAILED_WRITE, entry.is_some() && has_timed_out);
             }
             _ => {}
         }
@@ -292,10 +296,11 @@ impl FreePlay {
 
     /// Opens a request, unless this is its second phase, and says what it waits for.
     fn begin_phase(&mut self, op: OpId, note: &Note, journal: &mut Journal) {
-        let new = || OpenRequest { entry: journal.action(), ..OpenRequest::default() };
+        let new =
+            || OpenRequest { entry: journal.current_action_entry(), ..OpenRequest::default() };
         let entry = self.open.entry(op).or_insert_with(new).entry;
         if let Some(state) = entry.and_then(|_| wording::waiting(note)) {
-            journal.pend(entry, &state);
+            journal.set_pending(entry, &state);
         }
     }
 
@@ -303,7 +308,7 @@ impl FreePlay {
     fn finish(&mut self, op: OpId, kind: OpKind, journal: &mut Journal) -> OpenRequest {
         let request = self.open.remove(&op).unwrap_or_default();
         if request.entry.is_none() && kind == OpKind::Write {
-            journal.follow_up(Span(0), READ);
+            journal.schedule_follow_up(Span(0), READ);
         }
         request
     }
@@ -311,17 +316,18 @@ impl FreePlay {
     fn fail(&mut self, entry: Option<EntryId>, reason: &str, journal: &mut Journal) {
         self.failed += 1;
         match entry {
-            Some(entry) => journal.tell(entry, reason),
-            None => journal.incident("A doctor’s request failed.", reason),
+            Some(entry) => journal.add_sentence(entry, reason),
+            None => journal.add_incident("A doctor’s request failed.", reason),
         }
     }
 
     /// Counts the entries that are lost now, and reports each loss once.
     fn report_losses(&mut self, moment: &Moment<'_, Quorum>, journal: &mut Journal) {
         let lost = completeness::lost(moment.protocol, moment.world);
-        journal.count(LOST, lost.len() as u64, Tone::Bad);
+        journal.set_count(LOST, lost.len() as u64, Tone::Bad);
         for (add, by) in lost.iter().filter(|(add, _)| self.lost.insert(add.version)) {
-            journal.incident("A saved entry was lost.", &wording::lost(moment.protocol, add, by));
+            journal
+                .add_incident("A saved entry was lost.", &wording::lost(moment.protocol, add, by));
         }
     }
 
@@ -339,18 +345,18 @@ impl FreePlay {
         if let Some(write) = missed.and_then(|version| history.write_of(version)) {
             let reason = wording::outdated(quorum, copy, write, heard);
             match entry {
-                Some(entry) => journal.tell(entry, &reason),
-                None => journal.incident("Doctor 2 read an outdated chart.", &reason),
+                Some(entry) => journal.add_sentence(entry, &reason),
+                None => journal.add_incident("Doctor 2 read an outdated chart.", &reason),
             }
         } else if entry.is_some() {
             let missing = history.missing(copy, read.began, quorum.conflict);
             let unseen = self.latest_write.filter(|it| !copy.covers(*it, quorum.conflict));
             let unseen = unseen.and_then(|it| history.write_of(it)).filter(|it| !it.precedes(read));
             let wait = moment.step.time.since(read.began_at);
-            journal.tell(entry, &wording::answered(copy, wait, unseen, &missing));
+            journal.add_sentence(entry, &wording::answered(copy, wait, unseen, &missing));
         }
-        journal.task(TASK_TWO_DOWN, entry.is_some() && crashed(moment) >= 2);
-        journal.task(TASK_OUTDATED, entry.is_some() && missed.is_some());
+        journal.complete_task_if(TASK_TWO_DOWN, entry.is_some() && crashed(moment) >= 2);
+        journal.complete_task_if(TASK_OUTDATED, entry.is_some() && missed.is_some());
         history.is_outdated(&Read { op, request: read, copy }, quorum.conflict)
     }
 }
@@ -361,7 +367,7 @@ fn report_outdated_add(moment: &Moment<'_, Quorum>, op: OpId, journal: &mut Jour
     let Some(read) = history.read_of(op) else { return };
     let missed = history.missed_by(&read, quorum.conflict).pop();
     if let Some(write) = missed.and_then(|version| history.write_of(version)) {
-        journal.incident("An add read an outdated chart.", &wording::lacking(read.copy, write));
+        journal.add_incident("An add read an outdated chart.", &wording::lacking(read.copy, write));
     }
 }
 
@@ -373,8 +379,8 @@ fn score_reads(journal: &mut Journal) {
         (0, _) => Tone::Good,
         _ => Tone::Bad,
     };
-    journal.score(OUTDATED, Figure::Rate(stale, all), tone);
-    journal.score(READ_WAIT, journal.typical_wait(), Tone::Plain);
+    journal.set_score(OUTDATED, Figure::Rate(stale, all), tone);
+    journal.set_score(READ_WAIT, journal.median_wait(), Tone::Plain);
 }
 
 /// Sets the numbers of crashes that reads and writes survive, and marks those that are exceeded.
@@ -383,7 +389,7 @@ fn score_survival(moment: &Moment<'_, Quorum>, journal: &mut Journal) {
     for (name, kind) in [(READS_SURVIVE, OpKind::Read), (WRITES_SURVIVE, OpKind::Write)] {
         let is_exceeded = crashed(moment) > usize::from(quorum.crashes_survived(kind));
         let tone = if is_exceeded { Tone::Warn } else { Tone::Plain };
-        journal.score(name, Figure::Text(wording::crashes_survived(quorum, kind)), tone);
+        journal.set_score(name, Figure::Text(wording::crashes_survived(quorum, kind)), tone);
     }
 }
 
@@ -408,8 +414,9 @@ fn fault_outcome(moment: &Moment<'_, Quorum>, fault: &Fault) -> String {
     let (quorum, world) = (moment.protocol, moment.world);
     let reachable = |kind| {
         let from = whereabouts(quorum, world, kind);
-        let answers =
-            |to: &NodeId| world.is_up(*to) && world.reaches(from, *to) && world.reaches(*to, from);
+        let answers = |to: &NodeId| {
+            world.is_up(*to) && world.is_link_intact(from, *to) && world.is_link_intact(*to, from)
+        };
         (from, quorum.replicas().filter(answers).count() as u16)
     };
     match fault {
@@ -440,7 +447,7 @@ fn workplace(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> Option<Nod
 /// it is not running, returns the clinic of her next request.
 fn whereabouts(quorum: &Quorum, world: &World<Quorum>, kind: OpKind) -> NodeId {
     let requests = world.history().entries.iter().filter(|(_, it)| it.ask == kind);
-    let latest = requests.max_by_key(|(_, it)| it.began).map(|(op, _)| op.at);
+    let latest = requests.max_by_key(|(_, it)| it.began).map(|(op, _)| op.node);
     let running = latest.filter(|id| world.is_up(*id)).or_else(|| workplace(quorum, world, kind));
     running.unwrap_or_else(|| home(quorum, kind))
 }

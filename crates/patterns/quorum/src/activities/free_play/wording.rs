@@ -9,7 +9,7 @@ use crate::engine::record::{Copy, clinic, letter};
 use crate::story::adaptive::wording::adds::why_lost;
 use crate::text::names::{change_text, read_result, version_label};
 use crate::{Handoff, Quorum};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use lesson::live::duration;
 use sim::{NodeId, SortedMap, SortedSet, Span, World};
 
@@ -76,7 +76,7 @@ pub(crate) fn saved(acks: u16, wait: Span, senders: &SortedMap<NodeId, NodeId>) 
         let owners = senders.iter().filter(|(owner, sender)| *sender == node && *owner != node);
         let owners: Vec<String> = owners.map(|(owner, _)| letter(owner.0).to_string()).collect();
         (!owners.is_empty())
-            .then(|| format!(" {} stood in for {}.", clinic(*node), listed(&owners)))
+            .then(|| format!(" {} stood in for {}.", clinic(*node), english_list(&owners)))
     };
     let stand_ins: String = nodes.iter().filter_map(stand_in).collect();
     if nodes.len() == usize::from(acks) {
@@ -120,7 +120,7 @@ pub(crate) fn outdated(
     }
     let letters: Vec<String> = heard.iter().map(|(node, _)| letter(node.0).to_string()).collect();
     let noun = if letters.len() == 1 { "Clinic" } else { "Clinics" };
-    format!("{shown} {noun} {} replied first, and did not have that write.", listed(&letters))
+    format!("{shown} {noun} {} replied first, and did not have that write.", english_list(&letters))
 }
 
 /// Describes the loss of the entry of `add`, which the add `by` has left out.
@@ -149,13 +149,15 @@ pub(crate) fn timed_out(kind: OpKind, had: u16, needs: u16) -> String {
 
 /// Returns a sentence to append about the replicas that `coordinator` cannot reach, or nothing.
 pub(crate) fn cut_off(quorum: &Quorum, world: &World<Quorum>, coordinator: NodeId) -> String {
-    let is_cut = |id: &NodeId| !world.reaches(coordinator, *id) || !world.reaches(*id, coordinator);
+    let is_cut = |id: &NodeId| {
+        !world.is_link_intact(coordinator, *id) || !world.is_link_intact(*id, coordinator)
+    };
     let letters: Vec<String> =
         quorum.replicas().filter(is_cut).map(|id| letter(id.0).to_string()).collect();
     if letters.is_empty() {
         return String::new();
     }
-    format!(" {} is cut off from {}.", clinic(coordinator), listed(&letters))
+    format!(" {} is cut off from {}.", clinic(coordinator), english_list(&letters))
 }
 
 pub(crate) fn interrupted(coordinator: NodeId, kind: OpKind) -> String {

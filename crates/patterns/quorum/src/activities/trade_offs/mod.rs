@@ -6,9 +6,9 @@ mod pictures;
 use crate::engine::algorithm::OFF_VALUES;
 use crate::engine::record::letter;
 use lesson::kit::trade_offs::{
-    Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
-use lesson::run::trace::{Ending, Record, RecordKind, Trace};
+use lesson::run::trace::{MessageOutcome, Record, RecordKind, Trace};
 use lesson::{Value, Values};
 
 pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
@@ -18,15 +18,15 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("n", size, pictures::sizes),
     ],
     happenings: &[
-        Happening {
-            is_at: |trace, event| has_fact(trace, event, "write-fails"),
-            happens: "a write fails",
-            absent: "no write fails",
+        BadEvent {
+            occurs_at: |trace, event| has_fact(trace, event, "write-fails"),
+            occurred_text: "a write fails",
+            absent_text: "no write fails",
         },
-        Happening {
-            is_at: |trace, event| has_fact(trace, event, "read-fails"),
-            happens: "a read fails",
-            absent: "no read fails",
+        BadEvent {
+            occurs_at: |trace, event| has_fact(trace, event, "read-fails"),
+            occurred_text: "a read fails",
+            absent_text: "no read fails",
         },
     ],
 };
@@ -99,7 +99,7 @@ struct Design {
 impl Design {
     fn of(values: &Values) -> Design {
         let is = |name, word| values.get(name) == Value::Choice(word);
-        let off = values.several("off");
+        let off = values.subset_mask("off");
         let keeps =
             |rule| (0..).zip(OFF_VALUES).all(|(bit, it)| it.0 != rule || off >> bit & 1 == 0);
         let [n, r, w] = ["n", "r", "w"].map(|name| values.count(name) as u16);
@@ -230,8 +230,8 @@ fn size(change: &Change<'_>) -> Effects {
 fn certain(sides: [Design; 2], all: impl IntoIterator<Item = Option<Effect>>) -> Effects {
     let mut effects = Effects::of(all.into_iter().flatten());
     if sides.iter().all(|it| it.keeps_rules && it.is_patient) {
-        effects.gain = effects.all.iter().find_map(|it| it.better.clone());
-        effects.price = effects.all.iter().find_map(|it| it.worse.clone());
+        effects.fallback_gain = effects.all.iter().find_map(|it| it.text_if_better.clone());
+        effects.fallback_price = effects.all.iter().find_map(|it| it.text_if_worse.clone());
     }
     effects
 }
@@ -270,8 +270,8 @@ fn outdated(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
     let title = "A write is slow to reach some clinics. A doctor reads as soon as it is confirmed.";
     let figure = Figure::metric("stale_reads", Unit::Number);
     let effect = Effect::new("outdated", title, "", figure, tell_chart)
-        .per_side(queries)
-        .answering(&["read", "another-clinic", "asks-every-clinic"]);
+        .queries_per_side(queries)
+        .spoiling_parts(&["read", "another-clinic", "asks-every-clinic"]);
     let sum = |sign| format!("{}\u{a0}+\u{a0}{}\u{a0}{sign}\u{a0}{}", now.r, now.w, now.n);
     Some(match (is_gain, safe.overlaps()) {
         (true, true) if now.is_strict() => effect
@@ -310,7 +310,8 @@ fn copies(sides @ [before, now]: [Design; 2]) -> Option<Effect> {
         Some(event) => Outcome::new(event, "saved", format!("Saved when it is on {}.", run.text())),
         None => tell_request(run),
     });
-    let (effect, clinics, other) = (effect.per_side(queries), count(CLINICS, now.w), before.w);
+    let (effect, clinics, other) =
+        (effect.queries_per_side(queries), count(CLINICS, now.w), before.w);
     Some(if now.w < before.w {
         effect.worse(format!("A confirmed write may be on **only {clinics}**, not {other}."))
     } else if !now.is_strict() {
@@ -333,8 +334,8 @@ fn crashes(sides @ [before, now]: [Design; 2], request: &Request) -> Option<Effe
     let title = format!("{who}, then a doctor {}.", request.action);
     let figure = Figure::metric(request.metrics[0], Unit::Number).more_is_better();
     let effect = Effect::new(request.ids[0], title, "", figure, tell_request)
-        .per_side(sides.map(|it| it.crash_query(down.clone(), request)))
-        .answering(request.parts);
+        .queries_per_side(sides.map(|it| it.crash_query(down.clone(), request)))
+        .spoiling_parts(request.parts);
     Some(if has > had {
         let down = count(CLINICS, has);
         let waits_less = (request.quorum)(&now) < (request.quorum)(&before) && before.n == now.n;
@@ -388,13 +389,14 @@ fn messages() -> Effect {
 
 /// Returns the event that sends the first write to the replicas.
 fn sending(trace: &Trace) -> Option<&Record> {
-    trace.records.iter().find(|record| record.notes.iter().any(|note| note.fact == "writes"))
+    trace.records.iter().find(|record| record.notes.iter().any(|note| note.fact_id == "writes"))
 }
 
 fn copies_when_confirmed(trace: &Trace) -> Option<f64> {
     let confirmed = (0..=trace.last()).find(|event| has_fact(trace, *event, "confirmed"))?;
-    let endings = sending(trace)?.sent.iter().map(|it| trace.messages[*it as usize].ending);
-    Some(endings.filter(|it| matches!(it, Ending::Arrived(at) if *at < confirmed)).count() as f64)
+    let endings = sending(trace)?.sent.iter().map(|it| trace.messages[*it as usize].outcome);
+    Some(endings.filter(|it| matches!(it, MessageOutcome::Arrived(at) if *at < confirmed)).count()
+        as f64)
 }
 
 /// Says how the only request of a run ends.

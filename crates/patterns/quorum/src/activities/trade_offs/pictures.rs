@@ -20,8 +20,8 @@ pub(super) fn grid(values: &Values) -> Picture {
         assumes.push_str(" Waits and crashes are for R\u{a0}=\u{a0}W.");
     }
     let start = if design.is_strict() { "None above the line, where" } else { "Above the line," };
-    let picture = with_network(Picture::new(grid_columns, assumes).base(PROBE))
-        .values("1 2 3 4 5 6 7 8 9")
+    let picture = with_network(Picture::new(grid_columns, assumes).base_query(PROBE))
+        .setting_values("1 2 3 4 5 6 7 8 9")
         .grid("r", "w")
         .boundary(
             |it| it.number("r") + it.number("w") > it.number("n"),
@@ -66,12 +66,12 @@ fn grid_columns(values: &Values) -> Vec<Column> {
             .statistic(Statistic::Percentile(percent))
     };
     let along = [
-        wait("write_wait", "A write waits", &WRITE, 50).along("w"),
-        wait("write_tail", "99th percentile", &WRITE, 99).along("w"),
-        survived("write_crashes", "A write survives", &design, &WRITE).along("w"),
-        wait("read_wait", "A read waits", &READ, 50).along("r"),
-        wait("read_tail", "99th percentile", &READ, 99).along("r"),
-        survived("read_crashes", "A read survives", &design, &READ).along("r"),
+        wait("write_wait", "A write waits", &WRITE, 50).sole_setting("w"),
+        wait("write_tail", "99th percentile", &WRITE, 99).sole_setting("w"),
+        survived("write_crashes", "A write survives", &design, &WRITE).sole_setting("w"),
+        wait("read_wait", "A read waits", &READ, 50).sole_setting("r"),
+        wait("read_tail", "99th percentile", &READ, 99).sole_setting("r"),
+        survived("read_crashes", "A read survives", &design, &READ).sole_setting("r"),
     ];
     [outdated].into_iter().chain(along).collect()
 }
@@ -92,7 +92,7 @@ fn outdated(values: &Values) -> Column {
     };
     let figure = Figure::metric("stale_reads", Unit::Share);
     let title = "A doctor reads the chart as soon as an allergy is confirmed.";
-    Column::new("outdated", "Outdated reads", timeout(&design), runs, figure).failing(
+    Column::new("outdated", "Outdated reads", timeout(&design), runs, figure).with_failure_demo(
         |stale| stale > 0.0,
         title,
         tell_chart,
@@ -108,8 +108,8 @@ fn survived(id: &'static str, label: &'static str, design: &Design, request: &Re
     let runs = if design.asks_all { 1 } else { 50 };
     let title = format!("One clinic too many is down when a doctor {}.", request.action);
     Column::new(id, label, "", runs, Figure::metric(request.metrics[0], CRASHES).more_is_better())
-        .passes((1..design.n).map(query).collect(), |done| done > 0.0)
-        .failing(|done| done == 0.0, title, tell_request)
+        .leading_passes((1..design.n).map(query).collect(), |done| done > 0.0)
+        .with_failure_demo(|done| done == 0.0, title, tell_request)
 }
 
 /// The price of more clinics is messages while R and W follow as majorities, and outdated reads
@@ -140,9 +140,9 @@ pub(super) fn sizes(values: &Values) -> Picture {
             let most = outdated(values);
             vec![both_survive(values), Column { runs: most.runs.min(200) * 5, ..most }]
         };
-        with_network(Picture::new(columns, assumes).base(format!("{PROBE}{base}")))
+        with_network(Picture::new(columns, assumes).base_query(format!("{PROBE}{base}")))
     };
-    picture.values("1 2 3 4 5 6 7 8 9")
+    picture.setting_values("1 2 3 4 5 6 7 8 9")
 }
 
 /// Measures the kind of request that needs more clinics.

@@ -22,8 +22,8 @@ pub(crate) fn extend(narration: Narration<Quorum>) -> Narration<Quorum> {
         .part(part("replaces", replaces))
         .part(part("overwritten", overwritten))
         .question("next-add", question)
-        .retold("add-writes", |now| Some(basis(now)?.1.kind()))
-        .retold("confirmed", |now| rival_confirmed(now)?.0)
+        .once_per_outcome("add-writes", |now| Some(basis(now)?.1.kind()))
+        .once_per_outcome("confirmed", |now| rival_confirmed(now)?.0)
 }
 
 /// Returns the add that begins in this step.
@@ -41,7 +41,7 @@ fn request<'m>(now: &Now<'m>, op: OpId) -> &'m Entry {
 
 fn first_add(now: &Now) -> Option<String> {
     let (op, entry) = beginning(now)?;
-    Some(text::first_add(op.at, entry, now.protocol.replies_needed()))
+    Some(text::first_add(op.node, entry, now.protocol.replies_needed()))
 }
 
 /// Returns the add that begins in this step, and the latest earlier add of another entry that is
@@ -50,7 +50,7 @@ fn pair<'m>(now: &Now<'m>) -> Option<[(OpId, ChartEntry<'m>); 2]> {
     let (later, entry) = beginning(now)?;
     let is_alive = |(op, it): &(OpId, &Entry)| match &it.ended {
         Some((.., outcome)) => *outcome == Outcome::Saved,
-        None => now.world.is_up(op.at) && now.world.node(op.at).ops.contains_key(&op.number),
+        None => now.world.is_up(op.node) && now.world.node(op.node).ops.contains_key(&op.number),
     };
     let others = now.world.history().entries().filter(is_alive).filter_map(|(op, it)| {
         Some((it.began, op, chart::added(&it.value).filter(|other| *other != entry)?))
@@ -62,8 +62,8 @@ fn pair<'m>(now: &Now<'m>) -> Option<[(OpId, ChartEntry<'m>); 2]> {
 fn next_add(now: &Now) -> Option<String> {
     let [(earlier, other), (later, entry)] = pair(now)?;
     Some(match request(now, earlier).ended {
-        Some(_) => text::add_after(other, later.at, entry),
-        None => text::add_during(other, later.at, entry),
+        Some(_) => text::add_after(other, later.node, entry),
+        None => text::add_during(other, later.node, entry),
     })
 }
 
@@ -117,7 +117,7 @@ fn basis<'m>(now: &Now<'m>) -> Option<(Add<'m>, Basis<'m>)> {
     }
     let overlapping = now.world.history().adds().filter(|it| !it.is_confirmed_before(write.began));
     let unseen = overlapping.filter(|it| !chart::contains(&write.value, it.entry));
-    let read = now.world.node(op.at).ops.get(&op.number).and_then(|it| it.newest.as_ref());
+    let read = now.world.node(op.node).ops.get(&op.number).and_then(|it| it.newest.as_ref());
     let basis = match (unseen.max_by_key(|it| it.request.began), read.map(|it| it.items().len())) {
         (Some(other), _) => Basis::Lacks(other.entry),
         (None, Some(siblings @ 2..)) => Basis::Siblings(siblings),
@@ -186,8 +186,10 @@ fn rival_confirmed(now: &Now) -> Option<(Option<&'static str>, String)> {
     };
     Some(match (adaptive::common_copy(quorum, now.world), both) {
         (None, Some((_, rivals))) => (Some("apart"), text::confirmed_apart(quorum, rivals)),
-        (Some(copy), _) if is_gone(&copy) => (Some("gone"), text::saved_but_gone(op.at, add.entry)),
-        _ => (None, text::saved(op.at, add.entry)),
+        (Some(copy), _) if is_gone(&copy) => {
+            (Some("gone"), text::saved_but_gone(op.node, add.entry))
+        }
+        _ => (None, text::saved(op.node, add.entry)),
     })
 }
 
@@ -207,5 +209,5 @@ pub(crate) fn kept_chart(now: &Now, copy: &Copy) -> Option<String> {
 /// Narrates a plain write after an add has been sent.
 fn replaces(now: &Now) -> Option<String> {
     let (op, write) = sent(now).filter(|(_, write)| !chart::is_chart(&write.value))?;
-    now.world.history().adds().next().map(|_| text::replaces(op.at, &write.value))
+    now.world.history().adds().next().map(|_| text::replaces(op.node, &write.value))
 }

@@ -10,16 +10,16 @@ use crate::checks::history::{Entry, Outcome};
 use crate::text::chart_is_full;
 use crate::text::names::change_text;
 use crate::{Handoff, Quorum};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::NodeId;
 
-type End<'r> = Finished<'r, Quorum>;
+type End<'r> = FinishedRun<'r, Quorum>;
 
 pub(crate) fn ending(run: &End) -> Epilogue {
     let mut ending = Epilogue::default();
-    failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
+    failures(run).into_iter().for_each(|sentence| ending.add_failed_requests(sentence));
     if run.notes.iter().any(|(.., note)| note.is_full_chart()) {
-        ending.failed(chart_is_full());
+        ending.add_failed_requests(chart_is_full());
     }
     let (history, conflict) = (run.world.history(), run.protocol.conflict);
     let reads = history.all_reads();
@@ -36,20 +36,23 @@ pub(crate) fn ending(run: &End) -> Epilogue {
     });
     for (guarantee, finding) in [(FRESH, stale), (COMPLETE, incomplete)] {
         if let Some((read, write)) = finding {
-            ending.harm(&[guarantee], &text::stale_read(read, &change_text(&write.value)));
+            ending.set_violation_text(
+                &[guarantee],
+                &text::stale_read(read, &change_text(&write.value)),
+            );
         }
     }
     let lost = completeness::lost(run.protocol, run.world);
     if let Some((add, _)) = lost.first() {
-        ending.state(lost_entries(add.entry, lost.len()));
+        ending.add_final_state(lost_entries(add.entry, lost.len()));
     }
-    ending.harm(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));
+    ending.set_violation_text(&[LINEARIZABLE], went_back.as_deref().unwrap_or(text::NOT_ONE_CHART));
     if let Some(sentence) = final_copies(run) {
-        ending.harm(&[CONVERGED], &sentence);
-        ending.state(sentence);
+        ending.set_violation_text(&[CONVERGED], &sentence);
+        ending.add_final_state(sentence);
     }
     if let Some(sentence) = unavailability(run) {
-        ending.state(sentence);
+        ending.add_final_state(sentence);
     }
     ending
 }
@@ -68,7 +71,7 @@ fn failures(run: &End) -> Vec<String> {
         Some((.., outcome)) => *outcome == Outcome::Refused,
         None => run.is_complete,
     };
-    let requests = run.world.history().entries().map(|(op, request)| (op.at, request));
+    let requests = run.world.history().entries().map(|(op, request)| (op.node, request));
     let failed: Vec<_> = requests.filter(has_failed).collect();
     let each: Vec<String> = failed.iter().map(|(at, it)| text::failure(*at, it)).collect();
     match &each[..] {

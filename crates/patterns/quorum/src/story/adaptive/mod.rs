@@ -51,7 +51,7 @@ pub(crate) fn parts(quorum: &Quorum) -> Vec<Beat<Quorum>> {
     if newest_wins {
         all.push(part("at-once", lost_update));
     }
-    if newest_wins && quorum.goes_by_clocks() {
+    if newest_wins && quorum.timestamps_commands() {
         all.push(part("clocks", lost_to_clock_skew));
     }
     all.push(part("repair", repair));
@@ -65,12 +65,12 @@ pub(crate) fn narration() -> Narration<Quorum> {
         .question("write", questions::write)
         .question("restart", questions::restart)
         .question("read", questions::read)
-        .retold("converged", |now| {
+        .once_per_outcome("converged", |now| {
             let (.., Message::Write { copy, .. }) = now.arrived()? else { return None };
             let common = has_chart(copy).then(|| common_copy(now.protocol, now.world))??;
             adds::kept_chart(now, &common).map(|_| "rivals")
         })
-        .retold("answer", |now| Some(read_result(now)?.kind()));
+        .once_per_outcome("answer", |now| Some(read_result(now)?.kind()));
     adds::extend(narration)
 }
 
@@ -253,7 +253,7 @@ pub(crate) fn answer(now: &Now) -> Option<String> {
         ReadResult::Stale(version) => Some(miss_reason(now, version, copy, newest)),
         ReadResult::Fresh => None,
     };
-    let by_wrong_clocks = now.protocol.goes_by_clocks() && history.skewed().is_some();
+    let by_wrong_clocks = now.protocol.timestamps_commands() && history.skewed().is_some();
     Some(wording::answer(now.protocol, copy, miss, by_wrong_clocks))
 }
 
@@ -265,7 +265,7 @@ fn miss_reason(now: &Now, version: Version, copy: &Copy, newest: &Copy) -> MissR
         now.world.history().last_replies().iter().filter(|(_, reply)| !covers(reply)).count();
     let is_hinted = now.envelopes.iter().any(|envelope| {
         !now.protocol.is_replica(envelope.name.from)
-            && matches!(envelope.journey, DeliveryStatus::Arrived(_))
+            && matches!(envelope.status, DeliveryStatus::Arrived(_))
             && matches!(envelope.message, Message::Ack { version: acked, .. } if acked == version)
     });
     if covers(copy) && now.world.history().is_reused(version) {
@@ -310,8 +310,8 @@ pub(crate) fn confirmed(now: &Now) -> Option<String> {
 fn awaits_write(now: &Now, (from, to): (NodeId, NodeId), version: Version) -> bool {
     let mut sent = now.envelopes.iter().filter(|it| (it.name.from, it.name.to) == (from, to));
     now.world.is_up(to)
-        && now.world.reaches(from, to)
-        && sent.any(|it| match (&it.message, &it.journey) {
+        && now.world.is_link_intact(from, to)
+        && sent.any(|it| match (&it.message, &it.status) {
             (Message::Write { copy, .. }, DeliveryStatus::Due(_)) => copy.newest() == version,
             _ => false,
         })
@@ -385,7 +385,7 @@ fn read_before<'e>(now: &Now, write: &'e Entry, later: &Entry) -> Option<(NodeId
     let clinic = NodeId(later.version?.clinic - 1);
     let has_read = now.world.history().reads().into_iter().any(|(op, read, copy, _)| {
         let is_earlier = read.ended.as_ref().is_some_and(|(position, ..)| *position < later.began);
-        op.at == clinic && is_earlier && Some(copy.newest()) == write.version
+        op.node == clinic && is_earlier && Some(copy.newest()) == write.version
     });
     has_read.then_some((clinic, write.value.as_str()))
 }

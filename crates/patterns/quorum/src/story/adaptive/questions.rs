@@ -11,7 +11,7 @@ use crate::engine::record::Version;
 use crate::story::adaptive;
 use lesson::AlternateAnswer;
 use lesson::kit::story::find_note;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::simulation::DeliveryStatus;
 use sim::{NodeId, OpId, Status};
@@ -19,20 +19,24 @@ use sim::{NodeId, OpId, Status};
 /// For each question, runs in which the correct answer differs from that of the default run. Each
 /// link opens at the moment of the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
-    when("write", 2, "w=5&at=2"),
-    when("restart", 1, "anti_entropy=10ms&skip=5&at=23"),
-    when("restart", 2, "read_repair=off&skip=2~4~5&do=11ms.crash.E~21ms.restart.E&at=12"),
-    when("read", 1, "r=2&seed=2&at=12"),
-    when("read", 2, "r=5&do=24ms.crash.B&at=13"),
-    when("read", 3, "w=5&at=15"),
-    when(
+    alternate_answer("write", 1, "w=5&do=0.delay.A-E.1.40ms~20ms.restart.E&at=3"),
+    alternate_answer("write", 2, "w=5&at=2"),
+    alternate_answer("restart", 1, "anti_entropy=10ms&skip=5&at=23"),
+    alternate_answer(
+        "restart",
+        2,
+        "read_repair=off&skip=2~4~5&do=11ms.crash.E~21ms.restart.E&at=12",
+    ),
+    alternate_answer("read", 1, "r=2&seed=2&at=12"),
+    alternate_answer("read", 2, "r=5&do=24ms.crash.B&at=13"),
+    alternate_answer("read", 3, "w=5&at=15"),
+    alternate_answer(
         "next-add",
         0,
         "conflict=siblings&latency=constant&skip=all&\
          do=5ms.add.A.history.asthma~6ms.add.D.prescription.iron~80ms.read.C&at=2",
     ),
-    when(
+    alternate_answer(
         "next-add",
         1,
         "latency=constant&skip=all&\
@@ -52,7 +56,7 @@ pub(crate) fn write(now: &Now) -> Option<Question<Quorum>> {
     let [by_others, by_all, by_too_few] = text::WRITE_REASONS;
     let is_confirmed =
         move |now: &Now| ends(now, op).is_some() && adaptive::confirmed(now).is_some();
-    let question = Question::<Quorum>::new(text::write(&down, op.at)?)
+    let question = Question::<Quorum>::new(text::write(&down, op.node)?)
         .answer(enough, move |now| {
             let is_true = is_confirmed(now) && !down.iter().any(|id| has_acked(now, op, *id));
             is_true.then(|| by_others.to_string())
@@ -81,7 +85,7 @@ fn ends(now: &Now, wanted: OpId) -> Option<()> {
 fn has_acked(now: &Now, write: OpId, clinic: NodeId) -> bool {
     now.envelopes.iter().any(|it| {
         matches!(it.message, Message::Ack { op, .. } if op == write)
-            && matches!(it.journey, DeliveryStatus::Arrived(_))
+            && matches!(it.status, DeliveryStatus::Arrived(_))
             && it.name.from == clinic
     })
 }
@@ -132,7 +136,7 @@ pub(crate) fn read(now: &Now) -> Option<Question<Quorum>> {
         return None;
     }
     let newest = newest_version(now)?;
-    let can_answer = |id: &NodeId| now.world.is_up(*id) && now.world.reaches(*id, op.at);
+    let can_answer = |id: &NodeId| now.world.is_up(*id) && now.world.is_link_intact(*id, op.node);
     let reachable = now.protocol.replicas().filter(can_answer);
     let lacking = reachable.filter(|id| !has_version(now, *id, newest)).count();
     let needs = now.protocol.replies_needed();
@@ -143,7 +147,7 @@ pub(crate) fn read(now: &Now) -> Option<Question<Quorum>> {
         Some(adaptive::completed_read(now)?.1.covers(newest, now.protocol.conflict))
     };
     let [latest, old, error, unconfirmed] = text::READ_ANSWERS;
-    let question = Question::<Quorum>::new(text::read(op.at))
+    let question = Question::<Quorum>::new(text::read(op.node))
         .answer(latest, move |now| {
             let is_luck = has_newest(now)? && !is_sure;
             let is_fresh = adaptive::missed(now).is_none() && returns_write(now, &Outcome::Saved);

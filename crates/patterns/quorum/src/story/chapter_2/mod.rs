@@ -14,12 +14,12 @@ use super::{Run, chapter_scripts, further_runs};
 use crate::engine::message::OpKind;
 use crate::scene::cue::{NO_OVERLAP, SETUP};
 use crate::{Handoff, Quorum};
-use lesson::telling::{Further, Plot, Telling, label};
+use lesson::telling::{Further, Plot, Telling, intern_label};
 
 pub(super) const CHOOSE_QUORUMS: &str = "choose-quorums";
 
 pub(super) const PATTERN: Plot<Quorum> = Plot::new("The pattern", "", pattern)
-    .scripts(&[chapter_scripts::stale_read])
+    .scripts_for_settings(&[chapter_scripts::stale_read])
     .further(&[Further::new(
         CHOOSE_QUORUMS,
         26,
@@ -79,7 +79,7 @@ fn quorum_sizes(run: &Run, story: &mut Telling) {
     } else {
         format!("{} of the {} clinics", spelled(r), spelled(n))
     };
-    let part = story.part("three-of-five", 0, label(title)).cues(&[SETUP]).say(STAKES);
+    let part = story.part("three-of-five", 0, intern_label(title)).cues(&[SETUP]).say(STAKES);
     part.say(format!(
         "Requests wait for a quorum: {size}. A write needs {} {}, and a read {}. Each fills a \
          circle.",

@@ -12,7 +12,7 @@ use crate::story::phrases::{
 };
 use crate::{Handoff, Quorum};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Question, Telling, ToldPart, label};
+use lesson::telling::{Question, Telling, ToldPart, intern_label};
 
 const COMPARED: &str = "The quorums are compared";
 const STALE_WITH_STAND_INS: &str = "handoff=sloppy&do=0.split.A,F,G~100ms.heal&note=chapter.2";
@@ -44,13 +44,13 @@ fn begins(run: &Run, story: &mut Telling, read: &Request, cluster: &Cluster) {
     }
     part.say(moved_reader(run).unwrap_or_default());
     let own_copy = match back {
-        _ if !cluster.old.has(read.op.at) => "",
+        _ if !cluster.old.has(read.op.node) => "",
         Some(_) => ", whose copy is old, too",
         None => ", whose copy is old",
     };
     part.say(format!(
         "[[Doctor 2]] opens the chart at {}{own_copy}. Her coordinator asks {}.",
-        named(Clinics::only(read.op.at)),
+        named(Clinics::only(read.op.node)),
         all_clinics(run)
     ));
 }
@@ -60,7 +60,7 @@ fn could_all_be_old(part: &mut ToldPart, cluster: &Cluster, r: u16) {
     const ONE: &[&str] = &["Yes, if an old clinic is fastest", "No"];
     let which = if r == 1 { "the first reply".into() } else { format!("{} replies", every(r)) };
     let question = Question {
-        text: label(format!("Could {which} say “No allergies”?")),
+        text: intern_label(format!("Could {which} say “No allergies”?")),
         options: if r == 1 { ONE } else { SEVERAL },
     };
     let old = cluster.old;
@@ -72,7 +72,7 @@ fn could_all_be_old(part: &mut ToldPart, cluster: &Cluster, r: u16) {
             form(old.len(), "lacks", "lack"),
             replies(r)
         );
-        part.answers(question, question.options[0], reason);
+        part.answer_question(question, question.options[0], reason);
     } else {
         let reason = format!(
             "{} the write. Any {} must include one from {}.",
@@ -80,7 +80,7 @@ fn could_all_be_old(part: &mut ToldPart, cluster: &Cluster, r: u16) {
             replies(r),
             letters(cluster.holders, "or")
         );
-        part.answers(question, "No", reason);
+        part.answer_question(question, "No", reason);
     }
 }
 

@@ -7,15 +7,15 @@ use crate::story::phrases::{
     all_clinics, counted, focus_on, form, setting, spelled, subject, why_too_few,
 };
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{FaultIntervalKind, Source};
-use lesson::telling::{Telling, label};
+use lesson::run::trace::{FaultIntervalKind, InterventionSource};
+use lesson::telling::{Telling, intern_label};
 
 pub(super) fn begins(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let (sent, _) = write.sent?;
     let title =
         form(run.settings.n, "The write goes to the clinic", "The write goes to every clinic");
     let part = story.part("to-every-clinic", sent, title).focus(&["writer"]);
-    let down = Cluster::at(run, sent, write.op.at).down;
+    let down = Cluster::at(run, sent, write.op.node).down;
     if !down.is_empty() {
         part.say(format!("{} [[crashed]].", subject(down, "has", "have")));
     }
@@ -39,12 +39,13 @@ pub(super) fn scripted_crash(run: &Run, story: &mut Telling) {
         .trace
         .interventions
         .iter()
-        .filter(|intervention| !matches!(intervention.source, Source::Link(_)));
+        .filter(|intervention| !matches!(intervention.source, InterventionSource::Link(_)));
     for interval in &run.trace.fault_intervals {
         if let FaultIntervalKind::Down(id) = interval.kind
-            && script.clone().any(|intervention| intervention.event == Some(interval.from))
+            && script.clone().any(|intervention| intervention.event == Some(interval.start_event))
         {
-            let part = story.part("to-every-clinic", interval.from, "The chapter’s own crash");
+            let part =
+                story.part("to-every-clinic", interval.start_event, "The chapter’s own crash");
             part.focus(focus_on(&[], "clinic", Clinics::only(id)));
             part.say(format!(
                 "{} has [[crashed]], as it always does in this chapter.",
@@ -59,7 +60,7 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
     let acks = counted(w, "ACK");
     let cluster = write.at_end(run);
     if !write.is_confirmed(run)? {
-        let part = story.part("three-acks", write.end, label(format!("Waiting for {acks}")));
+        let part = story.part("three-acks", write.end, intern_label(format!("Waiting for {acks}")));
         let why = why_too_few(run, write);
         part.focus(focus_on(&["writer", "write-row"], "clinic", cluster.down));
         part.say(format!("The write needs {acks} ({}), but {why}.", setting('W', w)));
@@ -77,7 +78,7 @@ pub(super) fn ends(run: &Run, story: &mut Telling, write: &Request) -> Option<()
     let has_other_holder = !cluster.holders.without(write.quorum()).is_empty();
     let is_usual = w == majority(run.settings) || w == run.settings.n;
     let cause = if is_usual { String::new() } else { format!("With {}, ", setting('W', w)) };
-    story.part("three-acks", write.end, label(title)).focus(&["write-row"]).say(format!(
+    story.part("three-acks", write.end, intern_label(title)).focus(&["write-row"]).say(format!(
         "{} stored the allergy{}. {} the [[write quorum]]. {cause}[[Doctor 1]] {}.",
         subject(write.quorum(), "has", "have"),
         if has_other_holder { " and replied first" } else { "" },

@@ -15,7 +15,7 @@ use crate::engine::algorithm::Line;
 use crate::engine::message::OpKind;
 use crate::scene::cue::{RESTARTS, SETUP};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Further, Plot, Telling, label};
+use lesson::telling::{Further, Plot, Telling, intern_label};
 
 pub(super) const WRITE_BACK_FIRST: &str = "write-back-first";
 pub(super) const TWO_WRITES: &str = "two-writers";
@@ -32,8 +32,9 @@ const WRITE_BACK_QUERY: &str = "read_repair=off&write_back=on&latency=constant&s
 const TWO_WRITES_QUERY: &str =
     "latency=constant&skip=all&do=6ms.write.A.penicillin~7ms.write.D.latex";
 
-pub(super) const LIMIT: Plot<Quorum> =
-    Plot::new("Where it breaks", QUERY, limit).scripts(&[chapter_scripts::outage]).further(&[
+pub(super) const LIMIT: Plot<Quorum> = Plot::new("Where it breaks", QUERY, limit)
+    .scripts_for_settings(&[chapter_scripts::outage])
+    .further(&[
         Further::new(
             WRITE_BACK_FIRST,
             40,
@@ -119,7 +120,7 @@ fn clinics_down(run: &Run, story: &mut Telling, write: &Request) -> Option<()> {
     let down = Some(cluster.down.len()).filter(|down| *down > 0)?;
     let crashed = counted(down, "clinic");
     let title = format!("{} {} down", capitalize(&crashed), form(down, "is", "are"));
-    let part = story.part("three-down", write.begin, label(title)).focus(&["writer"]);
+    let part = story.part("three-down", write.begin, intern_label(title)).focus(&["writer"]);
     part.say(format!(
         "[[Doctor 1]] records the allergy after {crashed} {} [[crashed]].",
         form(down, "has", "have")

@@ -13,7 +13,7 @@ use crate::story::phrases::{
     why_no_old_quorum,
 };
 use crate::{Handoff, Quorum};
-use lesson::telling::{Question, Telling, ToldPart, label};
+use lesson::telling::{Question, Telling, ToldPart, intern_label};
 
 /// The reason for the second read's answer.
 #[derive(Copy, Clone, PartialEq, Eq)]
@@ -187,7 +187,7 @@ fn sure_to_see_again(run: &Run, part: &mut ToldPart, first: &Request, cause: Cau
     let quorum = run.settings;
     let rule = if quorum.quorums_overlap() { format!(", and {OVERLAP}") } else { String::new() };
     let text = format!("Doctor 2 has seen the allergy{rule}. Is her next read sure to show it?");
-    let question = Question { text: label(text), options: OPTIONS };
+    let question = Question { text: intern_label(text), options: OPTIONS };
     let cluster = first.at_end(run);
     if cluster.can_miss(quorum.r) {
         let reason = format!(
@@ -196,14 +196,14 @@ fn sure_to_see_again(run: &Run, part: &mut ToldPart, first: &Request, cause: Cau
             spelled(cluster.old.len()),
             form(cluster.holders.len(), "it", "them")
         );
-        part.answers(question, OPTIONS[0], reason);
+        part.answer_question(question, OPTIONS[0], reason);
     } else if cause == Cause::Overlap && cluster.old.len() < quorum.r {
         let reason = format!(
             "The write is confirmed, and {} it. Any {} must include one with v2.",
             few_lack(cluster.old),
             replies(quorum.r)
         );
-        part.answers(question, OPTIONS[1], reason);
+        part.answer_question(question, OPTIONS[1], reason);
     }
 }
 

@@ -35,7 +35,8 @@ pub(super) fn takes_newest(quorum: &Quorum) -> bool {
 
 /// Returns the clinics that have crashed at some time before `event`.
 pub(super) fn crashed_before(run: &Run, event: u32) -> Clinics {
-    let earlier = || run.trace.fault_intervals.iter().filter(|interval| interval.from < event);
+    let earlier =
+        || run.trace.fault_intervals.iter().filter(|interval| interval.start_event < event);
     Clinics::matching(run, &|id| {
         earlier().any(|interval| interval.kind == FaultIntervalKind::Down(id))
     })

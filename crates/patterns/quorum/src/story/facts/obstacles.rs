@@ -3,9 +3,9 @@
 use super::Clinics;
 use crate::engine::message::Message;
 use crate::story::Run;
-use lesson::run::trace::{self, Ending};
+use lesson::run::trace::{self, MessageOutcome};
 use lesson::telling::Obstacle;
-use pieces::causes::{barrier, hindrance, messages};
+use pieces::causes::{connection_obstacle, message_obstacle, messages};
 use sim::NodeId;
 
 /// Clinics, grouped by the fate of their latest message to or from a coordinator.
@@ -50,7 +50,8 @@ impl Obstacles {
             let request = request.map(|id| &run.trace.messages[id as usize]);
             let is_reply = matches!(content, Message::Ack { .. } | Message::Has { .. });
             let mut both = [latest].into_iter().chain(request.filter(|_| is_reply));
-            let Some((hit, obstacle)) = both.find_map(|it| Some((it, hindrance(run, it, event)?)))
+            let Some((hit, obstacle)) =
+                both.find_map(|it| Some((it, message_obstacle(run, it, event)?)))
             else {
                 all.late.insert(clinic);
                 continue;
@@ -65,14 +66,14 @@ impl Obstacles {
 
     fn insert(&mut self, run: &Run, clinic: NodeId, message: &trace::Message, obstacle: Obstacle) {
         // A loss makes no difference to a clinic that is down anyway.
-        let is_down = |at| run.stoppage(message.name.to, at) == Some(Obstacle::Down(clinic));
-        match (obstacle, message.ending) {
+        let is_down = |at| run.crash_or_pause(message.name.to, at) == Some(Obstacle::Down(clinic));
+        match (obstacle, message.outcome) {
             (Obstacle::Down(id), _) => self.down.insert(id),
             (Obstacle::Paused(id), _) => self.paused.insert(id),
-            (_, Ending::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
+            (_, MessageOutcome::Lost(at, _)) if is_down(at) => self.down.insert(clinic),
             (Obstacle::Cut(..), _) => self.cut.insert(clinic),
             (Obstacle::Lost(..), _) => self.lost.insert(clinic),
-            _ if message.held.is_some() => self.held.insert(clinic),
+            _ if message.held_at.is_some() => self.held.insert(clinic),
             _ => self.delayed.insert(clinic),
         }
     }
@@ -80,6 +81,8 @@ impl Obstacles {
 
 /// Returns the most clinics that a running coordinator can exchange messages with after `event`.
 pub(crate) fn largest_group(run: &Run, event: u32) -> u16 {
-    let group = |own| Clinics::matching(run, &|id| barrier(run, own, id, event).is_none()).len();
+    let group = |own| {
+        Clinics::matching(run, &|id| connection_obstacle(run, own, id, event).is_none()).len()
+    };
     run.settings.replicas().map(group).max().unwrap_or(0)
 }

@@ -25,8 +25,8 @@ impl<'r> Order<'r> {
     /// Returns the orders of the script, and then those of the link.
     pub(crate) fn all(run: &Run, requests: &'r [Request]) -> Vec<Order<'r>> {
         let mut all = Vec::new();
-        for telling::Order { key, node, command, time, event, due, .. } in
-            telling::Order::<Quorum>::listed(run.trace)
+        for telling::PlannedCommand { key, node, command, time, event, due_event: due, .. } in
+            telling::PlannedCommand::<Quorum>::all_as_listed(run.trace)
         {
             let is_read = matches!(command, Command::Read);
             let kind = if is_read { OpKind::Read } else { OpKind::Write };

@@ -195,7 +195,7 @@ impl Request {
     /// Returns what has stopped this request's messages to or from `clinics` by `event`. After its
     /// end, read repairs count too.
     pub(crate) fn obstacles(&self, run: &Run, clinics: Clinics, event: u32) -> Obstacles {
-        Obstacles::find(run, self.op.at, clinics, event, &|message| match message {
+        Obstacles::find(run, self.op.node, clinics, event, &|message| match message {
             Message::Repair { .. } => event > self.end,
             // A write-back does not decide which version a read finds.
             Message::Write { .. } | Message::Ack { .. }
@@ -217,10 +217,10 @@ impl Request {
     }
 
     pub(crate) fn at_begin(&self, run: &Run) -> Cluster {
-        Cluster::at(run, self.begin, self.op.at)
+        Cluster::at(run, self.begin, self.op.node)
     }
 
     pub(crate) fn at_end(&self, run: &Run) -> Cluster {
-        Cluster::at(run, self.end, self.op.at)
+        Cluster::at(run, self.end, self.op.node)
     }
 }

@@ -9,9 +9,9 @@ use crate::story::phrases::{
     clauses, counted, form, named, no_quorum, spelled, subject, why_silent,
 };
 use lesson::kit::words::capitalize;
-use lesson::run::trace::{Ending, FaultIntervalKind, Source};
+use lesson::run::trace::{FaultIntervalKind, InterventionSource, MessageOutcome};
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{because, messages};
+use pieces::causes::{because_clause, messages};
 use sim::NodeId;
 
 pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outcome {
@@ -45,14 +45,14 @@ pub(super) fn outcome(run: &Run, orders: &[Order], requests: &[Request]) -> Outc
     } else if !fresh.is_empty() {
         causes.extend(why_unrepaired(run, stale, requests));
     }
-    let stopped = Clinics::matching(run, &|id| run.stoppage(id, last).is_some()).among(fresh);
+    let stopped = Clinics::matching(run, &|id| run.crash_or_pause(id, last).is_some()).among(fresh);
     if has_write && !stopped.is_empty() && (stale.is_empty() || failures > 0) {
         causes.push(format!("{} stored the write before stopping.", named(stopped)));
     }
     Outcome::new(last, result)
         .because(causes.join(" "))
         .row("charts", "Up-to-date charts", &cell)
-        .failures(failures)
+        .failed_results(failures)
         .costing(stale.len().into())
         .lasting()
 }
@@ -75,7 +75,7 @@ fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
     let (sent, _) = requests.iter().rev().find_map(|request| request.sent)?;
     let mut writes = run.trace.messages.iter().filter(|it| it.sent_by == sent);
     let lucky = writes.find(|it| {
-        run.stoppage(it.name.to, sent) == Some(Obstacle::Down(it.name.to))
+        run.crash_or_pause(it.name.to, sent) == Some(Obstacle::Down(it.name.to))
             && run.obstacle_of(it, run.trace.last()).is_none()
     })?;
     let write = if run.is_slowed(lucky, run.trace.last()) { "delayed write" } else { "write" };
@@ -91,9 +91,12 @@ fn lucky_arrival(run: &Run, requests: &[Request]) -> Option<String> {
 fn is_restarted_by_script(run: &Run, clinic: NodeId) -> bool {
     let outage =
         run.trace.fault_intervals.iter().find(|it| it.kind == FaultIntervalKind::Down(clinic));
-    let restart = outage.and_then(|it| run.trace.record(it.to?).intervention);
+    let restart = outage.and_then(|it| run.trace.record(it.end_event?).intervention);
     restart.is_some_and(|intervention| {
-        matches!(run.trace.interventions[intervention as usize].source, Source::Script(_))
+        matches!(
+            run.trace.interventions[intervention as usize].source,
+            InterventionSource::Script(_)
+        )
     })
 }
 
@@ -115,16 +118,19 @@ pub(super) fn why_unwritten(run: &Run, stale: Clinics, all: &[Request], event: u
     let sent = all.iter().filter(|request| request.sent.is_some_and(|(at, _)| at < event));
     let Some(write) = sent.max_by_key(|request| request.sent.map(|(_, version)| version)) else {
         let order = Order::all(run, all).into_iter().find(|it| it.kind == OpKind::Write);
-        let stoppage = order.and_then(|it| run.stoppage(it.clinic, it.due.min(event)));
-        return format!("No clinic has been sent the write{}.", because(run, stoppage, event));
+        let stoppage = order.and_then(|it| run.crash_or_pause(it.clinic, it.due.min(event)));
+        return format!(
+            "No clinic has been sent the write{}.",
+            because_clause(run, stoppage, event)
+        );
     };
     let is_write = |it: &Message| matches!(it, Message::Write { op, .. } if *op == write.op);
     let Obstacles { down, paused, cut, lost, held, delayed, late, unhindered, .. } =
-        Obstacles::find(run, write.op.at, stale, event, &is_write);
+        Obstacles::find(run, write.op.node, stale, event, &is_write);
     // A write that has not come as far as the cut would be missing without it too.
     let underway = Clinics::matching(run, &|id| {
         let own = messages(run, event, &|it, content| it.name.to == id && is_write(content));
-        own.iter().any(|(it, _)| matches!(it.ending, Ending::Lost(at, _) if at > event))
+        own.iter().any(|(it, _)| matches!(it.outcome, MessageOutcome::Lost(at, _) if at > event))
     });
     let late = Clinics::matching(run, &|id| late.has(id) || (cut.has(id) && underway.has(id)));
     let cut = cut.without(underway);
@@ -160,8 +166,8 @@ fn why_unrepaired(run: &Run, stale: Clinics, requests: &[Request]) -> Option<Str
         return Some("No later read succeeds, so none repairs the old charts.".to_string());
     };
     let why = why_silent(run, read, stale, last);
-    let mut outages = run.trace.fault_intervals.iter().filter(|it| it.from > read.begin);
-    if why.is_empty() && outages.any(|it| it.kind == FaultIntervalKind::Down(read.op.at)) {
+    let mut outages = run.trace.fault_intervals.iter().filter(|it| it.start_event > read.begin);
+    if why.is_empty() && outages.any(|it| it.kind == FaultIntervalKind::Down(read.op.node)) {
         return Some(
             "The read’s coordinator crashes and forgets to repair old charts.".to_string(),
         );

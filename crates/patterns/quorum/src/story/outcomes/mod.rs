@@ -49,7 +49,7 @@ fn failures(run: &Run, orders: &[Order]) -> Outcome {
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("failed", "Failed requests", &cell)
-        .failures(failed.len())
+        .failed_results(failed.len())
 }
 
 fn stale_reads(run: &Run, requests: &[Request]) -> Outcome {
@@ -69,5 +69,5 @@ fn stale_reads(run: &Run, requests: &[Request]) -> Outcome {
     Outcome::new(run.trace.last(), result)
         .because(cause)
         .row("stale", "Stale reads", &cell)
-        .failures(count.into())
+        .failed_results(count.into())
 }

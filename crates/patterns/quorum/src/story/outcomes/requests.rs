@@ -16,7 +16,7 @@ use crate::story::phrases::{
 use crate::text::names::change_text;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{outage, timed};
+use pieces::causes::{outage, with_wait_and_holdups};
 
 /// The change in a wait that a doctor notices, in mean message delays.
 const NOTICED_DELAYS: u64 = 20;
@@ -46,8 +46,10 @@ pub(super) fn outcome(run: &Run, order: &Order, orders: &[Order], all: &[Request
         outcome.cause = format!("{moved} {}", outcome.cause);
     }
     let outcome = outcome.row(&order.key, &name, cell);
-    match order.time.filter(|_| outcome.harm.failures == 0) {
-        Some(due) => timed(run, outcome, due, run.settings.delay.times(NOTICED_DELAYS)),
+    match order.time.filter(|_| outcome.harm.failed_results == 0) {
+        Some(due) => {
+            with_wait_and_holdups(run, outcome, due, run.settings.delay.times(NOTICED_DELAYS))
+        }
         None => outcome,
     }
 }
@@ -152,7 +154,7 @@ fn read(run: &Run, order: &Order, place: Option<&str>, all: &[Request]) -> (Outc
     };
     let cause = if is_old { why_missed(run, read, all) } else { why_seen(run, read) };
     let outcome = Outcome::new(read.end, format!("Doctor 2 sees {seen}{when}.")).because(cause);
-    (outcome.failures(usize::from(misses || read.is_stale(run))), cell)
+    (outcome.failed_results(usize::from(misses || read.is_stale(run))), cell)
 }
 
 fn why_seen(run: &Run, read: &Request) -> String {
@@ -250,13 +252,14 @@ pub(super) fn failure(run: &Run, order: &Order) -> (u32, String) {
         return (request.end, shortfall(run, request, had, needs));
     }
     for interval in
-        run.trace.fault_intervals.iter().filter(|interval| interval.from >= request.begin)
+        run.trace.fault_intervals.iter().filter(|interval| interval.start_event >= request.begin)
     {
         if interval.kind == FaultIntervalKind::Down(order.clinic) {
-            return stopped(interval.from, "crashes and forgets the request");
+            return stopped(interval.start_event, "crashes and forgets the request");
         }
-        if interval.kind == FaultIntervalKind::Paused(order.clinic) && interval.to.is_none() {
-            return stopped(interval.from, "stays paused and counts no more replies");
+        if interval.kind == FaultIntervalKind::Paused(order.clinic) && interval.end_event.is_none()
+        {
+            return stopped(interval.start_event, "stays paused and counts no more replies");
         }
     }
     if run.settings.is_enabled(Line::GiveUp) {
@@ -292,7 +295,7 @@ fn shortfall(run: &Run, request: &Request, had: u16, needs: u16) -> String {
     let needed = if request.sent.is_some() { counted(needs, "ACK") } else { replies(needs) };
     let got = if had == 0 { "none".to_string() } else { spelled(had) };
     let cause = format!("The request needs {needed} and gets {got}, because {why}.");
-    let across = Clinics::matching(run, &|id| run.is_cut_off(id, request.op.at, request.end));
+    let across = Clinics::matching(run, &|id| run.is_cut_off(id, request.op.node, request.end));
     let early = across.among(request.quorum());
     if early.is_empty() { cause } else { format!("{cause} {} replied earlier.", named(early)) }
 }

@@ -102,7 +102,7 @@ fn had_read(trace: &Trace) -> Option<bool> {
         let (phrase, version) = rest.split_once("” (")?;
         let version = version.split_once(')')?.0;
         let (number, clinic) = version.split_once(" from Clinic ")?;
-        Some((format!("“{phrase}” ({number})"), trace.node(clinic)))
+        Some((format!("“{phrase}” ({number})"), trace.node_by_code(clinic)))
     };
     let writes: Vec<_> = text.split('“').filter_map(write).collect();
     let mentions =
@@ -127,12 +127,13 @@ fn had_read(trace: &Trace) -> Option<bool> {
 
 fn clinic_is_down(trace: &Trace) -> Option<bool> {
     let part = trace.parts.iter().find(|it| it.name == "write" && it.question.is_some())?;
-    Some(trace.stage().statuses(part.at?).contains(&Status::Down))
+    Some(trace.state_queries().statuses(part.at?).contains(&Status::Down))
 }
 
 fn rules_are_on(trace: &Trace) -> Option<bool> {
     let algorithm = &trace.algorithm;
-    let is_off = |rule: &str| algorithm.line(rule).is_some_and(|it| algorithm.off.meets(it.line));
+    let is_off =
+        |rule: &str| algorithm.line(rule).is_some_and(|it| algorithm.off.intersects(it.bit));
     let phrases = NEEDS_RULE.iter().chain(FORMER_PHRASES);
     let forbidden: Vec<_> = phrases.filter(|(_, rule)| is_off(rule)).collect();
     forbidden.first()?;

@@ -48,7 +48,7 @@ fn converged(trace: &Trace) -> Option<u32> {
 }
 
 fn have_one_version(trace: &Trace, at: u32, clinics: usize) -> bool {
-    let cards = trace.stage().cards(at);
+    let cards = trace.state_queries().cards(at);
     let version = |index: usize| {
         cards[index].rows.iter().find(|row| row.name == "version").map(|row| &row.value)
     };

@@ -128,11 +128,11 @@ pub(crate) fn outlines(quorum: &Quorum, world: &World<Quorum>) -> Vec<Outline> {
     let read: Vec<NodeId> = replies.into_iter().flatten().map(|(id, _)| *id).collect();
     let both = [
         Outline {
-            words: wording::have_the_write(wrote.len()),
+            label: wording::have_the_write(wrote.len()),
             nodes: wrote,
             role: MessageRole::Request,
         },
-        Outline { words: wording::answered(read.len()), nodes: read, role: MessageRole::Answer },
+        Outline { label: wording::answered(read.len()), nodes: read, role: MessageRole::Answer },
     ];
     both.into_iter().filter(|outline| !outline.nodes.is_empty()).collect()
 }

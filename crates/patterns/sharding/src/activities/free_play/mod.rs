@@ -9,7 +9,8 @@ use crate::engine::placement::{APP, COORDINATOR, Key, NodeSet, letter, name};
 use crate::engine::protocol::coordinator;
 use crate::scene::cart_on_phone;
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, Setup, Target,
+    fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot};
 use observer::Observer;
@@ -26,14 +27,14 @@ pub(crate) struct FreePlay {
 
 impl Play<Sharding> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&latency=constant&timeout=150ms&resend=150ms",
+        opening_query: "skip=all&latency=constant&timeout=150ms&resend=150ms",
         opens_at: Time(0),
         slowdown_tenths: 600,
         greeting: "The store is open.",
         traffic: Some((4, "Other shoppers now view a cart or add an item every {}.")),
         tasks: observer::TASKS,
         scores: observer::SCORES,
-        requests: "Wait for each request",
+        request_bars_label: "Wait for each request",
     };
 
     fn buttons(store: &Sharding, shot: &Shot<'_, Sharding>) -> Vec<Button> {
@@ -42,12 +43,12 @@ impl Play<Sharding> for FreePlay {
             if shot.status(APP) == Status::Down {
                 return button.unavailable("app server is down");
             }
-            button.does(action, target)
+            button.with_action(action, target)
         };
-        let add = Button::new("add", "Add an item", Style::Request);
-        let view = Button::new("view", "View the cart", Style::Read);
+        let add = Button::new("add", "Add an item", ActionStyle::Request);
+        let view = Button::new("view", "View the cart", ActionStyle::Read);
         let owner = store.hashing.owner(coordinator(world).map.nodes, key);
-        let crash = Button::new("crash", "Crash the cart’s node", Style::Crash);
+        let crash = Button::new("crash", "Crash the cart’s node", ActionStyle::Crash);
         vec![
             request(add, add_item(world, key), format!("{} to cart {key}", next_item(world, key))),
             request(view, view_cart(key), format!("cart {key}")),
@@ -55,36 +56,41 @@ impl Play<Sharding> for FreePlay {
             if shot.status(owner) == Status::Down {
                 crash.unavailable(format!("{} is down", name(owner)))
             } else {
-                crash.does(AnyIntervention::crash(owner_role(key)), name(owner))
+                crash.with_action(AnyIntervention::crash(owner_role(key)), name(owner))
             },
         ]
     }
 
-    fn click(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<Click> {
-        let view = |cart: Key| Click::Intervention(format!("View cart {cart}"), view_cart(cart));
+    fn click_effect(store: &Sharding, shot: &Shot<'_, Sharding>, key: &str) -> Option<ClickEffect> {
+        let view =
+            |cart: Key| ClickEffect::Intervention(format!("View cart {cart}"), view_cart(cart));
         let mut words = key.split('-');
         match (words.next()?, words.next()) {
             ("ana", None) => {
                 let cart = cart_on_phone(store, shot);
-                Some(Click::Intervention(
+                Some(ClickEffect::Intervention(
                     format!("Add an item to cart {cart}"),
                     add_item(shot.world, cart),
                 ))
             }
             ("shopper", None) => Some(view(cart_on_phone(store, shot))),
             ("cart" | "tag" | "row", Some(cart)) => cart.parse().ok().map(view),
-            ("point", Some(node)) => Some(Click::Menu(NodeId(node.parse().ok()?))),
+            ("point", Some(node)) => Some(ClickEffect::Menu(NodeId(node.parse().ok()?))),
             ("node", Some(code)) => {
                 let node =
                     unused_nodes(store, shot.world).find(|it| code.starts_with(letter(*it)))?;
-                Some(Click::Intervention(format!("Add {}", name(node)), change("join", node)))
+                Some(ClickEffect::Intervention(format!("Add {}", name(node)), change("join", node)))
             }
             _ => None,
         }
     }
 
     /// The coordinator takes these commands, but the learner looks for them at the node.
-    fn menu(store: &Sharding, shot: &Shot<'_, Sharding>, node: NodeId) -> Vec<Click> {
+    fn node_menu_items(
+        store: &Sharding,
+        shot: &Shot<'_, Sharding>,
+        node: NodeId,
+    ) -> Vec<ClickEffect> {
         let members = planned_nodes(shot.world);
         let (label, verb) = if unused_nodes(store, shot.world).any(|it| it == node) {
             ("Add", "join")
@@ -93,15 +99,19 @@ impl Play<Sharding> for FreePlay {
         } else {
             return Vec::new();
         };
-        vec![Click::Intervention(format!("{label} {}", name(node)), change(verb, node))]
+        vec![ClickEffect::Intervention(format!("{label} {}", name(node)), change(verb, node))]
     }
 
     /// `owner63` is the node that owns cart 63 in the newest map.
-    fn role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
+    fn node_with_role(store: &Sharding, world: &World<Sharding>, role: &str) -> Option<NodeId> {
         Some(store.hashing.owner(coordinator(world).map.nodes, owned_cart(role)?))
     }
 
-    fn title(_: &Sharding, _: &World<Sharding>, action: &Intervention<Sharding>) -> Option<String> {
+    fn feed_title(
+        _: &Sharding,
+        _: &World<Sharding>,
+        action: &Intervention<Sharding>,
+    ) -> Option<String> {
         Some(match action {
             Intervention::Command(_, command) => match command {
                 Command::View(key) => format!("viewed cart {key}"),
@@ -125,7 +135,7 @@ impl Play<Sharding> for FreePlay {
         vec![if dice.one_in(4) { add_item(world, key) } else { view_cart(key) }]
     }
 
-    fn chaos(
+    fn chaos_episode(
         store: &Sharding,
         world: &World<Sharding>,
         dice: &mut Dice,
@@ -224,9 +234,9 @@ fn resize_button(store: &Sharding, world: &World<Sharding>) -> Button {
         Some(node) => ("Add a node", "join", Some(node)),
         None => ("Remove a node", "leave", newest()),
     };
-    let button = Button::new("resize", label, Style::Request);
+    let button = Button::new("resize", label, ActionStyle::Request);
     match node.filter(|_| world.slot(COORDINATOR).status != Status::Down) {
-        Some(node) => button.does(change(verb, node), name(node)),
+        Some(node) => button.with_action(change(verb, node), name(node)),
         None => button.unavailable("no coordinator"),
     }
 }

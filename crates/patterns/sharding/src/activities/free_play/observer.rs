@@ -10,8 +10,8 @@ use crate::engine::placement::{APP, COORDINATOR, Key, Map, name};
 use crate::engine::protocol::{coordinator, shards};
 use crate::engine::shard::Shard;
 use crate::settings::{Hashes, Placement};
-use lesson::kit::words::{capitalize, listed, pluralize};
-use lesson::live::{self, EntryId, Figure, Journal, ScoreName, Task, duration};
+use lesson::kit::words::{capitalize, english_list, pluralize};
+use lesson::live::{self, EntryId, Figure, Journal, ScoreSpec, Task, duration};
 use lesson::{Moment, Tone};
 use sim::{Event, Fault, MessageFault, NodeId, Outcome, SortedMap, Status, Time};
 use std::collections::VecDeque;
@@ -34,12 +34,12 @@ const MOVE_MOST_CARTS: Task = Task {
 };
 pub(super) const TASKS: &[Task] = &[ADD_NODE, VIEW_MOVING_CART, MOVE_MOST_CARTS];
 
-const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
-const UNANSWERED: ScoreName = ScoreName { id: "unanswered", label: "Unanswered" };
-const MOVED: ScoreName = ScoreName { id: "moved", label: "Carts moved" };
-const FULLEST: ScoreName = ScoreName { id: "fullest", label: "Most carts on a node" };
-const SHARE: ScoreName = ScoreName { id: "share", label: "Largest hash share" };
-pub(super) const SCORES: &[ScoreName] = &[ANSWERED, UNANSWERED, MOVED, FULLEST, SHARE];
+const ANSWERED: ScoreSpec = ScoreSpec { id: "answered", label: "Answered" };
+const UNANSWERED: ScoreSpec = ScoreSpec { id: "unanswered", label: "Unanswered" };
+const MOVED: ScoreSpec = ScoreSpec { id: "moved", label: "Carts moved" };
+const FULLEST: ScoreSpec = ScoreSpec { id: "fullest", label: "Most carts on a node" };
+const SHARE: ScoreSpec = ScoreSpec { id: "share", label: "Largest hash share" };
+pub(super) const SCORES: &[ScoreSpec] = &[ANSWERED, UNANSWERED, MOVED, FULLEST, SHARE];
 
 type Now<'m> = Moment<'m, Sharding>;
 
@@ -56,7 +56,12 @@ struct OpenRequest {
 
 impl OpenRequest {
     fn new(now: &Now<'_>, journal: &Journal) -> OpenRequest {
-        OpenRequest { entry: journal.action(), began: now.step.time, held_at: None, lost_at: None }
+        OpenRequest {
+            entry: journal.current_action_entry(),
+            began: now.step.time,
+            held_at: None,
+            lost_at: None,
+        }
     }
 }
 
@@ -84,7 +89,7 @@ pub(super) struct Observer {
 impl Observer {
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if now.step.index == 0 {
-            journal.tell(Journal::GREETING, &greeting(now.protocol));
+            journal.add_sentence(Journal::GREETING, &greeting(now.protocol));
             score_share(now, journal);
         }
         if let (Some(Event::Command { node: APP, .. }), Outcome::Lost(_)) =
@@ -98,7 +103,7 @@ impl Observer {
                 self.on_fault(now, fault, journal);
             }
             if let Some((_, fate)) = now.step.message_fault {
-                journal.tell(journal.action(), &describe_fate(now, fate));
+                journal.add_sentence(journal.current_action_entry(), &describe_fate(now, fate));
             }
         }
         if let Some((_, to, Message::Ask { request, .. })) = now.lost()
@@ -115,18 +120,21 @@ impl Observer {
                 self.fail(now, &open, "The app server crashed and lost the request.", journal);
             }
         }
-        journal.count(ANSWERED, self.answered, Tone::Plain);
-        journal.count(UNANSWERED, self.unanswered, Tone::Bad);
-        journal.count(FULLEST, most_carts(now.world) as u64, Tone::Plain);
+        journal.set_count(ANSWERED, self.answered, Tone::Plain);
+        journal.set_count(UNANSWERED, self.unanswered, Tone::Bad);
+        journal.set_count(FULLEST, most_carts(now.world) as u64, Tone::Plain);
     }
 
     fn on_note(&mut self, now: &Now<'_>, node: NodeId, note: &Note, journal: &mut Journal) {
         match note {
             Note::Asked { request, to } => {
-                journal.pend(journal.action(), &format!("Waiting for {}", name(*to)));
+                journal.set_pending(
+                    journal.current_action_entry(),
+                    &format!("Waiting for {}", name(*to)),
+                );
                 self.requests.insert(request.id, OpenRequest::new(now, journal));
             }
-            Note::Imported(_) => journal.count(MOVED, moved_so_far(now), Tone::Plain),
+            Note::Imported(_) => journal.set_count(MOVED, moved_so_far(now), Tone::Plain),
             Note::Held { key, .. } => self.on_held(now, node, *key, journal),
             Note::Answered { request, by, items } => {
                 self.on_answer(now, request, (*by, items), journal);
@@ -137,23 +145,27 @@ impl Observer {
                 }
             }
             Note::Postponed(_) => {
-                journal.pend(journal.action(), "Waiting for an earlier move");
-                self.postponed.push_back(journal.action());
+                journal.set_pending(journal.current_action_entry(), "Waiting for an earlier move");
+                self.postponed.push_back(journal.current_action_entry());
             }
             Note::Rejected(change, why) => {
                 let text = format!("The coordinator does not {change}, because {why}.");
-                journal.tell(self.change_entry(now, journal), &text);
+                journal.add_sentence(self.change_entry(now, journal), &text);
             }
             Note::Published(_) => {
                 let entry = self.change_entry(now, journal);
                 let mut pending = coordinator(now.world).pending.iter();
                 if let Some(node) = pending.find(|it| !now.world.is_up(*it)) {
-                    journal.tell(entry, &format!("The move needs {} to run again.", name(node)));
+                    journal.add_sentence(
+                        entry,
+                        &format!("The move needs {} to run again.", name(node)),
+                    );
                 }
-                journal.pend(entry, "Move in progress");
+                journal.set_pending(entry, "Move in progress");
                 let next = Move { entry, began: now.step.time, moved_before: moved_so_far(now) };
                 let earlier = self.moving.replace(next).and_then(|it| it.entry);
-                journal.tell(earlier, "The next change began before this move had finished.");
+                journal
+                    .add_sentence(earlier, "The next change began before this move had finished.");
                 score_share(now, journal);
             }
             Note::Finished(map) => self.on_finished(now, *map, journal),
@@ -163,7 +175,11 @@ impl Observer {
 
     /// Returns the entry of the change that the coordinator takes up in this step.
     fn change_entry(&mut self, now: &Now<'_>, journal: &Journal) -> Option<EntryId> {
-        if now.command().is_some() { journal.action() } else { self.postponed.pop_front()? }
+        if now.command().is_some() {
+            journal.current_action_entry()
+        } else {
+            self.postponed.pop_front()?
+        }
     }
 
     fn on_held(&mut self, now: &Now<'_>, node: NodeId, key: Key, journal: &mut Journal) {
@@ -172,8 +188,11 @@ impl Observer {
             if let Some(open) = self.requests.get_mut(&request.id) {
                 open.held_at = Some(node);
                 let state = format!("Cart {key} has not reached {} yet. Waiting", name(node));
-                journal.pend(open.entry, &state);
-                journal.task(VIEW_MOVING_CART, open.entry.is_some() && request.item.is_none());
+                journal.set_pending(open.entry, &state);
+                journal.complete_task_if(
+                    VIEW_MOVING_CART,
+                    open.entry.is_some() && request.item.is_none(),
+                );
             }
         }
     }
@@ -188,12 +207,12 @@ impl Observer {
         let Some(open) = self.requests.remove(&request.id) else { return };
         let (wait, stale) = (now.step.time.since(open.began), fresh(now.protocol, now.world).err());
         self.answered += 1;
-        journal.request(live::Request { wait, is_bad: stale.is_some() });
+        journal.record_request(live::ScoredRequest { wait, is_bad: stale.is_some() });
         let quoted: Vec<String> = items.iter().map(|item| format!("“{item}”")).collect();
         let result = match &request.item {
             Some(_) => format!("{} confirmed it", name(by)),
             None if items.is_empty() => format!("{} returned an empty cart", name(by)),
-            None => format!("{} returned {}", name(by), listed(&quoted)),
+            None => format!("{} returned {}", name(by), english_list(&quoted)),
         };
         let text = match (&stale, open.held_at) {
             (Some(why), _) => format!("{}.", capitalize(why)),
@@ -203,25 +222,28 @@ impl Observer {
             }
             (None, None) => format!("{result} after {}.", duration(wait)),
         };
-        journal.tell(open.entry, &text);
+        journal.add_sentence(open.entry, &text);
         if stale.is_some() && open.entry.is_none() {
-            journal.incident("A shopper saw a cart with an item missing.", &text);
+            journal.add_incident("A shopper saw a cart with an item missing.", &text);
         }
     }
 
     fn fail(&mut self, now: &Now<'_>, open: &OpenRequest, why: &str, journal: &mut Journal) {
         self.unanswered += 1;
-        journal.request(live::Request { wait: now.step.time.since(open.began), is_bad: true });
+        journal.record_request(live::ScoredRequest {
+            wait: now.step.time.since(open.began),
+            is_bad: true,
+        });
         match open.entry {
-            Some(entry) => journal.tell(entry, why),
-            None => journal.incident("A shopper got no answer.", why),
+            Some(entry) => journal.add_sentence(entry, why),
+            None => journal.add_incident("A shopper got no answer.", why),
         }
     }
 
     fn on_finished(&mut self, now: &Now<'_>, map: Map, journal: &mut Journal) {
         let Some(Move { entry, began, moved_before }) = self.moving.take() else { return };
         let moved = (moved_so_far(now) - moved_before) as usize;
-        journal.count(MOVED, moved_so_far(now), Tone::Plain);
+        journal.set_count(MOVED, moved_so_far(now), Tone::Plain);
         let stored: usize = shards(now.world).map(|(_, shard)| shard.carts.len()).sum();
         let all = stored.max(now.protocol.hashing.carts.len()).max(moved);
         let is_minimal = now.protocol.settings.vnodes > 0 && moved > 1;
@@ -231,11 +253,14 @@ impl Observer {
             _ => String::new(),
         };
         let (carts, took) = (pluralize(all as u64, "cart"), duration(now.step.time.since(began)));
-        journal.tell(entry, &format!("{moved} of {carts} moved{place}. The change took {took}."));
+        journal.add_sentence(
+            entry,
+            &format!("{moved} of {carts} moved{place}. The change took {took}."),
+        );
         // A move that Chaos began can outlast Chaos.
-        let is_own_join = map.joined().is_some() && !journal.switches_at(began)[1];
-        journal.task(ADD_NODE, is_own_join);
-        journal.task(MOVE_MOST_CARTS, is_own_join && 2 * moved > all);
+        let is_own_join = map.joined().is_some() && !journal.traffic_and_chaos_at(began)[1];
+        journal.complete_task_if(ADD_NODE, is_own_join);
+        journal.complete_task_if(MOVE_MOST_CARTS, is_own_join && 2 * moved > all);
     }
 
     fn on_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
@@ -251,13 +276,13 @@ impl Observer {
         if !matches!(fault, Fault::Cut(_)) {
             for (entry, began, _) in self.outages.extract_if(.., |it| it.2 == fault.node()) {
                 let lasted = duration(now.step.time.since(began));
-                journal.tell(entry, &format!("The outage lasted {lasted}."));
+                journal.add_sentence(entry, &format!("The outage lasted {lasted}."));
             }
         }
-        journal.tell(journal.action(), &text);
+        journal.add_sentence(journal.current_action_entry(), &text);
         if let Some(state) = state {
-            journal.pend(journal.action(), state);
-            self.outages.push((journal.action(), now.step.time, fault.node()));
+            journal.set_pending(journal.current_action_entry(), state);
+            self.outages.push((journal.current_action_entry(), now.step.time, fault.node()));
         }
     }
 }
@@ -289,7 +314,7 @@ fn score_share(now: &Now<'_>, journal: &mut Journal) {
     let nodes = coordinator(now.world).map.nodes;
     let share = now.protocol.hashing.largest_share(nodes);
     let tone = if share * f64::from(nodes.len()) > 1.25 { Tone::Warn } else { Tone::Plain };
-    journal.score(SHARE, Figure::Text(format!("{}%", (100.0 * share + 0.5) as u32)), tone);
+    journal.set_score(SHARE, Figure::Text(format!("{}%", (100.0 * share + 0.5) as u32)), tone);
 }
 
 fn shard<'m>(now: &Now<'m>, node: NodeId) -> Option<&'m Shard> {
@@ -337,7 +362,7 @@ fn describe_timeout(now: &Now<'_>, request: &Request, open: &OpenRequest) -> Str
     let reason = match (world.slot(owner).status, open.held_at) {
         (Status::Down, _) => format!(" Its owner, {}, is down.", name(owner)),
         (Status::Paused, _) => format!(" Its owner, {}, is paused.", name(owner)),
-        _ if !world.reaches(APP, owner) || !world.reaches(owner, APP) => {
+        _ if !world.is_link_intact(APP, owner) || !world.is_link_intact(owner, APP) => {
             format!(" Its owner, {}, is cut off.", name(owner))
         }
         (_, Some(node)) => format!(" It was moving to {}.", name(node)),
@@ -351,7 +376,7 @@ fn describe_timeout(now: &Now<'_>, request: &Request, open: &OpenRequest) -> Str
 }
 
 fn describe_fate(now: &Now<'_>, fate: MessageFault) -> String {
-    let Some(envelope) = now.step.envelope.map(|id| &now.envelopes[id as usize]) else {
+    let Some(envelope) = now.step.envelope_index.map(|id| &now.envelopes[id as usize]) else {
         return "This takes effect when the message is sent.".to_string();
     };
     let is_about_app = envelope.name.to == APP || envelope.name.from == APP;

@@ -7,43 +7,43 @@ use crate::checks::guarantees::{FRESH, KEPT, MINIMAL, SETTLED, lost_item, missin
 use crate::checks::history::History;
 use crate::engine::message::{Note, Request};
 use crate::engine::protocol::{coordinator, is_open, misplaced_carts, shards};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::{NodeId, SortedMap, Status};
 
-type End<'r> = Finished<'r, Sharding>;
+type End<'r> = FinishedRun<'r, Sharding>;
 
 pub(crate) fn ending(run: &End<'_>) -> Epilogue {
     let (store, world) = (run.protocol, run.world);
     let mut ending = Epilogue::default();
     if let Some(sentence) = text::unanswered(&unanswered(run)) {
-        ending.failed(sentence);
+        ending.add_failed_requests(sentence);
     }
-    ending.harm(&[KEPT], &text::lost(lost_item(store, world)));
+    ending.set_violation_text(&[KEPT], &text::lost(lost_item(store, world)));
     if let Some(sentence) = incomplete_view(run) {
-        ending.harm(&[FRESH], &sentence);
+        ending.set_violation_text(&[FRESH], &sentence);
     }
     if let Some((key, from, to)) = world.history().needless_move {
-        ending.harm(&[MINIMAL], &text::needless_move(key, from, to));
+        ending.set_violation_text(&[MINIMAL], &text::needless_move(key, from, to));
     }
     let coordinator = coordinator(world);
     let misplaced = misplaced_carts(store, world, coordinator.map);
     if !coordinator.pending.is_empty() {
         let sentence = text::unfinished(coordinator.pending);
-        ending.harm(&[SETTLED], &sentence);
-        ending.state(sentence);
+        ending.set_violation_text(&[SETTLED], &sentence);
+        ending.add_final_state(sentence);
     } else if misplaced > 0 {
-        ending.harm(&[SETTLED], &text::misplaced(misplaced));
+        ending.set_violation_text(&[SETTLED], &text::misplaced(misplaced));
     } else {
         let members = shards(world).filter(|(id, _)| coordinator.map.nodes.contains(*id));
         let sizes: Vec<usize> = members.map(|(_, shard)| shard.carts.len()).collect();
-        ending.state(text::sizes(&sizes));
+        ending.add_final_state(text::sizes(&sizes));
     }
     let is_down = |id: &NodeId| world.slot(*id).status == Status::Down;
     if coordinator.map.nodes.iter().filter(is_down).any(|id| owns_carts(run, id)) {
-        ending.state(text::CARTS_UNAVAILABLE.to_string());
+        ending.add_final_state(text::CARTS_UNAVAILABLE.to_string());
     }
     if let Some(slowest) = world.history().slowest.filter(|_| store.settings.traffic > 0) {
-        ending.state(text::slowest(slowest));
+        ending.add_final_state(text::slowest(slowest));
     }
     ending
 }

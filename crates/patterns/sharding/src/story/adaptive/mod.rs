@@ -36,10 +36,12 @@ pub(crate) fn narration() -> Narration<Sharding> {
         .part(part("view", view))
         .question("routed", questions::after_traffic)
         .question("view", questions::moving_carts)
-        .retold("new-map", |now| Some(published(now)?.joined().map_or("leave", |_| "join")))
-        .retold("view", view_outcome)
-        .retold("queue", |now| Some(long_queue(now)?.2.map_or("ordinary", |_| "hot")))
-        .retold("no-answer", |now| {
+        .once_per_outcome("new-map", |now| {
+            Some(published(now)?.joined().map_or("leave", |_| "join"))
+        })
+        .once_per_outcome("view", view_outcome)
+        .once_per_outcome("queue", |now| Some(long_queue(now)?.2.map_or("ordinary", |_| "hot")))
+        .once_per_outcome("no-answer", |now| {
             let (_, [asked, owner]) = timed_out(now)?;
             Some(if asked == owner { "silent owner" } else { "stale map" })
         })
@@ -136,7 +138,7 @@ fn held(now: &Now<'_>) -> Option<String> {
     find_note(now, |node, note| {
         let Note::Held { key, from } = note else { return None };
         // A crash loses the requests that wait.
-        (!now.is_interrupted()).then(|| wording::held(node, *key, *from))
+        (!now.crashed_mid_step()).then(|| wording::held(node, *key, *from))
     })
 }
 

@@ -3,7 +3,6 @@
 use super::{Run, first_message};
 use crate::engine::message::{Message, Note};
 use crate::engine::placement::Key;
-use lesson::run::trace::Ending;
 use sim::{NodeId, SortedSet};
 
 pub(crate) struct Join {
@@ -56,8 +55,7 @@ impl Move {
     /// Whether a handoff with the cart is in the network after `event`.
     pub(crate) fn is_on_its_way(&self, run: &Run, event: u32) -> bool {
         let handoff = first_message(run, &|message, payload| {
-            let has_ended =
-                matches!(message.ending, Ending::Arrived(at) | Ending::Lost(at, _) if at <= event);
+            let has_ended = message.outcome.has_ended_by(event);
             matches!(payload, Message::Handoff { carts, .. } if carts.contains_key(&self.cart))
                 && !has_ended
         });

@@ -25,7 +25,7 @@ pub(super) fn first_message<'r>(
 pub(super) fn first_crash(run: &Run, node: NodeId, from: u32) -> Option<u32> {
     let outages =
         run.trace.fault_intervals.iter().filter(|it| it.kind == FaultIntervalKind::Down(node));
-    outages.map(|outage| outage.from).find(|crash| *crash >= from)
+    outages.map(|outage| outage.start_event).find(|crash| *crash >= from)
 }
 
 /// Returns the state of a storage node after `event`.

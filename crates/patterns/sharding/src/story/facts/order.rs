@@ -19,7 +19,7 @@ impl<'r> Order<'r> {
     /// Returns the orders for `node`, earliest first.
     pub(crate) fn all(run: &Run<'r>, node: NodeId) -> Vec<Order<'r>> {
         let mut all: Vec<Order> = Vec::new();
-        for telling::Order { key, intervention, command, node: own, .. } in run.orders() {
+        for telling::PlannedCommand { key, intervention, command, node: own, .. } in run.orders() {
             let Some(due) = intervention.time.filter(|_| own == node) else { continue };
             let event =
                 intervention.event.unwrap_or(run.trace.last().min(run.trace.event_at(due) + 1));

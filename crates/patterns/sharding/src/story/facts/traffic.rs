@@ -6,8 +6,8 @@ use crate::engine::message::Origin;
 use crate::engine::placement::{APP, NodeSet};
 use crate::engine::protocol::app;
 use crate::scene::Load;
-use lesson::run::trace::Ending;
-use sim::simulation::Loss;
+use lesson::run::trace::MessageOutcome;
+use sim::simulation::LossReason;
 use sim::{NodeId, Span};
 
 /// The traffic at one event.
@@ -54,7 +54,9 @@ impl Traffic {
 /// Whether the network loses so many messages that the nodes get far less than the chart says.
 fn is_lossy(run: &Run) -> bool {
     let messages = &run.trace.messages;
-    let lost = messages.iter().filter(|it| matches!(it.ending, Ending::Lost(_, Loss::Weather)));
+    let lost = messages
+        .iter()
+        .filter(|it| matches!(it.outcome, MessageOutcome::Lost(_, LossReason::Random)));
     lost.count() > messages.len() / 10
 }
 

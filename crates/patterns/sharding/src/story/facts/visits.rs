@@ -3,9 +3,9 @@
 use super::{Run, first_crash, first_message};
 use crate::engine::message::{BOOK, Items, Message, Note, Origin, Request};
 use crate::engine::placement::APP;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::NodeId;
-use sim::simulation::Loss;
+use sim::simulation::LossReason;
 
 /// One request that the app server has sent.
 pub(crate) struct Visit<'r> {
@@ -46,10 +46,10 @@ impl Visit<'_> {
     }
 
     /// Returns the sender, the receiver and the reason, if the request or a reply to it is lost.
-    pub(crate) fn loss(&self, run: &Run) -> Option<(NodeId, NodeId, Loss)> {
+    pub(crate) fn loss(&self, run: &Run) -> Option<(NodeId, NodeId, LossReason)> {
         let mut messages = run.trace.messages.iter().zip(run.end.payloads);
-        messages.find_map(|(message, payload)| match message.ending {
-            Ending::Lost(at, reason) if at <= self.ended && self.has(payload) => {
+        messages.find_map(|(message, payload)| match message.outcome {
+            MessageOutcome::Lost(at, reason) if at <= self.ended && self.has(payload) => {
                 Some((message.name.from, message.name.to, reason))
             }
             _ => None,

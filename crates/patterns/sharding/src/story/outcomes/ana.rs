@@ -13,7 +13,7 @@ use crate::story::obstacles::reasons;
 use crate::story::phrases::the_items;
 use lesson::kit::words::{capitalize, pluralize};
 use lesson::telling::Outcome;
-use pieces::causes::{barrier, outage, setbacks};
+use pieces::causes::{connection_obstacle, message_obstacles, outage};
 
 pub(super) const APPS_ROLE: &str = "every request has to go through it";
 /// The most characters that a cell or a subject has for the names of items.
@@ -48,12 +48,12 @@ fn unanswered(run: &Run, order: &Order, visit: Option<&Visit>, result: String) -
     let mut cause = why_unanswered(run, visit, visit.ended);
     if let Some(Move { from, to, .. }) = Move::of(run, cart) {
         let has_left = asked == from && Progress::after(run, visit.began).sent.contains(&cart);
-        let is_owner_out = barrier(run, APP, to, visit.ended).is_some();
-        if asked == to && is_owner_out && run.stoppage(APP, visit.ended).is_none() {
+        let is_owner_out = connection_obstacle(run, APP, to, visit.ended).is_some();
+        if asked == to && is_owner_out && run.crash_or_pause(APP, visit.ended).is_none() {
             cause = format!("The new list of nodes makes {} her cart’s owner. {cause}", name(to));
-        } else if has_left && barrier(run, APP, to, visit.ended).is_none() {
+        } else if has_left && connection_obstacle(run, APP, to, visit.ended).is_none() {
             cause = format!("The old map still points to {}. {cause}", name(asked));
-        } else if asked == from && barrier(run, APP, from, visit.began).is_some() {
+        } else if asked == from && connection_obstacle(run, APP, from, visit.began).is_some() {
             cause = format!("Her request is sent to {}. {cause}", name(asked));
         }
     }
@@ -100,7 +100,7 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
     };
     let cause = match absent.filter(|_| answer.missing.is_none()) {
         Some(item) => {
-            let mut hits = setbacks(run, visit.ended, &|_, sent| {
+            let mut hits = message_obstacles(run, visit.ended, &|_, sent| {
                 sent.request().is_some_and(|it| it.item.as_deref() == Some(item))
             });
             let add = earlier.iter().find(|it| it.item() == Some(item)).unwrap_or(order);
@@ -113,7 +113,7 @@ fn view(run: &Run, earlier: &[Order], order: &Order, visit: Option<&Visit>, nth:
     };
     let outcome = Outcome::new(visit.ended, format!("Ana sees {items} on her {nth} look."));
     with_row(run, outcome.because(cause), order, &subject, &cell)
-        .failures(usize::from(answer.missing.or(absent).is_some()))
+        .failed_results(usize::from(answer.missing.or(absent).is_some()))
 }
 
 fn why_answered(run: &Run, order: &Order, visit: &Visit, answer: Answer) -> String {

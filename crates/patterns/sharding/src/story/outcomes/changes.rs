@@ -10,7 +10,7 @@ use crate::story::facts::join::Progress;
 use crate::story::facts::order::Order;
 use crate::story::obstacles::{named, reasons};
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{barrier, setbacks};
+use pieces::causes::{connection_obstacle, message_obstacles};
 
 pub(super) fn outcome(run: &Run, order: &Order, change: Change) -> Outcome {
     let (node, noun, verb) = match change {
@@ -86,16 +86,20 @@ fn start(run: &Run, order: &Order) -> Option<(u32, Result<Map, &'static str>)> {
 
 /// Returns the obstacles of the maps, handoffs and replies that are sent between two events.
 fn obstacles(run: &Run, from: u32, to: u32) -> Vec<Obstacle> {
-    setbacks(run, to, &|it, _| it.sent_by >= from && it.name.from != APP && it.name.to != APP)
+    message_obstacles(run, to, &|it, _| {
+        it.sent_by >= from && it.name.from != APP && it.name.to != APP
+    })
 }
 
 /// Returns the obstacles from the event `began` on that leave a change unfinished.
 pub(super) fn blockages(run: &Run, began: u32) -> Vec<Obstacle> {
     let end = run.trace.last();
     let mut all = obstacles(run, began, end);
-    all.extend(run.stoppage(COORDINATOR, end));
+    all.extend(run.crash_or_pause(COORDINATOR, end));
     all.retain(|obstacle| match *obstacle {
-        Obstacle::Down(id) | Obstacle::Paused(id) if run.stoppage(id, end) == Some(*obstacle) => {
+        Obstacle::Down(id) | Obstacle::Paused(id)
+            if run.crash_or_pause(id, end) == Some(*obstacle) =>
+        {
             true
         }
         Obstacle::Cut(from, to) if run.is_cut_off(from, to, end) => true,
@@ -109,11 +113,12 @@ fn why_finished(run: &Run, hits: &[Obstacle], event: u32) -> String {
     let why = reasons(run, "but", hits, event);
     let cause = format!("The change has to wait for every node’s report{why}.");
     let nodes = coordinator(run.end.world).map.involved().iter();
-    let out: Vec<_> = nodes.filter(|it| barrier(run, COORDINATOR, *it, event).is_some()).collect();
+    let out: Vec<_> =
+        nodes.filter(|it| connection_obstacle(run, COORDINATOR, *it, event).is_some()).collect();
     let has_loss = hits.iter().any(|it| !matches!(it, Obstacle::Paused(_) | Obstacle::Late(..)));
     if has_loss && out.is_empty() && run.settings.is_on(Line::Resend) {
         format!("{cause} The servers resend what is missing.")
-    } else if barrier(run, COORDINATOR, APP, event).is_some() {
+    } else if connection_obstacle(run, COORDINATOR, APP, event).is_some() {
         format!("{cause} The app server need not report.")
     } else if !out.is_empty() && Order::all(run, COORDINATOR).len() == 1 {
         format!("{cause} The report from {} still gets through.", named(&out))

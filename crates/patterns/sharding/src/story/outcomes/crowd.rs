@@ -10,7 +10,7 @@ use crate::story::facts::visits::{Visit, visits};
 use crate::story::obstacles::{named, reasons};
 use crate::story::phrases::shoppers_get;
 use lesson::telling::Outcome;
-use pieces::causes::{barrier, because, outage, setbacks};
+use pieces::causes::{because_clause, connection_obstacle, message_obstacles, outage};
 use sim::Span;
 
 /// The number of requests whose causes stand for all.
@@ -50,13 +50,14 @@ pub(super) fn outcome(run: &Run) -> Outcome {
     Outcome::new(event, result)
         .because(cause)
         .row("crowd", "The crowd", &cell)
-        .failures(failed + incomplete)
+        .failed_results(failed + incomplete)
 }
 
 /// Names the node that the fans ask, if they are among the `flawed` because it is out of reach.
 fn fans_node(run: &Run, flawed: &[&Visit]) -> Option<String> {
     let fan = flawed.iter().rfind(|visit| visit.request.key == run.settings.hashing.hot_cart)?;
-    barrier(run, APP, fan.asked, fan.ended).filter(|_| run.settings.settings.hot > 0)?;
+    connection_obstacle(run, APP, fan.asked, fan.ended)
+        .filter(|_| run.settings.settings.hot > 0)?;
     Some(format!("Mia’s many fans all need {}. ", name(fan.asked)))
 }
 
@@ -64,18 +65,19 @@ fn all_answered(run: &Run, visits: &[Visit], cell: &str) -> Outcome {
     let wait_of = |visit: &Visit| run.span(visit.began, visit.ended);
     let slowest = visits.iter().max_by_key(|visit| wait_of(visit));
     let event = visits.iter().map(|visit| visit.ended).max().unwrap_or(run.trace.last());
-    let hits = setbacks(run, event, &|_, it| it.request().is_some());
+    let hits = message_obstacles(run, event, &|_, it| it.request().is_some());
     let hits = reasons(run, "although", &hits, event);
     let cause = (!hits.is_empty()).then(|| format!("No request times out{hits}."));
     let cause = cause.or_else(|| why_slow(run, slowest?));
     let mut cause = cause.unwrap_or("No request has to wait long for its cart’s owner.".into());
     let nodes = run.settings.all_nodes();
-    let out: Vec<_> = nodes.iter().filter(|it| barrier(run, APP, *it, event).is_some()).collect();
+    let out: Vec<_> =
+        nodes.iter().filter(|it| connection_obstacle(run, APP, *it, event).is_some()).collect();
     if !out.is_empty() {
         cause += &format!(" By luck, no remaining request needs {}.", named(&out));
     }
     if let stop @ Some(_) = outage(run.trace, APP, 0, event) {
-        cause += &format!(" For a while, no request came in{}.", because(run, stop, event));
+        cause += &format!(" For a while, no request came in{}.", because_clause(run, stop, event));
     }
     Outcome::new(event, "Even the shopper who waits longest gets an answer.")
         .because(cause)

@@ -40,7 +40,7 @@ fn with_row(run: &Run, outcome: Outcome, order: &Order, subject: &str, cell: &st
 
 /// Says that `node` is stopped at `event`, and what its `role` is.
 fn stopped(run: &Run, node: NodeId, event: u32, role: &str) -> String {
-    let obstacle = run.stoppage(node, event).unwrap_or(Obstacle::Paused(node));
+    let obstacle = run.crash_or_pause(node, event).unwrap_or(Obstacle::Paused(node));
     capitalize(&format!("{}, and {role}.", clause(run, obstacle, event)))
 }
 

@@ -13,7 +13,7 @@ use crate::story::obstacles::{clause, cut_off_from, reasons};
 use crate::story::phrases::of_the_carts;
 use lesson::kit::words::capitalize;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::barrier;
+use pieces::causes::connection_obstacle;
 use sim::sorted::sort_by_key;
 
 /// The reason why a view of a cart would fail.
@@ -46,7 +46,7 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
     let is_known = map == app(run.end.world).map;
     let when = if is_known { "In the end" } else { "Once requests bring it the new map" };
     let result = format!("{when}, the app server can serve {}.", of_the_carts(run, usable));
-    let outcome = Outcome::new(run.trace.last(), result).because(cause).failures(flaws.len());
+    let outcome = Outcome::new(run.trace.last(), result).because(cause).failed_results(flaws.len());
     outcome.row("carts", "Usable carts", &format!("{usable} of {}", carts.len())).lasting()
 }
 
@@ -55,7 +55,7 @@ pub(super) fn usable_carts(run: &Run) -> Outcome {
 fn settled_map(run: &Run) -> Map {
     let world = run.end.world;
     let own = app(world).map;
-    let is_near = |node| barrier(run, APP, node, run.trace.last()).is_none();
+    let is_near = |node| connection_obstacle(run, APP, node, run.trace.last()).is_none();
     let learned = run.settings.hashing.carts.iter().filter_map(|cart| {
         let owner = |map: Map| run.settings.hashing.owner(map.nodes, *cart);
         let (node, shard) = shards(world).find(|(id, _)| *id == owner(own))?;
@@ -71,7 +71,7 @@ fn settled_map(run: &Run) -> Map {
 fn flaw(run: &Run, cart: Key, map: Map) -> Option<Flaw> {
     let (store, world, end) = (run.settings, run.end.world, run.trace.last());
     let node = store.hashing.owner(map.nodes, cart);
-    if let Some(obstacle) = barrier(run, APP, node, end) {
+    if let Some(obstacle) = connection_obstacle(run, APP, node, end) {
         return Some(Flaw::Unreachable(obstacle));
     }
     let (_, shard) = shards(world).find(|(id, _)| *id == node)?;
@@ -112,7 +112,7 @@ pub(super) fn coordination(run: &Run) -> Outcome {
     let end = run.trace.last();
     let nodes = run.settings.all_nodes();
     let cut_off = cut_off_from(run, COORDINATOR, end).len();
-    let (cell, state) = match run.stoppage(COORDINATOR, end) {
+    let (cell, state) = match run.crash_or_pause(COORDINATOR, end) {
         Some(Obstacle::Down(_)) => ("Down", "down"),
         Some(_) => ("Paused", "paused"),
         None if cut_off == nodes.len() as usize => ("Cut off", "cut off from every node"),
@@ -120,7 +120,7 @@ pub(super) fn coordination(run: &Run) -> Outcome {
         None => ("Running", "running"),
     };
     let is_working =
-        run.stoppage(COORDINATOR, end).is_none() && cut_off * 2 <= nodes.len() as usize;
+        run.crash_or_pause(COORDINATOR, end).is_none() && cut_off * 2 <= nodes.len() as usize;
     let result = if is_working { "with" } else { "without" };
     Outcome::new(end, format!("The store ends up {result} a working coordinator."))
         .because(format!(

@@ -4,16 +4,16 @@ use super::{LEADER, NEIGHBOR, has_room_for_two, neighbor, reading, running_senso
 use crate::engine::commands::SEPARATOR;
 use crate::engine::run_end::connected;
 use crate::{Raft, Replication, text};
-use lesson::live::{AnyIntervention, Button, Style, Target, split_off};
+use lesson::live::{ActionStyle, AnyIntervention, Button, Target, with_partition};
 use lesson::{Arg, Shot};
 use sim::{NodeId, World};
 
 pub(super) fn all(raft: &Raft, shot: &Shot<'_, Raft>) -> Vec<Button> {
     let world = shot.world;
-    let send = Button::new("reading", text::SEND_READING, Style::Request);
+    let send = Button::new("reading", text::SEND_READING, ActionStyle::Request);
     let send = match running_sensor(raft, world) {
         Some(number) => {
-            send.does(reading(raft, world, number, None), format!("from Sensor {number}"))
+            send.with_action(reading(raft, world, number, None), format!("from Sensor {number}"))
         }
         None => send.unavailable("no sensor is up"),
     };
@@ -30,18 +30,20 @@ fn spare_sensor(raft: &Raft) -> Option<NodeId> {
 
 /// Returns the button that sends a reading to a leader that cannot commit it.
 fn old_leader_button(raft: &Raft, world: &World<Raft>) -> Button {
-    let button = Button::new("old-leader", "Send to the old leader", Style::Request);
+    let button = Button::new("old-leader", "Send to the old leader", ActionStyle::Request);
     let working = raft.working_leader(world).map(|(id, _)| id);
     let mut leaders = raft.leaders(world).map(|(id, _)| id);
     let Some(old) = leaders.find(|id| Some(*id) != working && world.is_up(*id)) else {
-        let is_whole = world.cuts().is_empty();
+        let is_whole = world.cut_links().is_empty();
         return button.unavailable(if is_whole { "split first" } else { "no old leader now" });
     };
     let mut near = (1..=raft.sensors).filter(|it| connected(world, raft.sensor(*it), old));
     let is_idle =
         |it: &u16| world.node(raft.sensor(*it)).client().is_some_and(|it| it.open.is_none());
     match near.clone().find(is_idle) {
-        Some(number) => button.does(reading(raft, world, number, Some(old)), text::node(old)),
+        Some(number) => {
+            button.with_action(reading(raft, world, number, Some(old)), text::node(old))
+        }
         None if near.next().is_some() => button.unavailable("its sensor is waiting"),
         None => button.unavailable("no sensor reaches it"),
     }
@@ -49,23 +51,24 @@ fn old_leader_button(raft: &Raft, world: &World<Raft>) -> Button {
 
 fn crash_button(raft: &Raft, world: &World<Raft>) -> Button {
     if raft.replication == Replication::None {
-        let button = Button::new("crash", "Crash a node", Style::Crash);
+        let button = Button::new("crash", "Crash a node", ActionStyle::Crash);
         return match raft.servers().find(|id| world.is_up(*id)) {
-            Some(id) => button.does(AnyIntervention::crash(id), text::node(id)),
+            Some(id) => button.with_action(AnyIntervention::crash(id), text::node(id)),
             None => button.unavailable("no node is running"),
         };
     }
-    let button = Button::new("crash", "Crash the leader", Style::Crash);
+    let button = Button::new("crash", "Crash the leader", ActionStyle::Crash);
     match raft.newest_leader(world) {
-        Some(id) => button.does(AnyIntervention::crash(LEADER), text::node(id)),
+        Some(id) => button.with_action(AnyIntervention::crash(LEADER), text::node(id)),
         None => button.unavailable("no leader now"),
     }
 }
 
 /// Returns the button that cuts off the leader, with a neighbor if they are still a minority.
 fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
-    let (world, button) = (shot.world, Button::new("split", "Split the network", Style::Split));
-    if !world.cuts().is_empty() {
+    let (world, button) =
+        (shot.world, Button::new("split", "Split the network", ActionStyle::Split));
+    if !world.cut_links().is_empty() {
         return button.unavailable("already split");
     }
     let leader = raft.newest_leader(world);
@@ -73,12 +76,12 @@ fn split_button(raft: &Raft, shot: &Shot<'_, Raft>) -> Button {
     let second = neighbor(raft, world, first).filter(|_| has_room_for_two(raft, world));
     let mut nodes = second.map_or(vec![first], |it| vec![first.min(it), first.max(it)]);
     if leader.is_none() {
-        return split_off(button, shot.trace, &nodes);
+        return with_partition(button, shot.trace, &nodes);
     }
     nodes.extend(spare_sensor(raft));
     let others = [second.map(|_| NEIGHBOR), spare_sensor(raft).map(Target::Node)];
     let by_role = AnyIntervention::split([LEADER].into_iter().chain(others.into_iter().flatten()));
-    Button { action: Some(by_role), ..split_off(button, shot.trace, &nodes) }
+    Button { action: Some(by_role), ..with_partition(button, shot.trace, &nodes) }
 }
 
 /// Returns the counterpart of `intervention` for the settings `raft`. Without replication, Node A

@@ -17,8 +17,8 @@ use crate::engine::voters::Change;
 use crate::text::{self, names};
 use crate::{Raft, Replication};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, ScoreName, Setup, Style, Target,
-    Task, fault_and_repair,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, ScoreSpec,
+    Setup, Target, Task, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Tone};
 use requests::Requests;
@@ -33,12 +33,12 @@ const QUEUE_MAX: usize = 2;
 const LEADER: Target = Target::role("leader");
 const NEIGHBOR: Target = Target::role("neighbor");
 
-const ANSWERED: ScoreName = ScoreName { id: "answered", label: "Answered" };
-const WAITING: ScoreName = ScoreName { id: "waiting", label: "Waiting" };
-const TYPICAL_WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
-const LEADERLESS: ScoreName = ScoreName { id: "leaderless", label: "Without a leader" };
-const AGREEING: ScoreName = ScoreName { id: "agreeing", label: "Nodes that agree" };
-const MESSAGES: ScoreName = ScoreName { id: "messages", label: "Messages" };
+const ANSWERED: ScoreSpec = ScoreSpec { id: "answered", label: "Answered" };
+const WAITING: ScoreSpec = ScoreSpec { id: "waiting", label: "Waiting" };
+const TYPICAL_WAIT: ScoreSpec = ScoreSpec { id: "wait", label: "Typical wait" };
+const LEADERLESS: ScoreSpec = ScoreSpec { id: "leaderless", label: "Without a leader" };
+const AGREEING: ScoreSpec = ScoreSpec { id: "agreeing", label: "Nodes that agree" };
+const MESSAGES: ScoreSpec = ScoreSpec { id: "messages", label: "Messages" };
 
 const NEW_LEADER: Task = Task {
     id: "new-leader",
@@ -86,15 +86,15 @@ impl Play<Raft> for FreePlay {
     const SETUP: Setup = Setup {
         // The wide range of timeouts makes a race between candidates less likely. With this seed,
         // a crash of the leader in the first half minute leads to none.
-        query: "workload=idle&delay=20ms&latency=constant&heartbeat=60ms&election_most=400ms\
-                &prevote=off&seed=13450",
+        opening_query: "workload=idle&delay=20ms&latency=constant&heartbeat=60ms&\
+                election_most=400ms&prevote=off&seed=13450",
         opens_at: Time(356_000),
         slowdown_tenths: 300,
         greeting: "The cluster is running.",
         traffic: Some((4, "The sensors now take turns to send a reading every {}.")),
         tasks: &[NEW_LEADER, TWO_LEADERS, NO_COMMIT],
         scores: &[ANSWERED, WAITING, TYPICAL_WAIT, LEADERLESS, MESSAGES],
-        requests: "Wait for each request",
+        request_bars_label: "Wait for each request",
     };
 
     const FAULTS: &'static [(&'static str, lesson::live::FaultName)] =
@@ -119,10 +119,10 @@ impl Play<Raft> for FreePlay {
         buttons::all(raft, shot)
     }
 
-    fn click(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<Click> {
+    fn click_effect(raft: &Raft, shot: &Shot<'_, Raft>, key: &str) -> Option<ClickEffect> {
         let world = shot.world;
         let intervention = |tooltip: &str, action: AnyIntervention| {
-            Some(Click::Intervention(tooltip.to_string(), action))
+            Some(ClickEffect::Intervention(tooltip.to_string(), action))
         };
         if let Some(number) = key.strip_prefix("sensor-") {
             return intervention(
@@ -133,7 +133,7 @@ impl Play<Raft> for FreePlay {
         match key {
             "crack" => intervention("Heal the network", AnyIntervention::Heal),
             // The operator reads the machine's state, resets it and subscribes to its events.
-            "/machine/state/" => Some(Click::Menu(raft.operators())),
+            "/machine/state/" => Some(ClickEffect::Menu(raft.operators())),
             "machine" if is_shut_down(raft, world) => {
                 intervention(text::RESET, AnyIntervention::command(raft.operators(), "reset", []))
             }
@@ -143,7 +143,10 @@ impl Play<Raft> for FreePlay {
             }
             _ => {
                 let code = key.strip_prefix("node-")?;
-                let id = shot.trace.node(code).filter(|id| !raft.latest_voters(world).has(*id))?;
+                let id = shot
+                    .trace
+                    .node_by_code(code)
+                    .filter(|id| !raft.latest_voters(world).has(*id))?;
                 raft.newest_leader(world)?;
                 let add = AnyIntervention::command(LEADER, "add", [Arg::Node(id)]);
                 intervention(&format!("Make {} a voter", text::node(id)), add)
@@ -151,7 +154,7 @@ impl Play<Raft> for FreePlay {
         }
     }
 
-    fn role(raft: &Raft, world: &World<Raft>, role: &str) -> Option<NodeId> {
+    fn node_with_role(raft: &Raft, world: &World<Raft>, role: &str) -> Option<NodeId> {
         let leader = raft.newest_leader(world)?;
         match role {
             "leader" => Some(leader),
@@ -176,15 +179,15 @@ impl Play<Raft> for FreePlay {
         damaged(raft, world).filter(|id| !can_get_disk(world, *id)).map(sentence).collect()
     }
 
-    fn style(command: &Command) -> Style {
+    fn command_style(command: &Command) -> ActionStyle {
         match command {
-            Command::Damage => Style::Crash,
-            Command::Repair => Style::Repair,
-            _ => Style::Request,
+            Command::Damage => ActionStyle::Crash,
+            Command::Repair => ActionStyle::Repair,
+            _ => ActionStyle::Request,
         }
     }
 
-    fn title(raft: &Raft, world: &World<Raft>, action: &Intervention<Raft>) -> Option<String> {
+    fn feed_title(raft: &Raft, world: &World<Raft>, action: &Intervention<Raft>) -> Option<String> {
         let leads = |id: NodeId| raft.newest_leader(world) == Some(id);
         match action {
             Intervention::Command(node, command) => Some(command_title(*node, *command)),
@@ -206,7 +209,11 @@ impl Play<Raft> for FreePlay {
         Vec::from_iter((has_room && world.is_up(id)).then(|| reading(raft, world, number, None)))
     }
 
-    fn chaos(raft: &Raft, world: &World<Raft>, dice: &mut Dice) -> Vec<(Span, AnyIntervention)> {
+    fn chaos_episode(
+        raft: &Raft,
+        world: &World<Raft>,
+        dice: &mut Dice,
+    ) -> Vec<(Span, AnyIntervention)> {
         let running: Vec<NodeId> = raft.servers().filter(|id| world.is_up(*id)).collect();
         let leader = raft.newest_leader(world).filter(|id| world.is_up(*id) && dice.one_in(2));
         let Some(target) = leader.or_else(|| dice.pick(&running).copied()) else {
@@ -216,7 +223,7 @@ impl Play<Raft> for FreePlay {
             // Without replication a sensor never retries, so a lost request would block it forever.
             _ if raft.replication == Replication::None => AnyIntervention::pause(target),
             0 => AnyIntervention::pause(target),
-            1 if world.cuts().is_empty() => match neighbor(raft, world, target) {
+            1 if world.cut_links().is_empty() => match neighbor(raft, world, target) {
                 Some(other) if has_room_for_two(raft, world) => {
                     AnyIntervention::split([target, other])
                 }
@@ -231,9 +238,9 @@ impl Play<Raft> for FreePlay {
         let (raft, world) = (moment.protocol, moment.world);
         self.requests.observe(moment, journal);
         self.watches.observe(moment, journal);
-        journal.count(ANSWERED, self.requests.answered, Tone::Plain);
-        journal.count(WAITING, self.requests.waiting() as u64, Tone::Warn);
-        journal.count(MESSAGES, moment.envelopes.len() as u64, Tone::Plain);
+        journal.set_count(ANSWERED, self.requests.answered, Tone::Plain);
+        journal.set_count(WAITING, self.requests.waiting() as u64, Tone::Warn);
+        journal.set_count(MESSAGES, moment.envelopes.len() as u64, Tone::Plain);
         if raft.replication == Replication::None {
             self.compare_logs(moment, journal);
             return compare_machines(moment, journal);
@@ -244,16 +251,19 @@ impl Play<Raft> for FreePlay {
             Some(Event::Command { command: Command::Ask(_) | Command::AskNode(..), .. })
                 | Some(Event::Fault(Fault::Restart(_) | Fault::Resume(_) | Fault::Heal))
         );
-        if journal.action().is_some() && !is_harmless {
-            let [_, is_chaos] = journal.switches_at(moment.step.time);
+        if journal.current_action_entry().is_some() && !is_harmless {
+            let [_, is_chaos] = journal.traffic_and_chaos_at(moment.step.time);
             self.is_provoked = !is_chaos;
         }
         if self.is_provoked {
             let is_elected = moment.notes().any(|(_, note)| matches!(note, Note::Leads { .. }));
             let leaders = raft.leaders(world).filter(|(id, _)| world.is_up(*id)).count();
-            journal.task(NEW_LEADER, is_elected && world.history().leaders.len() > 1);
-            journal.task(TWO_LEADERS, leaders > 1);
-            journal.task(NO_COMMIT, self.requests.waiting() > 0 && !raft.has_majority(world));
+            journal.complete_task_if(NEW_LEADER, is_elected && world.history().leaders.len() > 1);
+            journal.complete_task_if(TWO_LEADERS, leaders > 1);
+            journal.complete_task_if(
+                NO_COMMIT,
+                self.requests.waiting() > 0 && !raft.has_majority(world),
+            );
         }
     }
 }
@@ -265,7 +275,7 @@ impl FreePlay {
         if !self.has_reported_logs && same(moment.protocol, moment.world).is_err() {
             self.has_reported_logs = true;
             let reason = "Without replication, each node logs only the requests that reach it.";
-            journal.incident("The nodes have different logs.", reason);
+            journal.add_incident("The nodes have different logs.", reason);
         }
     }
 
@@ -274,12 +284,16 @@ impl FreePlay {
         let (world, now) = (moment.world, moment.step.time);
         if moment.protocol.working_leader(world).is_none() {
             let since = *self.leaderless_since.get_or_insert(now);
-            return journal.score(LEADERLESS, Figure::Running(self.leaderless, since), Tone::Warn);
+            return journal.set_score(
+                LEADERLESS,
+                Figure::GrowingSpan(self.leaderless, since),
+                Tone::Warn,
+            );
         }
         if let Some(since) = self.leaderless_since.take() {
             self.leaderless.0 += now.since(since).0;
         }
-        journal.score(LEADERLESS, Figure::Span(self.leaderless), Tone::Plain);
+        journal.set_score(LEADERLESS, Figure::Span(self.leaderless), Tone::Plain);
     }
 }
 
@@ -289,10 +303,13 @@ fn compare_machines(moment: &Moment<'_, Raft>, journal: &mut Journal) {
     let views = || raft.servers().filter_map(|id| Some(world.node(id).server()?.machine.view));
     let most = views().map(|own| views().filter(|it| *it == own).count()).max().unwrap_or(0);
     let tone = if most < views().count() { Tone::Bad } else { Tone::Plain };
-    journal.score(AGREEING, Figure::Text(format!("{most} of {}", raft.nodes)), tone);
+    journal.set_score(AGREEING, Figure::Text(format!("{most} of {}", raft.nodes)), tone);
     let is_off = || views().map(|it| it.status == machine::Status::ShutDown);
     let has_changed = moment.notes().any(|(_, note)| matches!(note, Note::Machine { .. }));
-    journal.task(DISAGREEMENT, has_changed && is_off().any(|it| it) && !is_off().all(|it| it));
+    journal.complete_task_if(
+        DISAGREEMENT,
+        has_changed && is_off().any(|it| it) && !is_off().all(|it| it),
+    );
 }
 
 /// Returns the nodes whose log disk is damaged.

@@ -7,7 +7,7 @@ use crate::engine::machine::{self, Action, Status, View};
 use crate::engine::message::{Command, Note};
 use crate::text::{self, Cluster, names};
 use crate::{Raft, Replication};
-use lesson::live::{EntryId, Journal, Request, duration};
+use lesson::live::{EntryId, Journal, ScoredRequest, duration};
 use lesson::{Moment, Tone};
 use sim::{NodeId, OpId, Span, Time};
 
@@ -40,21 +40,29 @@ impl Requests {
 
     pub(crate) fn observe(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let (world, since) = (moment.world, moment.step.time);
-        if let Some((at, Command::Ask(_) | Command::AskNode(..))) = moment.command()
-            && let Some(client) = world.node(at).client().filter(|_| world.is_up(at))
+        if let Some((node, Command::Ask(_) | Command::AskNode(..))) = moment.command()
+            && let Some(client) = world.node(node).client().filter(|_| world.is_up(node))
         {
             // A client numbers its requests in the order of its queue.
-            let op = OpId { at, number: client.sequence + client.queue.len() as u32 };
-            self.open.push(OpenRequest { op, entry: journal.action(), since, tries: 1 });
+            let op = OpId { node, number: client.sequence + client.queue.len() as u32 };
+            self.open.push(OpenRequest {
+                op,
+                entry: journal.current_action_entry(),
+                since,
+                tries: 1,
+            });
             let ahead = client.queue.iter().rev().nth(1).copied();
             if let Some(ahead) = ahead.or(client.open.map(|it| it.ask)) {
-                journal.pend(journal.action(), &format!("Queued behind {}", describe(ahead)));
+                journal.set_pending(
+                    journal.current_action_entry(),
+                    &format!("Queued behind {}", describe(ahead)),
+                );
             }
         }
         for (by, note) in moment.notes() {
             match note {
                 Note::Asked { op, .. } => match self.position(*op) {
-                    Some(at) => journal.pend(self.open[at].entry, NO_ANSWER),
+                    Some(node) => journal.set_pending(self.open[node].entry, NO_ANSWER),
                     None => self.open.push(OpenRequest { op: *op, entry: None, since, tries: 1 }),
                 },
                 Note::TakesUp { request, index } => {
@@ -64,8 +72,8 @@ impl Requests {
                     (*from..).zip(entries).for_each(|it| self.tell_overwrite(by, it, journal));
                 }
                 Note::AsksAgain { op, .. } => {
-                    if let Some(at) = self.position(*op) {
-                        self.open[at].tries += 1;
+                    if let Some(node) = self.position(*op) {
+                        self.open[node].tries += 1;
                     }
                 }
                 Note::Answered { op, ask, view } => self.finish(moment, *op, (*ask, view), journal),
@@ -73,16 +81,16 @@ impl Requests {
                     let (one, other) =
                         (first.describe_difference(view), view.describe_difference(first));
                     let reason = format!("One node reports {one}, and another reports {other}.");
-                    journal.incident("Two nodes gave different answers.", &reason);
+                    journal.add_incident("Two nodes gave different answers.", &reason);
                 }
                 _ => {}
             }
         }
         self.tell_blocked_client(moment, journal);
         self.open.retain(|request| {
-            let is_lost = world.slot(request.op.at).status == sim::Status::Down;
+            let is_lost = world.slot(request.op.node).status == sim::Status::Down;
             if is_lost {
-                journal.tell(request.entry, "Its sender crashed before an answer arrived.");
+                journal.add_sentence(request.entry, "Its sender crashed before an answer arrived.");
             }
             !is_lost
         });
@@ -103,16 +111,16 @@ impl Requests {
         let Some((from, to, _)) = moment.lost().filter(|_| is_unreplicated) else { return };
         let client = from.max(to);
         let mut own = moment.envelopes.iter().filter(|it| it.name.from.max(it.name.to) == client);
-        let is_hopeful = own.any(|it| it.journey.is_in_flight())
+        let is_hopeful = own.any(|it| it.status.is_in_flight())
             || raft.listeners(client).any(|it| world.slot(it).status == sim::Status::Paused);
-        let Some(open) = self.open.iter().find(|it| it.op.at == client && !is_hopeful) else {
+        let Some(open) = self.open.iter().find(|it| it.op.node == client && !is_hopeful) else {
             return;
         };
         let text = "A message was lost. Without replication the sender never retries, so it is \
                     blocked until you crash and restart it.";
         match open.entry {
-            Some(entry) => journal.tell(entry, text),
-            None => journal.incident("A request got no answer.", text),
+            Some(entry) => journal.add_sentence(entry, text),
+            None => journal.add_incident("A request got no answer.", text),
         }
     }
 
@@ -129,8 +137,8 @@ impl Requests {
         if raft.replication == Replication::Raft && reached < voters.majority() {
             let (name, share) = (text::node(leader), Cluster::new(voters, raft.nodes).of(reached));
             let text = format!("{name} appended it as entry {index}, but reaches only {share}.");
-            journal.tell(self.entry(request), &text);
-            journal.pend(self.entry(request), NO_ANSWER);
+            journal.add_sentence(self.entry(request), &text);
+            journal.set_pending(self.entry(request), NO_ANSWER);
         }
     }
 
@@ -145,7 +153,7 @@ impl Requests {
             text::node(by),
             describe(request.ask)
         );
-        journal.incident("An entry was overwritten.", &reason);
+        journal.add_incident("An entry was overwritten.", &reason);
     }
 
     fn finish(
@@ -159,13 +167,13 @@ impl Requests {
         let OpenRequest { entry, since, tries, .. } = self.open.remove(at);
         let wait = moment.step.time.since(since);
         self.answered += 1;
-        journal.request(Request { wait, is_bad: tries > 1 });
-        journal.score(TYPICAL_WAIT, journal.typical_wait(), Tone::Plain);
+        journal.record_request(ScoredRequest { wait, is_bad: tries > 1 });
+        journal.set_score(TYPICAL_WAIT, journal.median_wait(), Tone::Plain);
         let outcome = answer(moment.protocol, (ask, view), wait, tries);
         if entry.is_none() && tries > 1 {
-            journal.incident("A sensor had to retry a request.", &outcome);
+            journal.add_incident("A sensor had to retry a request.", &outcome);
         }
-        journal.tell(entry, &outcome);
+        journal.add_sentence(entry, &outcome);
     }
 }
 
@@ -178,7 +186,7 @@ fn describe(ask: Action) -> String {
 }
 
 fn op_of(request: &machine::Request) -> OpId {
-    OpId { at: request.client, number: request.sequence }
+    OpId { node: request.client, number: request.sequence }
 }
 
 fn answer(raft: &Raft, (ask, view): (Action, &View), wait: Span, tries: u32) -> String {

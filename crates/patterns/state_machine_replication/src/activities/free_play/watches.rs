@@ -58,7 +58,7 @@ impl Watches {
             self.greet(moment, journal);
         }
         if let Some(entry) =
-            journal.action().filter(|_| moment.step.applied.outcome == Outcome::Done)
+            journal.current_action_entry().filter(|_| moment.step.applied.outcome == Outcome::Done)
         {
             self.begin(moment, entry, journal);
         }
@@ -66,8 +66,8 @@ impl Watches {
         self.tell_failed_election(moment, journal);
         for watch in std::mem::take(&mut self.open) {
             // A repair may take several steps, so its result is judged after the last one.
-            let is_early =
-                matches!(watch.goal, Goal::CatchUp(_)) && journal.action() == Some(watch.entry);
+            let is_early = matches!(watch.goal, Goal::CatchUp(_))
+                && journal.current_action_entry() == Some(watch.entry);
             match watch.result(moment).filter(|_| !is_early) {
                 Some(result) => self.finish(moment, watch, &result, journal),
                 None => self.open.push(watch),
@@ -80,12 +80,13 @@ impl Watches {
     fn greet(&mut self, moment: &Moment<'_, Raft>, journal: &mut Journal) {
         let entry = Journal::GREETING;
         if moment.protocol.replication == Replication::None {
-            return journal.tell(entry, "Without replication, each node acts on its own inputs.");
+            return journal
+                .add_sentence(entry, "Without replication, each node acts on its own inputs.");
         }
         if moment.protocol.election.0 > FreePlay::SETUP.opens_at.0 {
-            journal.tell(entry, &election_wait(moment.protocol));
+            journal.add_sentence(entry, &election_wait(moment.protocol));
         }
-        journal.pend(entry, "No leader");
+        journal.set_pending(entry, "No leader");
         self.open.push(Watch { entry, goal: Goal::FirstLeader, since: moment.step.time });
     }
 
@@ -97,7 +98,7 @@ impl Watches {
                 Command::Reconfigure(change) => Some(Goal::Voters(*change)),
                 Command::Subscribe | Command::Unsubscribe => Some(Goal::Subscription),
                 Command::Repair if moment.notes().next().is_none() => {
-                    journal.tell(entry, &text::needs_no_repair(&text::node(*node)));
+                    journal.add_sentence(entry, &text::needs_no_repair(&text::node(*node)));
                     None
                 }
                 Command::Repair if raft.replication == Replication::Raft => {
@@ -109,10 +110,12 @@ impl Watches {
         };
         let Some(goal) = goal else { return };
         match goal {
-            Goal::Leader if raft.newest_leader(world).is_none() => journal.pend(entry, "No leader"),
-            Goal::Leader => journal.pend(entry, "No working leader"),
-            Goal::CatchUp(_) => journal.pend(entry, "Recovering"),
-            Goal::Subscription => journal.pend(entry, "No answer"),
+            Goal::Leader if raft.newest_leader(world).is_none() => {
+                journal.set_pending(entry, "No leader")
+            }
+            Goal::Leader => journal.set_pending(entry, "No working leader"),
+            Goal::CatchUp(_) => journal.set_pending(entry, "Recovering"),
+            Goal::Subscription => journal.set_pending(entry, "No answer"),
             Goal::FirstLeader | Goal::StepDown(_) | Goal::Voters(_) => {}
         }
         match self.open.iter_mut().find(|watch| watch.entry == entry) {
@@ -142,7 +145,7 @@ impl Watches {
                     text::node(by),
                     text::because(raft, why)
                 );
-                journal.incident("A candidate lost its election.", &reason);
+                journal.add_incident("A candidate lost its election.", &reason);
             }
         }
     }
@@ -162,7 +165,10 @@ impl Watches {
                 return Some(Goal::CatchUp(fault.node()));
             }
             Fault::Crash(_) | Fault::Pause(_) | Fault::Cut(_) if is_server && is_replicated => {
-                journal.tell(journal.action(), &self.effect_on_cluster(raft, world, fault));
+                journal.add_sentence(
+                    journal.current_action_entry(),
+                    &self.effect_on_cluster(raft, world, fault),
+                );
                 return raft.working_leader(world).is_none().then_some(Goal::Leader);
             }
             Fault::Crash(_) => "Messages to it are lost until it restarts.".to_string(),
@@ -175,7 +181,7 @@ impl Watches {
             Fault::Restart(_) | Fault::Resume(_) => "It is running again.".to_string(),
             Fault::CrashAfter(..) | Fault::Clock(..) | Fault::Disk(..) => return None,
         };
-        journal.tell(journal.action(), &effect);
+        journal.add_sentence(journal.current_action_entry(), &effect);
         None
     }
 
@@ -226,7 +232,7 @@ impl Watches {
             let sentence = text::captions::note(moment.protocol, moment.world, note);
             let subject = format!("{} ", text::node(node));
             let sentence = sentence.strip_prefix("It ").map_or(sentence.clone(), |it| subject + it);
-            journal.tell(self.open[at].entry, &sentence);
+            journal.add_sentence(self.open[at].entry, &sentence);
             if !matches!(course, PassedOn(_) | CopiesFirst | AfterOwnCommit | AfterLastChange) {
                 self.open.remove(at);
             }
@@ -235,9 +241,9 @@ impl Watches {
 
     fn finish(&self, moment: &Moment<'_, Raft>, watch: Watch, result: &str, to: &mut Journal) {
         let (raft, world) = (moment.protocol, moment.world);
-        to.tell(watch.entry, result);
+        to.add_sentence(watch.entry, result);
         if self.open.iter().any(|it| (it.entry, it.goal) == (watch.entry, Goal::Leader)) {
-            to.pend(watch.entry, "No leader");
+            to.set_pending(watch.entry, "No leader");
         }
         let Some((_, new)) = raft.working_leader(world).filter(|_| watch.goal == Goal::Leader)
         else {
@@ -246,7 +252,10 @@ impl Watches {
         let is_replaced = |(id, old): &(NodeId, &Server)| old.term < new.term && world.is_up(*id);
         if let Some((id, old)) = raft.leaders(world).find(is_replaced) {
             let (name, term) = (text::node(id), old.term);
-            to.tell(watch.entry, &format!("{name} still leads term {term}, but cannot commit."));
+            to.add_sentence(
+                watch.entry,
+                &format!("{name} still leads term {term}, but cannot commit."),
+            );
         }
     }
 }
@@ -304,7 +313,7 @@ fn victory(moment: &Moment<'_, Raft>, leader: NodeId, term: u32, wait: &str) -> 
     let vote = Message::Voted { term, answer: Answer::Yes, round: Round::Real };
     let mut voters = Voters::default();
     for sent in moment.envelopes.iter().filter(|it| it.name.to == leader && it.message == vote) {
-        if matches!(sent.journey, DeliveryStatus::Arrived(..)) && sent.name.from != leader {
+        if matches!(sent.status, DeliveryStatus::Arrived(..)) && sent.name.from != leader {
             voters = voters.after(Change::Add(sent.name.from));
         }
     }

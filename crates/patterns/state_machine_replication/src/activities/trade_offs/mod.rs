@@ -4,7 +4,7 @@
 mod pictures;
 
 use lesson::kit::trade_offs::{
-    Change, Effect, Effects, Figure, Happening, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, Outcome, Played, Setting, TradeOffs, Unit, has_fact,
 };
 use lesson::run::trace::{FaultIntervalKind, Record, Trace};
 use lesson::text::pluralize;
@@ -19,20 +19,20 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
         Setting::new("replication", replication_effects, replication_picture),
     ],
     happenings: &[
-        Happening {
-            is_at: replaces_live_leader,
-            happens: "a leader is replaced without a crash",
-            absent: "no leader is replaced without a crash",
+        BadEvent {
+            occurs_at: replaces_live_leader,
+            occurred_text: "a leader is replaced without a crash",
+            absent_text: "no leader is replaced without a crash",
         },
-        Happening {
-            is_at: |trace, at| has_fact(trace, at, "answered-otherwise"),
-            happens: "a node gives a conflicting answer",
-            absent: "no node gives a conflicting answer",
+        BadEvent {
+            occurs_at: |trace, at| has_fact(trace, at, "answered-otherwise"),
+            occurred_text: "a node gives a conflicting answer",
+            absent_text: "no node gives a conflicting answer",
         },
-        Happening {
-            is_at: is_overdue,
-            happens: "a request waits over 1\u{a0}s",
-            absent: "no request waits over 1\u{a0}s",
+        BadEvent {
+            occurs_at: is_overdue,
+            occurred_text: "a request waits over 1\u{a0}s",
+            absent_text: "no request waits over 1\u{a0}s",
         },
     ],
 };
@@ -52,16 +52,18 @@ fn replaces_live_leader(trace: &Trace, at: u32) -> bool {
     let Some(since) = leads(&at).then(|| (0..at).rfind(leads)).flatten() else { return false };
     let old = trace.record(since).node;
     let mut fault_intervals =
-        trace.fault_intervals.iter().filter(|it| (since..at).contains(&it.from));
+        trace.fault_intervals.iter().filter(|it| (since..at).contains(&it.start_event));
     old != trace.record(at).node
         && !fault_intervals.any(|it| Some(&it.kind) == old.map(FaultIntervalKind::Down).as_ref())
 }
 
 /// Whether a client retries or is answered, for the first time since its request is 1 s old.
 fn is_overdue(trace: &Trace, at: u32) -> bool {
-    let sends = |it: &&Record| it.notes.iter().any(|note| note.fact.starts_with("sends-"));
+    let sends = |it: &&Record| it.notes.iter().any(|note| note.fact_id.starts_with("sends-"));
     let waits = |it: &&Record| {
-        it.notes.iter().any(|note| note.fact == "asks-again" || note.fact.ends_with("-answered"))
+        it.notes
+            .iter()
+            .any(|note| note.fact_id == "asks-again" || note.fact_id.ends_with("-answered"))
     };
     let now = trace.record(at);
     let earlier = || trace.records[..at as usize].iter().rev().filter(|it| it.node == now.node);
@@ -109,7 +111,7 @@ fn settled_us(values: &Values) -> u64 {
 /// Returns the longest pause of the leader, in round microseconds, after which no follower can have
 /// started an election. The pause may begin just before a heartbeat is due.
 fn safe_pause_us(values: &Values) -> u64 {
-    let grace = if values.several("off") == 0 { prevote_us(values) } else { 0 };
+    let grace = if values.subset_mask("off") == 0 { prevote_us(values) } else { 0 };
     let limit = (values.span("election").0 + grace).saturating_sub(values.span("heartbeat").0 + 1);
     limit - limit % if limit < 1_000_000 { 5_000 } else { 10_000 }
 }
@@ -227,7 +229,7 @@ fn hasty_timeout_effects(change: &Change<'_>, votes: &str) -> Effects {
 
 /// Returns the event at which a node becomes the leader after the first fault, and that node.
 fn successor<'p>(run: &Played<'p>) -> Option<(u32, &'p str)> {
-    let since = run.trace.fault_intervals.first().map_or(0, |it| it.from);
+    let since = run.trace.fault_intervals.first().map_or(0, |it| it.start_event);
     let event = (since..=run.end()).find(|it| has_fact(run.trace, *it, "leads"))?;
     Some((event, run.trace.name(run.trace.record(event).node?)))
 }
@@ -237,7 +239,7 @@ fn tell_pause(run: &Played<'_>) -> Outcome {
         let text = format!("The pause looks like a crash: {name} wins a needless election.");
         return Outcome::new(event, "election", text);
     }
-    let resumed = run.trace.fault_intervals.last().and_then(|it| it.to).unwrap_or(run.end());
+    let resumed = run.trace.fault_intervals.last().and_then(|it| it.end_event).unwrap_or(run.end());
     Outcome::new(resumed, "still leads", "Node A resumes in time and stays the leader.")
 }
 
@@ -294,7 +296,7 @@ fn size_effects(change: &Change<'_>) -> Effects {
         pluralize(is + 1, "crashed node"),
         was + 1
     ))
-    .answering(MAJORITY_PARTS);
+    .spoiling_parts(MAJORITY_PARTS);
     let [had, has] = sides.map(voters);
     let nodes = pluralize(has, "node");
     let messages = Figure::metric("messages", Unit::Number);
@@ -332,7 +334,7 @@ fn unreplicated_size_effects(before: u32, now: u32) -> Effects {
         let text = format!("The operator has to ask {}.", run.text());
         Outcome::new(run.first("sends-read").unwrap_or(0), "asks", text)
     };
-    let asked = Figure::metric("messages", NODES).times(0.5);
+    let asked = Figure::metric("messages", NODES).scaled_by(0.5);
     let effects = Effects::of([Effect::new("asked", title, query, asked, tell)
         .better("The operator has to ask only **{now}**, not {before}.")
         .worse("The operator has to ask **{now}**, not {before}.")]);
@@ -385,7 +387,7 @@ fn replication_effects(change: &Change<'_>) -> Effects {
         &format!("{title}{}", if raft.count("standby") > 0 { " No node stands by." } else { "" });
     let stopped = Figure::facts("machine-stops", NODES).more_is_better();
     let agreement = Effect::new("agreement", title, &query, stopped, tell_agreement)
-        .answering(&["overheats", "alert"]);
+        .spoiling_parts(&["overheats", "alert"]);
     let wait = Figure::metric("answer_ms", Unit::Millis);
     let wait = Effect::new("wait", title, query, wait, tell_answer);
     let effects = Effects::of(if is_on {

@@ -26,8 +26,8 @@ pub(super) fn timeout_picture(values: &Values) -> Picture {
     };
     let reason = "It covers the pause and one heartbeat. More only delays the next leader.";
     Picture::new(timeout_columns, assumes)
-        .values("50ms 150ms 250ms 350ms 450ms 550ms 1050ms 2s")
-        .base(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
+        .setting_values("50ms 150ms 250ms 350ms 450ms 550ms 1050ms 2s")
+        .base_query(if voters(values) > 2 { "" } else { "nodes=3&standby=0" })
         .assuming(
             "latency",
             "Jitter",
@@ -59,7 +59,11 @@ fn timeout_columns(values: &Values) -> Vec<Column> {
         ),
         Column::new("needless", label, pauses, 50 / voters(values), elections)
             .statistic(Statistic::Share(|leaders| leaders > 1.0))
-            .failing(|it| it > 1.0, "Each node in turn pauses for 500\u{a0}ms.", tell_pause),
+            .with_failure_demo(
+                |it| it > 1.0,
+                "Each node in turn pauses for 500\u{a0}ms.",
+                tell_pause,
+            ),
     ]
 }
 
@@ -71,19 +75,19 @@ pub(super) fn size_picture(_: &Values) -> Picture {
         let title = "Half of the nodes or more crash, then Sensor 1 sends an alert.";
         vec![
             Column::new("crashes", "Crashed nodes that an alert survives", "", 1, answered)
-                .passes((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
-                .failing(|it| it == 0.0, title, tell_alert),
+                .leading_passes((1..=tolerated(values) + 1).map(query).collect(), |it| it > 0.0)
+                .with_failure_demo(|it| it == 0.0, title, tell_alert),
             messages_column(),
         ]
     };
     Picture::new(columns, "Raft, in which every node votes. Messages include heartbeats.")
-        .values("1 2 3 4 5 6 7 8 9")
-        .base("replication=raft&standby=0")
+        .setting_values("1 2 3 4 5 6 7 8 9")
+        .base_query("replication=raft&standby=0")
 }
 
 /// The steady workload sends 100 readings.
 fn messages_column() -> Column {
-    let each = Figure::metric("messages", Unit::Number).times(0.01);
+    let each = Figure::metric("messages", Unit::Number).scaled_by(0.01);
     let query = "workload=steady&sensors=1&latency=constant";
     Column::new("messages", "Messages for each sensor reading", query, 1, each)
 }

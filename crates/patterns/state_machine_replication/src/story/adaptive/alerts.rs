@@ -9,7 +9,7 @@ use crate::engine::log::Payload;
 use crate::engine::machine::{Action, Request, Status};
 use crate::engine::message::Note;
 use lesson::kit::story::find_note;
-use lesson::narration::{Finished, Question};
+use lesson::narration::{FinishedRun, Question};
 use sim::{NodeId, Protocol};
 
 /// Returns the leader that has just appended a contradicted alert, the alert and the reading.
@@ -84,7 +84,7 @@ pub(super) fn next_read(_: &Now<'_>) -> Option<Question<Raft>> {
 
 /// Returns the ending's sentence about an alert that no node has, or about a contradicted alert
 /// that caused the last shutdown.
-pub(super) fn outcome(run: &Finished<'_, Raft>) -> Option<String> {
+pub(super) fn outcome(run: &FinishedRun<'_, Raft>) -> Option<String> {
     let (raft, world, cast) = (run.protocol, run.world, run.protocol.cast());
     if let Some(sensor) = raft.unheard_sensor(world) {
         return Some(text::never_logged(&cast[sensor.index()].name));

@@ -21,7 +21,7 @@ use lesson::Beat;
 use lesson::kit::faults::crashed;
 use lesson::kit::story::part;
 use lesson::phrase::phrase_by_id;
-use sim::{DeliveryStatus, Envelope, Loss, NodeId, Scope, Status, When};
+use sim::{DeliveryStatus, Envelope, GuaranteeScope, LossReason, NodeId, Status, When};
 
 /// Maximum number of messages that `recent_messages_to` examines, starting with the run's newest.
 const RECENT_MESSAGES: usize = 5_000;
@@ -258,8 +258,9 @@ pub(crate) fn caught_up_index(now: &Now<'_>, who: NodeId) -> Option<u32> {
     let (leader, _) = latest.filter(|(leader, _)| **leader != who)?;
     let applied = |id: NodeId| now.world.node(id).server().map(|it| it.applied);
     let index = applied(who).filter(|index| Some(*index) == applied(*leader))?;
-    let is_missed =
-        |envelope: &Envelope<Raft>| matches!(envelope.journey, DeliveryStatus::Lost(_, Loss::Down));
+    let is_missed = |envelope: &Envelope<Raft>| {
+        matches!(envelope.status, DeliveryStatus::Lost(_, LossReason::Down))
+    };
     recent_messages_to(now, who).any(is_missed).then_some(index)
 }
 
@@ -323,12 +324,12 @@ fn broken_rule(now: &Now<'_>) -> Option<String> {
     // only the history cannot change, so skip its check.
     let has_notes = now.notes().next().is_some();
     let broken = guarantees::for_settings(now.protocol).into_iter().find_map(|guarantee| {
-        let is_due = has_notes || guarantee.scope == Scope::World;
+        let is_due = has_notes || guarantee.scope == GuaranteeScope::World;
         if guarantee.when != When::Always || !is_due {
             return None;
         }
         let why = (guarantee.holds)(now.protocol, now.world).err()?;
-        let is_promised = (guarantee.promised)(now.protocol).is_ok()
+        let is_promised = (guarantee.check_promised)(now.protocol).is_ok()
             && GUARANTEES.excuse(now.protocol, now.world, guarantee.name).is_none();
         is_promised.then_some((guarantee.name, why))
     });

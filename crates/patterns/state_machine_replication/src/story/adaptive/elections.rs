@@ -130,7 +130,7 @@ fn rejected(now: &Now<'_>) -> Option<String> {
 /// Returns the leader that has just stepped down, its term and the reason. Candidates emit
 /// `StepsDown` too, but only a leader also stops its heartbeat timer.
 fn former_leader(now: &Now<'_>) -> Option<(NodeId, u32, Why)> {
-    let stops_heartbeat = Effect::Disarm(Timer::Heartbeat);
+    let stops_heartbeat = Effect::CancelTimer(Timer::Heartbeat);
     let effects = &now.step.applied.effects;
     now.notes().find_map(|(who, note)| match note {
         Note::StepsDown { term, why } => {

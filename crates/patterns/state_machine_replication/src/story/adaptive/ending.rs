@@ -8,17 +8,17 @@ use crate::engine::message::{ChangeStatus, Note};
 use crate::engine::run_end::working_server;
 use crate::text::Cluster;
 use crate::{Raft, Replication};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::{NodeId, Protocol};
 
-pub(super) fn ending(run: &Finished<'_, Raft>) -> Epilogue {
+pub(super) fn ending(run: &FinishedRun<'_, Raft>) -> Epilogue {
     let (raft, world) = (run.protocol, run.world);
     let mut ending = Epilogue::default();
-    failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
-    ending.harm(&[LINEARIZABLE], text::IMPOSSIBLE_RESULTS);
+    failures(run).into_iter().for_each(|sentence| ending.add_failed_requests(sentence));
+    ending.set_violation_text(&[LINEARIZABLE], text::IMPOSSIBLE_RESULTS);
     if raft.replication == Replication::None {
-        ending.harm(&[SAME], text::DIFFERENT_REQUESTS);
-        ending.harm(&[ELECTED], text::NEVER_A_LEADER);
+        ending.set_violation_text(&[SAME], text::DIFFERENT_REQUESTS);
+        ending.set_violation_text(&[ELECTED], text::NEVER_A_LEADER);
     }
     if raft.lacks_leader(world) {
         let history = world.history();
@@ -30,27 +30,27 @@ pub(super) fn ending(run: &Finished<'_, Raft>) -> Epilogue {
             Vacancy::Isolated
         };
         let sentence = text::leaderless(raft, vacancy, raft.obstacle(world));
-        ending.harm(&[ELECTED], &sentence);
-        ending.state(sentence);
+        ending.set_violation_text(&[ELECTED], &sentence);
+        ending.add_final_state(sentence);
     }
     let voters = raft.latest_voters(world);
     let working = voters.iter().filter_map(|id| working_server(world, id));
     let statuses: Vec<Status> = working.map(|server| server.machine.view.status).collect();
     if let Some(sentence) = text::final_status(&statuses, Cluster::new(voters, raft.nodes)) {
-        ending.state(sentence);
+        ending.add_final_state(sentence);
     }
     if let Some(sentence) = super::alerts::outcome(run) {
-        ending.state(sentence);
+        ending.add_final_state(sentence);
     }
     ending
 }
 
 /// Returns the sentences about unanswered requests and dropped membership changes.
-fn failures(run: &Finished<'_, Raft>) -> Vec<String> {
+fn failures(run: &FinishedRun<'_, Raft>) -> Vec<String> {
     let cast = run.protocol.cast();
     let name = |id: NodeId| cast[id.index()].name.as_str();
     let sent = run.world.history().calls.iter().filter(|call| call.ended.is_none());
-    let mut open: Vec<_> = sent.map(|call| (name(call.op.at), call.ask)).collect();
+    let mut open: Vec<_> = sent.map(|call| (name(call.op.node), call.ask)).collect();
     // A client sends one request at a time, so later ones are held up by an unanswered one.
     for (id, client) in run.world.nodes().filter_map(|(id, node)| Some((id, node.client()?))) {
         open.extend(client.queue.iter().map(|action| (name(id), *action)));

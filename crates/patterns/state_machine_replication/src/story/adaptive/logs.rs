@@ -65,7 +65,7 @@ fn appends(now: &Now<'_>) -> Option<String> {
         _ => false,
     };
     let receives_entry = |to: &NodeId| {
-        let mut sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+        let mut sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
         sent.any(|envelope| envelope.name.to == *to && carries(&envelope.message))
     };
     let receivers: Vec<NodeId> = now.protocol.others(who).filter(receives_entry).collect();
@@ -192,7 +192,7 @@ fn is_in_flight(now: &Now<'_>, to: NodeId, at: Position) -> bool {
     };
     now.envelopes.iter().any(|envelope| {
         let has_ended =
-            matches!(envelope.journey, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
+            matches!(envelope.status, DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..));
         envelope.name.to == to && !has_ended && brings(&envelope.message)
     })
 }

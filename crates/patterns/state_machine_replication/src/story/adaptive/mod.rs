@@ -27,7 +27,7 @@ use crate::engine::voters::Voters;
 use crate::text::Cluster;
 use crate::{Raft, Replication};
 use lesson::kit::story::part;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
 use lesson::{AlternateAnswer, Beat, Moment};
 use requests::{
@@ -104,13 +104,13 @@ pub(crate) fn narration() -> Narration<Raft> {
         .question("alert", questions::applied_count)
         .question("restart", questions::catch_up)
         .question("leader-crash", questions::survival)
-        .retold("partition", network::partition_outcome)
-        .retold("steps-down", elections::step_down_outcome)
-        .retold("cut", logs::truncation_outcome)
-        .retold("crash", crashes::crash_outcome)
-        .retold("leader-crash", crashes::crash_outcome)
-        .retold("takes-over", crashes::takeover_outcome)
-        .retold("read", requests::read_outcome)
+        .once_per_outcome("partition", network::partition_outcome)
+        .once_per_outcome("steps-down", elections::step_down_outcome)
+        .once_per_outcome("cut", logs::truncation_outcome)
+        .once_per_outcome("crash", crashes::crash_outcome)
+        .once_per_outcome("leader-crash", crashes::crash_outcome)
+        .once_per_outcome("takes-over", crashes::takeover_outcome)
+        .once_per_outcome("read", requests::read_outcome)
 }
 
 /// The parts whose text says that their step sends a message.
@@ -120,14 +120,18 @@ pub(crate) const SENDING_PARTS: &[&str] =
 /// Runs in which a prediction question has a different correct answer than in the default story.
 /// Each link opens at the event where the question is asked.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("stands", 1, "do=210ms.crash.C&at=1"),
-    when("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
-    when("alert", 0, "do=552ms.crash.C&at=101"),
-    when("alert", 2, "do=0.delay.C-S1.2.60ms&at=102"),
-    when("restart", 1, "snapshot=3&at=169"),
-    when("restart", 2, "do=670ms.damage.E~675ms.crash.E~680ms.restart.E&at=165"),
-    when("leader-crash", 1, "off=compare-logs&do=660ms.crash.C~660ms.clock.E.0,300%&at=166"),
-    when(
+    alternate_answer("stands", 1, "do=210ms.crash.C&at=1"),
+    alternate_answer("stands", 2, "do=230ms.split.C.A,B,D,E~450ms.heal&at=1"),
+    alternate_answer("alert", 0, "do=552ms.crash.C&at=101"),
+    alternate_answer("alert", 2, "do=0.delay.C-S1.2.60ms&at=102"),
+    alternate_answer("restart", 1, "snapshot=3&at=169"),
+    alternate_answer("restart", 2, "do=670ms.damage.E~675ms.crash.E~680ms.restart.E&at=165"),
+    alternate_answer(
+        "leader-crash",
+        1,
+        "off=compare-logs&do=660ms.crash.C~660ms.clock.E.0,300%&at=166",
+    ),
+    alternate_answer(
         "leader-crash",
         2,
         "off=compare-logs&prevote=off&check_quorum=off&skip=all&\

@@ -31,7 +31,7 @@ pub(super) fn partition(now: &Now<'_>) -> Option<String> {
     let effect = match (raft.replication, latest_leader(now)) {
         (Replication::None, _) => {
             let sensor = raft.sensor(1);
-            let reached = raft.listeners(sensor).filter(|id| now.world.reaches(sensor, *id));
+            let reached = raft.listeners(sensor).filter(|id| now.world.is_link_intact(sensor, *id));
             let listeners = raft.listeners(sensor).count();
             Partition::Unreplicated(name(now, sensor), reached.count(), listeners)
         }
@@ -49,9 +49,9 @@ pub(super) fn partition(now: &Now<'_>) -> Option<String> {
 /// Returns a sensor that reaches no node, if the nodes all reach each other.
 fn cut_off_sensor(now: &Now<'_>) -> Option<NodeId> {
     let (raft, world) = (now.protocol, now.world);
-    let is_whole = raft.servers().all(|a| raft.others(a).all(|b| world.reaches(a, b)));
+    let is_whole = raft.servers().all(|a| raft.others(a).all(|b| world.is_link_intact(a, b)));
     let mut sensors = (1..=raft.sensors).map(|number| raft.sensor(number));
-    sensors.find(|sensor| is_whole && raft.servers().all(|id| !world.reaches(*sensor, id)))
+    sensors.find(|sensor| is_whole && raft.servers().all(|id| !world.is_link_intact(*sensor, id)))
 }
 
 /// Whether the leader keeps its majority in this step's partition.

@@ -108,7 +108,7 @@ pub(super) fn applied_count(now: &Now<'_>) -> Option<Question<Raft>> {
         }
     };
     let [none, some, all] = text::APPLIED_COUNT_ANSWERS;
-    let question = Question::new(text::applied_count_question(&name(now, alert.at)))
+    let question = Question::new(text::applied_count_question(&name(now, alert.node)))
         .answer(none, when(|have, _| have == 0))
         .answer(some, when(|have, running| 0 < have && have < running))
         .answer(all, when(|have, running| have == running));

@@ -186,7 +186,7 @@ pub(super) fn lease(now: &Now<'_>) -> Option<String> {
     let (lease, clock) = (&server.lead()?.lease.0, &now.world.slot(who).clock);
     lease.left(clock.monotonic(now.step.time))?;
     server.read_index()?;
-    let is_new = now.step.applied.lines.meets(Line::HoldLease.into());
+    let is_new = now.step.applied.lines.intersects(Line::HoldLease.into());
     let until = wall_time(clock, lease.until?);
     (is_new && now.protocol.voters(server).has(from)).then(|| text::lease(who, until))
 }

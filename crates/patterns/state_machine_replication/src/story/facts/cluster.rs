@@ -68,7 +68,7 @@ pub(crate) fn reached(run: &Run, at: u32, from: NodeId) -> Voters {
 pub(crate) fn replaceable_leader(run: &Run, at: u32) -> Option<NodeId> {
     let leader = run.at(at, |now| Some(run.settings.working_leader(now.world)?.0))?;
     let voters = run.settings.initial_voters();
-    let disks = run.trace.stage().disks(at);
+    let disks = run.trace.state_queries().fsync_latencies(at);
     let can_vote = |id: &NodeId| *id != leader && disks[id.index()].is_none();
     let group = |id| 1 + reached(run, at, id).iter().filter(can_vote).count();
     voters.iter().any(|id| can_vote(&id) && group(id) >= voters.majority()).then_some(leader)
@@ -129,7 +129,7 @@ pub(crate) struct Crash {
 pub(crate) fn crashes(run: &Run) -> Vec<Crash> {
     let all = run.trace.fault_intervals.iter().filter_map(|interval| match interval.kind {
         FaultIntervalKind::Down(node) => {
-            Some(Crash { at: interval.from, node, restart: interval.to })
+            Some(Crash { at: interval.start_event, node, restart: interval.end_event })
         }
         _ => None,
     });

@@ -22,10 +22,14 @@ impl Partition {
         let ordered = alert.ordered(run);
         let cuts = run.trace.fault_intervals.iter().filter(|it| cut_size(it) > 0);
         // The reader may have cut a few connections too.
-        let at =
-            cuts.clone().filter(|cut| cut.from < ordered).max_by_key(|cut| cut_size(cut))?.from;
-        let covers =
-            |cut: &FaultInterval, event| cut.from <= event && cut.to.is_none_or(|to| event < to);
+        let at = cuts
+            .clone()
+            .filter(|cut| cut.start_event < ordered)
+            .max_by_key(|cut| cut_size(cut))?
+            .start_event;
+        let covers = |cut: &FaultInterval, event| {
+            cut.start_event <= event && cut.end_event.is_none_or(|to| event < to)
+        };
         let healed =
             (at..=run.trace.last()).find(|it| !cuts.clone().any(|cut| covers(cut, *it)))?;
         (ordered < healed).then_some(Partition { at, healed, alert })

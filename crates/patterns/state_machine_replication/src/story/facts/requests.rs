@@ -6,7 +6,7 @@ use crate::engine::machine::{self, Action, Status, View};
 use crate::engine::message::{Message, Note};
 use crate::engine::voters::Voters;
 use crate::story::Run;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::{NodeId, OpId, Span};
 
 #[derive(Copy, Clone)]
@@ -33,7 +33,7 @@ pub(crate) fn requests(run: &Run) -> Vec<Request> {
     all.collect()
 }
 
-pub(crate) type Order<'r> = lesson::telling::Order<'r, crate::Raft>;
+pub(crate) type Order<'r> = lesson::telling::PlannedCommand<'r, crate::Raft>;
 
 /// Returns the request that `order` tells a client to send.
 pub(crate) fn action_of(order: &Order) -> Option<Action> {
@@ -51,7 +51,7 @@ impl Request {
     }
 
     fn is(&self, logged: &machine::Request) -> bool {
-        (logged.client, logged.sequence) == (self.op.at, self.op.number)
+        (logged.client, logged.sequence) == (self.op.node, self.op.number)
     }
 
     fn is_in(&self, entries: &[Entry]) -> bool {
@@ -61,7 +61,7 @@ impl Request {
     /// Whether `order` asks this client for such a request, before it is sent.
     pub(crate) fn follows(&self, order: &Order) -> bool {
         order.event.is_some_and(|event| event <= self.sent)
-            && order.node == self.op.at
+            && order.node == self.op.node
             && action_of(order) == Some(self.ask)
     }
 
@@ -156,8 +156,8 @@ impl Request {
     pub(crate) fn loss(&self, run: &Run) -> Option<Step> {
         let own = Message::Request { sequence: self.op.number, ask: self.ask };
         let mut messages = run.trace.messages.iter().zip(run.end.payloads);
-        messages.find_map(|(message, payload)| match message.ending {
-            Ending::Lost(at, _) if *payload == own && message.name.from == self.op.at => {
+        messages.find_map(|(message, payload)| match message.outcome {
+            MessageOutcome::Lost(at, _) if *payload == own && message.name.from == self.op.node => {
                 Some(Step { at, node: message.name.to })
             }
             _ => None,
@@ -178,7 +178,7 @@ impl Replies {
         let mut all = Vec::new();
         for (at, reply) in run.end.deliveries() {
             if let Message::Reply { sequence, view } = reply.message
-                && (reply.to, *sequence) == (read.op.at, read.op.number)
+                && (reply.to, *sequence) == (read.op.node, read.op.number)
             {
                 all.push((at, (reply.from, view.status)));
             }

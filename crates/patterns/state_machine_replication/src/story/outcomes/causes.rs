@@ -10,8 +10,10 @@ use crate::story::facts::cluster::{candidacies, wins};
 use crate::story::facts::requests::{Order, Request, requests};
 use crate::text;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Holdup, Obstacle, Outcome};
-use pieces::causes::{barrier, because, noun, outage, timed};
+use lesson::telling::{FaultDelay, Obstacle, Outcome};
+use pieces::causes::{
+    because_clause, connection_obstacle, noun_for_node, outage, with_wait_and_holdups,
+};
 use sim::{NodeId, Span};
 
 /// The largest change of a wait that makes no difference to the factory.
@@ -19,7 +21,7 @@ const TOLERANCE: Span = Span::ms(100);
 
 /// Returns the request of `client` that has no answer yet at `event`.
 pub(super) fn open_request(run: &Run, client: NodeId, event: u32) -> Option<Request> {
-    let latest = requests(run).into_iter().rfind(|it| it.op.at == client && it.sent <= event)?;
+    let latest = requests(run).into_iter().rfind(|it| it.op.node == client && it.sent <= event)?;
     let is_open = run.at(event, |now| now.world.node(client).client()?.open).is_some();
     is_open.then_some(latest)
 }
@@ -47,16 +49,18 @@ pub(super) fn why_failed(run: &Run, (order, request): &Task) -> String {
         let why = told(run, ". An earlier one gets no answer, because ", &faults, last);
         return format!("The chapter never gets as far as this request{why}.");
     }
-    let stoppage = outage(run.trace, order.node, order.due, last);
-    if stoppage == Some(Obstacle::Down(order.node)) || run.stoppage(order.node, last).is_some() {
+    let stoppage = outage(run.trace, order.node, order.due_event, last);
+    if stoppage == Some(Obstacle::Down(order.node))
+        || run.crash_or_pause(order.node, last).is_some()
+    {
         let stage = if request.is_some() { "completed" } else { "sent" };
-        return format!("The request is never {stage}{}.", because(run, stoppage, last));
+        return format!("The request is never {stage}{}.", because_clause(run, stoppage, last));
     }
     if let Some(request) = request {
         return why_unanswered(run, request);
     }
     let why = open_request(run, order.node, last).map(|it| why_unanswered(run, &it));
-    let client = capitalize(&noun(run, order.node));
+    let client = capitalize(&noun_for_node(run, order.node));
     format!("{client} is stuck on its previous request. {}", why.unwrap_or_default())
 }
 
@@ -69,9 +73,9 @@ fn why_unanswered(run: &Run, request: &Request) -> String {
     let Some((leader, _)) = run.settings.working_leader(run.end.world) else {
         return why_leaderless(run);
     };
-    let why = match barrier(run, request.op.at, leader, last) {
+    let why = match connection_obstacle(run, request.op.node, leader, last) {
         None => own,
-        obstacle => because(run, obstacle, last),
+        obstacle => because_clause(run, obstacle, last),
     };
     format!("No try gets an answer from the leader{why}.")
 }
@@ -85,24 +89,25 @@ pub(super) fn with_course(
     plain: &str,
 ) -> Outcome {
     let event = outcome.event;
-    let has_election = !wins(run, order.due, event).is_empty();
+    let has_election = !wins(run, order.due_event, event).is_empty();
     // Random timers alone move the end of an election.
     let tolerance = if has_election { run.settings.election_most } else { TOLERANCE };
-    let mut outcome = timed(run, outcome, order.time.unwrap_or_default(), tolerance);
-    let previous = open_request(run, order.node, order.due).filter(|it| it.op != request.op);
-    let mut own = Vec::from_iter(outage(run.trace, order.node, order.due, request.sent));
+    let mut outcome =
+        with_wait_and_holdups(run, outcome, order.time.unwrap_or_default(), tolerance);
+    let previous = open_request(run, order.node, order.due_event).filter(|it| it.op != request.op);
+    let mut own = Vec::from_iter(outage(run.trace, order.node, order.due_event, request.sent));
     own.extend(
         previous.iter().chain([request]).flat_map(|it| obstacles::of_request(run, it, event)),
     );
     let leader = wins(run, 0, event).pop().map_or(order.node, |win| win.node);
-    let mut others = obstacles::among_nodes(run, leader, order.due, event);
+    let mut others = obstacles::among_nodes(run, leader, order.due_event, event);
     // An alert takes effect without a reply, so a later try may play no part.
     let decisive_try = request.decisive_try(run).filter(|_| request.ask == Action::Alert);
     let opening = match (previous, request.tries(run, decisive_try.unwrap_or(event))) {
         (Some(_), _) => "waits for the previous one".to_string(),
         // `plain` tells how the entry has outlived its term, which also explains the wait.
         (None, 1) if decisive_try.is_some() && has_outlived_term(run, request, event) => {
-            outcome.holdups.clear();
+            outcome.fault_delays.clear();
             let faults = told(run, ". Meanwhile, ", &[own, others].concat(), event);
             return outcome.because(format!("{plain}{faults}."));
         }
@@ -112,7 +117,7 @@ pub(super) fn with_course(
         }
         (None, tries) => format!("takes {tries} tries"),
     };
-    let waits = outcome.holdups.drain(..).map(|it| it.obstacle);
+    let waits = outcome.fault_delays.drain(..).map(|it| it.obstacle);
     let is_stall = |it: &Obstacle| matches!(it, Obstacle::SlowDisk(_) | Obstacle::Paused(_));
     own.extend(waits.filter(is_stall));
     // A partition that separates the client from some nodes is told only once.
@@ -121,7 +126,7 @@ pub(super) fn with_course(
     others.retain(|it| !(own.contains(it) || own.iter().any(is_split) && is_same_split(it)));
     let why = told(run, ", because ", &own, event);
     let aside = outnumbered(run, &own, request.sent).unwrap_or_default();
-    let election = election(run, order.due, event).unwrap_or_default();
+    let election = election(run, order.due_event, event).unwrap_or_default();
     let kind = if matches!(request.ask, Action::Reading(..)) { "slowest one" } else { "request" };
     // Without a leader, no try could have succeeded, whatever else was in its way.
     if has_election && has_split_votes(run) {
@@ -133,7 +138,7 @@ pub(super) fn with_course(
         format!("The {kind} {opening}{why}{}.{aside}{election}", told(run, lead_in, faults, event))
     };
     // An earlier fault may have made the node lead that the script then crashes.
-    let fallen = wins(run, 0, order.due).pop().filter(|it| own == [Obstacle::Down(it.node)]);
+    let fallen = wins(run, 0, order.due_event).pop().filter(|it| own == [Obstacle::Down(it.node)]);
     let earlier = fallen.map(|old| obstacles::among_nodes(run, old.node, 0, old.at));
     if let Some(faults) = earlier.filter(|it| !it.is_empty() && request.ask == Action::Alert) {
         return outcome.because(cause(". That node led, elected during a fault: ", &faults));
@@ -142,7 +147,7 @@ pub(super) fn with_course(
     let sentence = cause(". Meanwhile, ", &others);
     let stall = others.extract_if(.., |it| is_stall(it)).last();
     let wait = request.age(run, event);
-    outcome.holdups.extend(stall.map(|obstacle| Holdup { obstacle, wait, sentence }));
+    outcome.fault_delays.extend(stall.map(|obstacle| FaultDelay { obstacle, wait, sentence }));
     outcome.because(cause(". Meanwhile, ", &others))
 }
 
@@ -169,9 +174,9 @@ fn outnumbered(run: &Run, faults: &[Obstacle], event: u32) -> Option<String> {
 fn election(run: &Run, from: u32, to: u32) -> Option<String> {
     let win = wins(run, from, to).pop()?;
     let wins_term = format!("{} wins term {}", text::node(win.node), win.term);
-    let ends = run.trace.fault_intervals.iter().filter_map(|it| it.to);
+    let ends = run.trace.fault_intervals.iter().filter_map(|it| it.end_event);
     let mut repairs = ends.filter(|at| (from + 1..win.at).contains(at));
-    if repairs.any(|at| !run.before(at, |world| run.settings.has_majority(world))) {
+    if repairs.any(|at| !run.with_world_before(at, |world| run.settings.has_majority(world))) {
         return Some(format!(" No side had a majority at first. Then {wins_term}."));
     }
     if has_split_votes(run) {

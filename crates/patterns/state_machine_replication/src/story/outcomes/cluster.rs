@@ -12,10 +12,10 @@ use crate::engine::message::{Item, Note};
 use crate::story::Run;
 use crate::story::facts::cluster::{nodes_where, running_where, steps};
 use crate::text::{self, names};
-use lesson::kit::words::{capitalize, counted};
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::run::trace::{Verdict, VerdictStatus};
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{barrier, one_way_barrier};
+use pieces::causes::{connection_obstacle, one_way_obstacle};
 use sim::NodeId;
 
 fn final_leader(run: &Run) -> Option<NodeId> {
@@ -32,7 +32,7 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     if is_replicated(run) && leader.is_none() {
         let outcome =
             row("Another alert would have to wait.", "Wait for a leader", why_leaderless(run));
-        return outcome.failures(raft.sensors.into());
+        return outcome.failed_results(raft.sensors.into());
     }
     let sensors = || (1..=raft.sensors).map(|number| raft.sensor(number));
     let (blocked, faults): (Vec<_>, Vec<_>) =
@@ -63,7 +63,7 @@ pub(super) fn further_alerts(run: &Run) -> Outcome {
     };
     let result = format!("In the end, a new alert from {who} would not get through.");
     row(&result, &format!("Not from {who}"), told(run, opening, &faults, last) + ".")
-        .failures(blocked.len())
+        .failed_results(blocked.len())
 }
 
 /// Returns the fault for which the open request of `sensor` never gets its reply.
@@ -78,11 +78,11 @@ fn endless_wait(run: &Run, sensor: NodeId) -> Option<Obstacle> {
 }
 
 fn way_in(run: &Run, client: NodeId) -> Option<Obstacle> {
-    client_obstacle(run, client, &|node| one_way_barrier(run, client, node, run.trace.last()))
+    client_obstacle(run, client, &|node| one_way_obstacle(run, client, node, run.trace.last()))
 }
 
 fn round_trip(run: &Run, client: NodeId) -> Option<Obstacle> {
-    client_obstacle(run, client, &|node| barrier(run, client, node, run.trace.last()))
+    client_obstacle(run, client, &|node| connection_obstacle(run, client, node, run.trace.last()))
 }
 
 /// Returns the obstacle on the way `to` the leader, or else to every node that listens.
@@ -127,15 +127,19 @@ pub(super) fn agreement(run: &Run) -> Outcome {
         let outcome = Outcome::new(last, "No running node is behind in the end.");
         return row(outcome.because("They have every committed entry."), "Running nodes agree");
     }
-    let faults: Vec<_> = behind.iter().filter_map(|id| barrier(run, id, leader?, last)).collect();
+    let faults: Vec<_> =
+        behind.iter().filter_map(|id| connection_obstacle(run, id, leader?, last)).collect();
     let why = told(run, ", because ", &faults, last);
     let cause = match leader {
         Some(_) => format!("The leader cannot bring every follower up to date{why}."),
         None => why_leaderless(run),
     };
     let outcome = Outcome::new(last, format!("The run ends with {} behind.", names::nodes(behind)));
-    row(outcome.because(cause), &format!("{} behind", capitalize(&counted(behind.count(), "node"))))
-        .costing(behind.count() as u64)
+    row(
+        outcome.because(cause),
+        &format!("{} behind", capitalize(&count_in_words(behind.count(), "node"))),
+    )
+    .costing(behind.count() as u64)
 }
 
 /// Returns the result, the cell and the cause for nodes that act alone. A node that is down counts
@@ -154,7 +158,7 @@ fn unreplicated_states(run: &Run) -> (Outcome, &'static str) {
     }
     let cell = if aware.count() == 0 { "All miss the alert" } else { "Agree" };
     let agreed = outcome("The nodes agree on whether the machine is shut down.");
-    (agreed.failures(usize::from(aware.count() == 0)), cell)
+    (agreed.failed_results(usize::from(aware.count() == 0)), cell)
 }
 
 fn violation(run: &Run, verdict: &Verdict) -> Option<(Outcome, &'static str)> {
@@ -218,7 +222,7 @@ pub(super) fn operator_contact(run: &Run) -> Outcome {
     Outcome::new(last, format!("In the end, the operator is {state}."))
         .because(cause)
         .row("operator", "The operator", &capitalize(state))
-        .failures(usize::from(obstacle.is_some()))
+        .failed_results(usize::from(obstacle.is_some()))
         .lasting()
 }
 
@@ -229,9 +233,9 @@ pub(super) fn database(run: &Run) -> Outcome {
     let changes = servers.map(|it| it.machine.transitions.len()).max().unwrap_or(0);
     let taken = steps(run, &|it| matches!(it, Note::Took { item: Item::Transition(_), .. }));
     let is_behind = taken.iter().filter(|it| it.node == raft.database()).count() < changes;
-    let obstacle = barrier(run, raft.database(), raft.stream(), last);
-    let obstacle =
-        obstacle.or(final_leader(run).and_then(|id| barrier(run, raft.stream(), id, last)));
+    let obstacle = connection_obstacle(run, raft.database(), raft.stream(), last);
+    let obstacle = obstacle
+        .or(final_leader(run).and_then(|id| connection_obstacle(run, raft.stream(), id, last)));
     let (result, cell) = match obstacle {
         _ if is_behind => ("The database misses a change of the machine’s state.", "Out of date"),
         Some(_) => ("The database ends with a broken connection.", "Broken connection"),
@@ -252,7 +256,7 @@ pub(super) fn database(run: &Run) -> Outcome {
     Outcome::new(last, result)
         .because(cause)
         .row("database", "The database", cell)
-        .failures(usize::from(is_behind))
+        .failed_results(usize::from(is_behind))
         .costing(u64::from(obstacle.is_some()))
         .lasting()
 }

@@ -56,7 +56,7 @@ fn tasks<'r>(run: &Run<'r>) -> Vec<Task<'r>> {
     for order in run.orders() {
         let follows = |it: &Request| {
             it.follows(&order)
-                && outage(run.trace, order.node, order.due, it.sent)
+                && outage(run.trace, order.node, order.due_event, it.sent)
                     != Some(Obstacle::Down(order.node))
         };
         let request = sent.iter().position(follows).map(|index| sent.remove(index));

@@ -4,10 +4,10 @@ use crate::engine::message::Message;
 use crate::story::Run;
 use crate::story::facts::cluster::running;
 use crate::story::facts::requests::Request;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::trace;
 use lesson::telling::Obstacle;
-use pieces::causes::{barrier, clauses, hindrance, is_one_way, messages};
+use pieces::causes::{clauses, connection_obstacle, is_cut_one_way, message_obstacle, messages};
 use sim::NodeId;
 
 /// The most clauses in one sentence.
@@ -21,8 +21,8 @@ pub(super) fn around(
     event: u32,
     is_wanted: &dyn Fn(&trace::Message, &Message) -> bool,
 ) -> Vec<Obstacle> {
-    let obstacle = |message| match hindrance(run, message, event)? {
-        Obstacle::Cut(from, to) if to != hub && !is_one_way(run.trace, from, to, event) => {
+    let obstacle = |message| match message_obstacle(run, message, event)? {
+        Obstacle::Cut(from, to) if to != hub && !is_cut_one_way(run.trace, from, to, event) => {
             (from == hub).then_some(Obstacle::Cut(to, hub))
         }
         other => Some(other),
@@ -32,14 +32,14 @@ pub(super) fn around(
 
 /// Returns the faults that hit the tries of `request` and their replies by `event`.
 pub(super) fn of_request(run: &Run, request: &Request, event: u32) -> Vec<Obstacle> {
-    around(run, request.op.at, event, &|message, payload| {
+    around(run, request.op.node, event, &|message, payload| {
         let (Message::Request { sequence, .. }
         | Message::Reply { sequence, .. }
         | Message::Redirect { sequence, .. }) = payload
         else {
             return false;
         };
-        let is_own = [message.name.from, message.name.to].contains(&request.op.at);
+        let is_own = [message.name.from, message.name.to].contains(&request.op.node);
         is_own
             && *sequence == request.op.number
             && (message.sent_by < event || event == run.trace.last())
@@ -57,7 +57,7 @@ pub(super) fn among_nodes(run: &Run, leader: NodeId, from: u32, to: u32) -> Vec<
 }
 
 fn slow_disks(run: &Run, hub: Option<NodeId>, event: u32) -> Vec<Obstacle> {
-    let disks = run.trace.stage().disks(event);
+    let disks = run.trace.state_queries().fsync_latencies(event);
     let slow = running(run, event).iter().filter(|id| disks[id.index()].is_some());
     slow.filter(|id| hub.is_none_or(|from| !run.is_cut_off(from, *id, event)))
         .map(Obstacle::SlowDisk)
@@ -69,7 +69,10 @@ pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
     let last = run.trace.last();
     let cuts = |id| run.settings.servers().filter(|to| run.is_cut_off(id, *to, last)).count();
     let hub = leader.or(running(run, last).iter().min_by_key(|id| cuts(*id)));
-    let absent = run.settings.servers().filter_map(|id| barrier(run, id, hub.unwrap_or(id), last));
+    let absent = run
+        .settings
+        .servers()
+        .filter_map(|id| connection_obstacle(run, id, hub.unwrap_or(id), last));
     absent.chain(slow_disks(run, None, last)).collect()
 }
 
@@ -77,5 +80,5 @@ pub(super) fn at_end(run: &Run, leader: Option<NodeId>) -> Vec<Obstacle> {
 pub(super) fn told(run: &Run, opening: &str, obstacles: &[Obstacle], event: u32) -> String {
     let mut all = clauses(run, obstacles, event);
     all.truncate(CLAUSES_MAX);
-    if all.is_empty() { String::new() } else { format!("{opening}{}", listed(&all)) }
+    if all.is_empty() { String::new() } else { format!("{opening}{}", english_list(&all)) }
 }

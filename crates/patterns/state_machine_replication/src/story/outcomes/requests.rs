@@ -86,7 +86,7 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
         Outcome::new(event, result).row(&order.key, &subject, cell)
     };
     let Some((read, (at, view))) = request.zip(request.and_then(|it| it.answer(run))) else {
-        let event = if request.is_some() { run.trace.last() } else { order.due };
+        let event = if request.is_some() { run.trace.last() } else { order.due_event };
         let outcome = match order.time {
             None => row(event, "The operator never asks.", "Not made"),
             Some(_) => row(event, "The operator gets no answer.", "No answer"),
@@ -105,7 +105,8 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
     let result = format!("The operator is {wrongly}told that the machine is {status}.");
     let lacks_alert = view.status != Status::ShutDown && view.alerts == 0;
     let is_misled = is_stale || (lacks_alert && due_alert(run, at).is_some());
-    let outcome = row(at, &result, &format!("{verb} “{status}”")).failures(usize::from(is_misled));
+    let outcome =
+        row(at, &result, &format!("{verb} “{status}”")).failed_results(usize::from(is_misled));
     let heard = replies.map(|it| it.running.with(it.shut_down).count());
     let cause = if !is_stale && lacks_alert {
         why_no_alert(run, at)
@@ -124,14 +125,14 @@ pub(super) fn operator(run: &Run, task: &Task) -> Outcome {
 
 /// Returns the first alert that is due before `event`.
 fn due_alert<'r>(run: &Run<'r>, event: u32) -> Option<Order<'r>> {
-    run.orders().into_iter().find(|it| asks_for(it, Action::Alert) && it.due < event)
+    run.orders().into_iter().find(|it| asks_for(it, Action::Alert) && it.due_event < event)
 }
 
 pub(super) fn why_no_alert(run: &Run, event: u32) -> String {
     let Some(alert) = due_alert(run, event) else {
         return "No sensor has raised an alert by then.".to_string();
     };
-    let mut faults = Vec::from_iter(outage(run.trace, alert.node, alert.due, event));
+    let mut faults = Vec::from_iter(outage(run.trace, alert.node, alert.due_event, event));
     let open = open_request(run, alert.node, event);
     faults.extend(open.iter().flat_map(|it| obstacles::of_request(run, it, event)));
     let why = told(run, ", because ", &faults, event);
@@ -148,7 +149,7 @@ pub(super) fn readings(run: &Run, tasks: &[Task]) -> Option<Outcome> {
     let mut outcome =
         Outcome::new(event, format!("Replies confirm {confirmed} of {total} {noun}."))
             .row("readings", "Sensor readings", &format!("{confirmed} of {total} confirmed"))
-            .failures(total - confirmed);
+            .failed_results(total - confirmed);
     let mut failed = tasks.iter().filter(|task| answer(task).is_none());
     if let Some(first) = failed.next() {
         let other = failed.find(|task| task.0.node != first.0.node);

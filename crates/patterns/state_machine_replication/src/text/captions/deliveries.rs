@@ -8,7 +8,7 @@ use crate::engine::message::{Message, Note};
 use crate::engine::state::{Role, Server};
 use crate::story::adaptive::requests::applied_by;
 use crate::text::{letter, node};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::{Envelope, NodeId};
 
 /// A message's arrival at a Raft node.
@@ -111,7 +111,7 @@ fn alert_progress(now: &Now<'_>) -> Option<String> {
         [only] => format!("Among running nodes, only {} has", node(*only)),
         some => {
             let letters: Vec<String> = some.iter().map(|id| letter(*id).to_string()).collect();
-            format!("Nodes {} have", listed(&letters))
+            format!("Nodes {} have", english_list(&letters))
         }
     };
     Some(format!(". {subject} applied the alert"))

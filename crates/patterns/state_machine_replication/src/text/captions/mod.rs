@@ -17,7 +17,7 @@ use crate::engine::message::Note;
 use lesson::Moment;
 use lesson::kit::faults::crashed;
 use lesson::kit::words::capitalize;
-use sim::machines::machine_name;
+use sim::machines::fault_subject;
 use sim::{Event, NodeId, Outcome, Protocol};
 
 pub(crate) use notes::{is_unheard, note};
@@ -42,7 +42,10 @@ pub(crate) fn caption(now: &Now<'_>) -> Option<String> {
         return Some(forgets_in_step(&step, &forgotten));
     }
     let role = &now.protocol.cast()[who.index()];
-    Some(crashes_and_forgets(&machine_name(&role.name, role.kind, Raft::devices()), &forgotten))
+    Some(crashes_and_forgets(
+        &fault_subject(&role.name, role.kind, Raft::devices_by_node_kind()),
+        &forgotten,
+    ))
 }
 
 fn clauses(now: &Now<'_>) -> Option<Clauses> {

@@ -13,9 +13,9 @@ pub(crate) fn note(raft: &Raft, world: &World<Raft>, note: &Note) -> String {
     let is_alone = raft.replication == Replication::None;
     let inputs = |count: u32| pluralize(count, "input");
     match *note {
-        Note::Asked { op, .. } if is_unheard(raft, op.at) => unheard_request(op.number),
+        Note::Asked { op, .. } if is_unheard(raft, op.node) => unheard_request(op.number),
         Note::Asked { op, ask } => {
-            let to = addressees(raft, world, op.at);
+            let to = addressees(raft, world, op.node);
             format!("It sends {} to {to}, as request #{}.", request(ask), op.number)
         }
         // Without replication, the scene shows inputs instead of terms and entries.

@@ -96,7 +96,7 @@ fn progress(arrival: &Arrival<'_>, matched: u32) -> String {
 pub(super) fn after_rejection(now: &Now<'_>) -> String {
     match sent_entries(now) {
         Some(what) => format!(", whose log did not match. It goes back and sends {what}"),
-        None if has_notes(now) || now.is_interrupted() => String::new(),
+        None if has_notes(now) || now.crashed_mid_step() => String::new(),
         None => ", but sends no entries in response".to_string(),
     }
 }
@@ -126,10 +126,10 @@ fn sent_entries(now: &Now<'_>) -> Option<String> {
 
 /// Whether the reply that has arrived was sent on the arrival of a heartbeat.
 fn answers_heartbeat(now: &Now<'_>) -> bool {
-    let Some(id) = now.step.envelope else { return false };
-    let cause = DeliveryStatus::Arrived(now.envelopes[id as usize].sent_by);
+    let Some(id) = now.step.envelope_index else { return false };
+    let cause = DeliveryStatus::Arrived(now.envelopes[id as usize].sent_in_step);
     let mut earlier = now.envelopes[..id as usize].iter().rev().take(SEARCHED_MESSAGES);
-    let request = earlier.find(|it| it.journey == cause).map(|it| &it.message);
+    let request = earlier.find(|it| it.status == cause).map(|it| &it.message);
     let Some(Message::Append { entries, round, .. }) = request else { return false };
     entries.is_empty() && !is_recheck(*round)
 }

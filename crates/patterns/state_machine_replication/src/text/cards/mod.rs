@@ -133,7 +133,7 @@ pub(crate) fn node_states(raft: &Raft, world: &World<Raft>, id: NodeId) -> Vec<N
     let stopped = stopped && raft.replication == Replication::None;
     let stopped = stopped.then(|| NodeState::new(wording::SHUT_DOWN, Tone::Good));
     let lease = lease_expiry(server).map(|until| NodeState {
-        until: Some(world.slot(id).clock.when(until)),
+        until: Some(world.slot(id).clock.past_or_future_true_time(until)),
         sole: Some(wording::THE_LEASE),
         ..NodeState::new(wording::ANSWERS_ALONE, Tone::Good)
     });

@@ -10,7 +10,7 @@ use crate::engine::participant::Since;
 use crate::engine::record::{Tx, node};
 use crate::story::meaning::outage;
 use crate::{TwoPhaseCommit, Variant};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use lesson::live::{EntryId, Journal, duration};
 use lesson::text::capitalize;
 use sim::{Event, Fault, NodeId, Outcome, Status, Time};
@@ -36,7 +36,7 @@ impl Faults {
     pub(super) fn observe(&mut self, moment: &Now<'_>, banks: &Banks<'_>, journal: &mut Journal) {
         let (world, now) = (moment.world, moment.step.time);
         if let (Some(entry), Some(Event::Fault(fault)), Outcome::Done) =
-            (journal.action(), &moment.step.event, moment.step.applied.outcome)
+            (journal.current_action_entry(), &moment.step.event, moment.step.applied.outcome)
         {
             self.begin(entry, fault, (moment, banks), journal);
         }
@@ -46,10 +46,11 @@ impl Faults {
                     (world.slot(id).status != Status::Down, "It was down")
                 }
                 Outage::Node(id, status) => (world.slot(id).status != status, "It was paused"),
-                Outage::Split => (world.cuts().is_empty(), "The network was split"),
+                Outage::Split => (world.cut_links().is_empty(), "The network was split"),
             };
             if is_over {
-                journal.tell(*entry, &format!("{state} for {}.", duration(now.since(*since))));
+                journal
+                    .add_sentence(*entry, &format!("{state} for {}.", duration(now.since(*since))));
             }
             !is_over
         });
@@ -58,7 +59,7 @@ impl Faults {
             if !is_locked {
                 let subject = if locks.len() == 1 { "account was" } else { "accounts were" };
                 let wait = duration(now.since(*since));
-                journal.tell(*entry, &format!("The {subject} unlocked after {wait}."));
+                journal.add_sentence(*entry, &format!("The {subject} unlocked after {wait}."));
             }
             is_locked
         });
@@ -81,8 +82,8 @@ impl Faults {
             } else {
                 "The banks voted yes, so they have to wait until they learn the decision."
             };
-            journal.tell(*entry, text);
-            journal.pend(*entry, "Down");
+            journal.add_sentence(*entry, text);
+            journal.set_pending(*entry, "Down");
         }
     }
 
@@ -94,7 +95,7 @@ impl Faults {
         journal: &mut Journal,
     ) {
         let Some(text) = meaning(moment, fault) else { return };
-        journal.tell(entry, &text);
+        journal.add_sentence(entry, &text);
         let (outage, state) = match *fault {
             Fault::Crash(id) => (Outage::Node(id, Status::Down), "Down"),
             Fault::Pause(id) => (Outage::Node(id, Status::Paused), "Paused"),
@@ -105,13 +106,13 @@ impl Faults {
                 let locks: Vec<_> = locks(banks).collect();
                 if !locks.is_empty() {
                     let state = format!("{} locked", pluralize(locks.len() as u64, "account"));
-                    journal.pend(entry, &state);
+                    journal.set_pending(entry, &state);
                     self.repairs.push((entry, moment.step.time, locks));
                 }
                 return;
             }
         };
-        journal.pend(entry, state);
+        journal.set_pending(entry, state);
         self.outages.push((entry, moment.step.time, outage));
     }
 }
@@ -144,5 +145,5 @@ fn recovery(moment: &Now<'_>, id: NodeId) -> String {
     if open.is_empty() {
         return format!("{name} finds nothing to finish in its log.");
     }
-    format!("{name} finds {} still open in its log.", listed(&open))
+    format!("{name} finds {} still open in its log.", english_list(&open))
 }

@@ -15,7 +15,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Task, account, money, node};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Figure, Journal, Play, Setup, Style, Target,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Figure, Journal, Play, Setup, Target,
     fault_and_repair,
 };
 use lesson::{Moment, Shot, Tone};
@@ -44,14 +44,14 @@ pub(crate) struct FreePlay {
 
 impl Play<TwoPhaseCommit> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "skip=all&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms",
+        opening_query: "skip=all&delay=40ms&force=20ms&retry=200ms&vote_timeout=300ms",
         opens_at: Time(0),
         slowdown_tenths: 250,
         greeting: "The banks are open.",
         traffic: Some((8, "Every {}, a random account now pays the chosen amount to the others.")),
         tasks: tasks::tasks(Variant::Basic),
         scores: tasks::scores(Variant::Basic),
-        requests: "Wait for each transfer",
+        request_bars_label: "Wait for each transfer",
     };
 
     const FIRST_TRAFFIC: Option<&'static str> =
@@ -66,52 +66,62 @@ impl Play<TwoPhaseCommit> for FreePlay {
         let amount = money(lesson.amount);
         let richest = other_bank(lesson, shot.world, PAYER, |balance| -balance);
         let mut all = vec![
-            Button::new("send", format!("Send {amount}"), Style::Request)
-                .does(pay_others(lesson, PAYER), format!("from A to {}", others(lesson, PAYER))),
-            Button::new("send-back", "Send back", Style::Request).does(
+            Button::new("send", format!("Send {amount}"), ActionStyle::Request).with_action(
+                pay_others(lesson, PAYER),
+                format!("from A to {}", others(lesson, PAYER)),
+            ),
+            Button::new("send-back", "Send back", ActionStyle::Request).with_action(
                 transfer(richest, PAYER, lesson.amount),
                 format!("from {} to A", account(richest)),
             ),
-            Button::new("crash-coordinator", "Crash the coordinator", Style::Crash)
-                .does(AnyIntervention::crash(COORDINATOR), "it runs the transfers"),
+            Button::new("crash-coordinator", "Crash the coordinator", ActionStyle::Crash)
+                .with_action(AnyIntervention::crash(COORDINATOR), "it runs the transfers"),
         ];
         if shot.status(COORDINATOR) == Status::Down {
             let reasons = all.into_iter().zip(["no coordinator", "no coordinator", "already down"]);
             all = reasons.map(|(button, why)| button.unavailable(why)).collect();
         }
-        let bank = Button::new("crash-bank", "Crash a bank", Style::Crash);
+        let bank = Button::new("crash-bank", "Crash a bank", ActionStyle::Crash);
         let bank = match bank_to_crash(lesson, shot.world) {
-            Some(id) => bank.does(AnyIntervention::crash(Target::role("bank")), node(id)),
+            Some(id) => bank.with_action(AnyIntervention::crash(Target::role("bank")), node(id)),
             None => bank.unavailable("all banks are down"),
         };
         all.push(bank);
         all
     }
 
-    fn click(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, key: &str) -> Option<Click> {
+    fn click_effect(
+        lesson: &TwoPhaseCommit,
+        shot: &Shot<'_, TwoPhaseCommit>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         match key {
             "customer" | "speech" => Some(send_from(lesson, shot.world, PAYER)),
-            "total" => Some(Click::Intervention(
+            "total" => Some(ClickEffect::Intervention(
                 crate::text::AUDIT.to_string(),
                 AnyIntervention::command(COORDINATOR, "audit", []),
             )),
             _ => {
                 let (number, _) = key.strip_prefix("/bank-")?.split_once("/note-")?;
-                Self::menu(lesson, shot, NodeId(number.parse().ok()?)).pop()
+                Self::node_menu_items(lesson, shot, NodeId(number.parse().ok()?)).pop()
             }
         }
     }
 
-    fn menu(lesson: &TwoPhaseCommit, shot: &Shot<'_, TwoPhaseCommit>, node: NodeId) -> Vec<Click> {
+    fn node_menu_items(
+        lesson: &TwoPhaseCommit,
+        shot: &Shot<'_, TwoPhaseCommit>,
+        node: NodeId,
+    ) -> Vec<ClickEffect> {
         let bank = lesson.banks().find(|id| *id == node && shot.world.is_up(node));
         Vec::from_iter(bank.map(|from| send_from(lesson, shot.world, from)))
     }
 
-    fn role(lesson: &TwoPhaseCommit, world: &Cluster, role: &str) -> Option<NodeId> {
+    fn node_with_role(lesson: &TwoPhaseCommit, world: &Cluster, role: &str) -> Option<NodeId> {
         bank_to_crash(lesson, world).filter(|_| role == "bank")
     }
 
-    fn title(
+    fn feed_title(
         lesson: &TwoPhaseCommit,
         _: &Cluster,
         intervention: &Intervention<TwoPhaseCommit>,
@@ -165,7 +175,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         dice.pick(&others).map(|to| transfer(from, *to, FIRST_TRAFFIC_AMOUNT)).into_iter().collect()
     }
 
-    fn chaos(
+    fn chaos_episode(
         lesson: &TwoPhaseCommit,
         _: &Cluster,
         dice: &mut Dice,
@@ -186,7 +196,7 @@ impl Play<TwoPhaseCommit> for FreePlay {
         if moment.step.index == 0 {
             let (count, balance) = (lesson.participants, money(lesson.balance));
             let text = format!("Each of the {count} banks keeps one account with {balance}.");
-            journal.tell(Journal::GREETING, &text);
+            journal.add_sentence(Journal::GREETING, &text);
         }
         let banks = bank_states(lesson, moment.world);
         let is_newly_blocked = self.orders.observe(moment, &banks, journal);
@@ -202,18 +212,18 @@ impl FreePlay {
     fn update_scores(&mut self, moment: &Now<'_>, banks: &Banks<'_>, journal: &mut Journal) {
         for (_, effect) in &moment.step.applied.effects {
             self.messages += u64::from(matches!(effect, Effect::Send { .. }));
-            self.disk_writes += u64::from(matches!(effect, Effect::Force(_)));
+            self.disk_writes += u64::from(matches!(effect, Effect::Fsync(_)));
         }
         let cost = format!("{} / {}", self.messages, self.disk_writes);
-        journal.score(tasks::COST, Figure::Text(cost), Tone::Plain);
-        journal.count(tasks::COMMITTED, self.orders.committed, Tone::Plain);
-        journal.count(tasks::ABORTED, self.orders.aborted, Tone::Warn);
-        journal.score(tasks::WAIT, journal.typical_wait(), Tone::Plain);
+        journal.set_score(tasks::COST, Figure::Text(cost), Tone::Plain);
+        journal.set_count(tasks::COMMITTED, self.orders.committed, Tone::Plain);
+        journal.set_count(tasks::ABORTED, self.orders.aborted, Tone::Warn);
+        journal.set_score(tasks::WAIT, journal.median_wait(), Tone::Plain);
         let lesson = moment.protocol;
         let (name, found, tone) = match lesson.variant {
             Variant::None => {
                 let envelopes = moment.envelopes[self.ended_flights..].iter();
-                self.ended_flights += envelopes.take_while(|it| !it.journey.is_in_flight()).count();
+                self.ended_flights += envelopes.take_while(|it| !it.status.is_in_flight()).count();
                 let envelopes = &moment.envelopes[self.ended_flights..];
                 (tasks::LOST, transit::total(lesson, moment.world, envelopes), Tone::Bad)
             }
@@ -222,12 +232,12 @@ impl FreePlay {
             }
             _ => {
                 let locked = banks.iter().filter(|(_, bank)| bank.lock.is_some()).count();
-                return journal.count(tasks::LOCKED, locked as u64, Tone::Warn);
+                return journal.set_count(tasks::LOCKED, locked as u64, Tone::Warn);
             }
         };
         let missing = initial_total(lesson) - found;
         let tone = if missing == 0 { Tone::Plain } else { tone };
-        journal.score(name, Figure::Text(money(missing)), tone);
+        journal.set_score(name, Figure::Text(money(missing)), tone);
     }
 }
 
@@ -268,12 +278,12 @@ fn bank_to_crash(lesson: &TwoPhaseCommit, world: &Cluster) -> Option<NodeId> {
 }
 
 /// Returns the payment from account A to all others, or from another account to the poorest one.
-fn send_from(lesson: &TwoPhaseCommit, world: &Cluster, from: NodeId) -> Click {
+fn send_from(lesson: &TwoPhaseCommit, world: &Cluster, from: NodeId) -> ClickEffect {
     let (intervention, to) = if from == PAYER {
         (pay_others(lesson, from), others(lesson, from))
     } else {
         let to = other_bank(lesson, world, from, |balance| balance);
         (transfer(from, to, lesson.amount), account(to).to_string())
     };
-    Click::Intervention(format!("Send {}", route(lesson.amount, from, to)), intervention)
+    ClickEffect::Intervention(format!("Send {}", route(lesson.amount, from, to)), intervention)
 }

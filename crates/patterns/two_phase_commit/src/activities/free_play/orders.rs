@@ -13,7 +13,7 @@ use crate::engine::nodes::COORDINATOR;
 use crate::engine::participant::Bank;
 use crate::engine::record::{Decision, Task, Tx, account, money, node};
 use crate::text::{Names, took_over};
-use lesson::live::{EntryId, Journal, Request, duration};
+use lesson::live::{EntryId, Journal, ScoredRequest, duration};
 use sim::{Event, Fault, NodeId, Outcome, Status, Time};
 
 /// The open orders, and the numbers of decided transfers.
@@ -83,7 +83,7 @@ impl Orders {
                 if is_transfer {
                     self.end_transfer(&mut order, ending, (moment, banks), journal);
                 } else {
-                    journal.tell(order.entry, &audit_text(moment, order.tx, ending));
+                    journal.add_sentence(order.entry, &audit_text(moment, order.tx, ending));
                 }
                 order.counted == Some(Decision::Abort)
             } else {
@@ -96,12 +96,18 @@ impl Orders {
             };
             self.open.extend(is_open.then_some(order));
         }
-        journal.task(tasks::BLOCK, is_newly_blocked);
+        journal.complete_task_if(tasks::BLOCK, is_newly_blocked);
         for (who, note) in moment.notes() {
             let is_bank = moment.world.node(who).bank().is_some();
-            journal.task(tasks::TAKE_OVER, is_bank && matches!(note, Note::TakesOver { .. }));
+            journal.complete_task_if(
+                tasks::TAKE_OVER,
+                is_bank && matches!(note, Note::TakesOver { .. }),
+            );
             let total = initial_total(moment.protocol);
-            journal.task(tasks::AUDIT, matches!(note, Note::Audited { sum, .. } if *sum != total));
+            journal.complete_task_if(
+                tasks::AUDIT,
+                matches!(note, Note::Audited { sum, .. } if *sum != total),
+            );
         }
         is_newly_blocked
     }
@@ -119,7 +125,7 @@ impl Orders {
     }
 
     fn begin(&mut self, moment: &Now<'_>, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         if moment.command().is_some() && matches!(moment.step.applied.outcome, Outcome::Lost(_)) {
             let text = "The coordinator is down, so the order is lost and no money moves.";
             report(journal, entry, "A transfer could not start.", text);
@@ -130,7 +136,7 @@ impl Orders {
             self.open.push(Order {
                 tx: *tx,
                 entry,
-                first_flight: moment.envelopes.len() - moment.step.sent.len(),
+                first_flight: moment.envelopes.len() - moment.step.sent_envelopes.len(),
                 has_seen_crash: changes.keys().any(is_down),
                 counted: None,
                 was_blocked: false,
@@ -150,7 +156,7 @@ impl Orders {
         let Some(history) = moment.world.history().transaction(order.tx) else { return };
         let (wait, name) =
             (moment.step.time.since(history.began), names(moment).numbered(order.tx));
-        journal.request(Request { wait, is_bad: !matches!(ending, Ending::Done) });
+        journal.record_request(ScoredRequest { wait, is_bad: !matches!(ending, Ending::Done) });
         let applied = banks.iter().filter(|it| it.1.done.get(&order.tx) == Some(&Decision::Commit));
         let debited: i64 = -applied.filter_map(|(id, _)| history.changes.get(id)).sum::<i64>();
         let (lesson, wait) = (moment.protocol, duration(wait));
@@ -158,8 +164,8 @@ impl Orders {
             Ending::Done => {
                 self.count(order, Decision::Commit);
                 let text = format!("{name} is committed. The money arrived after {wait}.");
-                journal.tell(order.entry, &text);
-                journal.task(tasks::SURVIVE, order.has_seen_crash);
+                journal.add_sentence(order.entry, &text);
+                journal.complete_task_if(tasks::SURVIVE, order.has_seen_crash);
             }
             Ending::Aborted(reason) => {
                 self.count(order, Decision::Abort);
@@ -171,7 +177,8 @@ impl Orders {
                     text += " A compensation has to undo the debit.";
                 }
                 report(journal, order.entry, "A transfer was aborted.", &text);
-                journal.task(tasks::ABORT, order.entry.is_some() || order.has_seen_crash);
+                journal
+                    .complete_task_if(tasks::ABORT, order.entry.is_some() || order.has_seen_crash);
             }
             Ending::HalfDone => {
                 let text = if history.decided_by(Decision::Abort).is_some() {
@@ -180,7 +187,7 @@ impl Orders {
                     format!("{name} did not reach every account, and no node will finish it.")
                 };
                 report(journal, order.entry, "A transfer was left half done.", &text);
-                journal.task(tasks::LOSE_MONEY, debited > 0);
+                journal.complete_task_if(tasks::LOSE_MONEY, debited > 0);
             }
         }
     }
@@ -202,12 +209,12 @@ impl Order {
                     "Deadlock: {name} and {other} wait for each other, and each holds a lock. \
                      Only an abort can end that."
                 );
-                journal.tell(self.entry, &text);
+                journal.add_sentence(self.entry, &text);
                 self.delay = Some(wait);
             }
             (Wait::Lock(_), _) => self.delay = Some(wait),
         }
-        journal.pend_since(self.entry, &wait.text(names, &name, state), began);
+        journal.set_pending_since(self.entry, &wait.text(names, &name, state), began);
     }
 
     /// Returns a sentence, without its full stop, about what held up the votes.
@@ -242,7 +249,7 @@ impl Order {
     fn has_request_in_flight(&self, moment: &Now<'_>) -> bool {
         use Message::{Abort, Commit, Move, Prepare};
         let envelopes = moment.envelopes[self.first_flight..].iter().rev();
-        envelopes.filter(|it| it.journey.is_in_flight()).any(|it| match it.message {
+        envelopes.filter(|it| it.status.is_in_flight()).any(|it| match it.message {
             Prepare { tx, .. } | Move { tx, .. } | Commit { tx } | Abort { tx } => tx == self.tx,
             _ => false,
         })
@@ -359,7 +366,7 @@ pub(super) fn names<'m>(moment: &Now<'m>) -> Names<'m> {
 /// Tells a failure under its entry, or as an incident if Traffic made the order.
 fn report(journal: &mut Journal, entry: Option<EntryId>, title: &str, text: &str) {
     match entry {
-        Some(entry) => journal.tell(entry, text),
-        None => journal.incident(title, text),
+        Some(entry) => journal.add_sentence(entry, text),
+        None => journal.add_incident(title, text),
     }
 }

@@ -2,7 +2,7 @@
 //! weakness, and a protocol without locks has another figure in their place.
 
 use crate::Variant;
-use lesson::live::{ScoreName, Task};
+use lesson::live::{ScoreSpec, Task};
 
 pub(super) const ABORT: Task = Task {
     id: "abort",
@@ -41,13 +41,13 @@ const SURVIVE_BY_LOG: Task = Task {
     ..SURVIVE
 };
 
-pub(super) const COMMITTED: ScoreName = ScoreName { id: "committed", label: "Committed" };
-pub(super) const ABORTED: ScoreName = ScoreName { id: "aborted", label: "Aborted" };
-pub(super) const LOCKED: ScoreName = ScoreName { id: "locked", label: "Accounts locked" };
-pub(super) const LOST: ScoreName = ScoreName { id: "lost", label: "Money lost" };
-pub(super) const IN_TRANSIT: ScoreName = ScoreName { id: "in-transit", label: "Money in transit" };
-pub(super) const WAIT: ScoreName = ScoreName { id: "wait", label: "Typical wait" };
-pub(super) const COST: ScoreName = ScoreName { id: "cost", label: "Messages / disk writes" };
+pub(super) const COMMITTED: ScoreSpec = ScoreSpec { id: "committed", label: "Committed" };
+pub(super) const ABORTED: ScoreSpec = ScoreSpec { id: "aborted", label: "Aborted" };
+pub(super) const LOCKED: ScoreSpec = ScoreSpec { id: "locked", label: "Accounts locked" };
+pub(super) const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Money lost" };
+pub(super) const IN_TRANSIT: ScoreSpec = ScoreSpec { id: "in-transit", label: "Money in transit" };
+pub(super) const WAIT: ScoreSpec = ScoreSpec { id: "wait", label: "Typical wait" };
+pub(super) const COST: ScoreSpec = ScoreSpec { id: "cost", label: "Messages / disk writes" };
 
 pub(super) const fn tasks(variant: Variant) -> &'static [Task] {
     match variant {
@@ -58,7 +58,7 @@ pub(super) const fn tasks(variant: Variant) -> &'static [Task] {
     }
 }
 
-pub(super) const fn scores(variant: Variant) -> &'static [ScoreName] {
+pub(super) const fn scores(variant: Variant) -> &'static [ScoreSpec] {
     match variant {
         Variant::None => &[COMMITTED, ABORTED, LOST, WAIT, COST],
         Variant::Saga => &[COMMITTED, ABORTED, IN_TRANSIT, WAIT, COST],

@@ -33,7 +33,8 @@ impl Wait {
             Status::Paused => Some(Wait::Node(id, "paused")),
             Status::Up => {
                 let is_connected = id == COORDINATOR
-                    || world.reaches(id, COORDINATOR) && world.reaches(COORDINATOR, id);
+                    || world.is_link_intact(id, COORDINATOR)
+                        && world.is_link_intact(COORDINATOR, id);
                 (!is_connected).then_some(Wait::Node(id, "cut off"))
             }
         };

@@ -9,7 +9,7 @@ use super::free_play::payments::PAYER;
 use crate::TwoPhaseCommit;
 use crate::checks::balances::bank_state;
 use lesson::kit::trade_offs::{
-    Change, Effect, Effects, Figure, Happening, Setting, Tell, TradeOffs, Unit, has_fact,
+    BadEvent, Change, Effect, Effects, Figure, OutcomeFn, Setting, TradeOffs, Unit, has_fact,
 };
 use lesson::kit::words::dollars;
 use lesson::run::Trace;
@@ -20,27 +20,27 @@ pub(crate) const TRADE_OFFS: TradeOffs = TradeOffs {
     settings: &[
         Setting::new("protocol", protocol, pictures::protocol),
         Setting::new("participants", participants, pictures::participants),
-        Setting::new("amount", amount, pictures::amount).input().starting_from(balance),
+        Setting::new("amount", amount, pictures::amount).as_condition().starting_from(balance),
     ],
     happenings: &[
         // A guarantee reports this too, but only after the entries below.
-        Happening {
-            is_at: |trace, at| {
+        BadEvent {
+            occurs_at: |trace, at| {
                 let mut broken = trace.record(at).breaks.iter();
                 broken.any(|index| trace.verdicts[*index as usize].name == "money")
             },
-            happens: "money is lost or created",
-            absent: "no money is lost or created",
+            occurred_text: "money is lost or created",
+            absent_text: "no money is lost or created",
         },
-        Happening {
-            is_at: |trace, at| is_first(trace, at, &["asks-for-decision"]),
-            happens: "a node in doubt has to ask the coordinator",
-            absent: "no node has to ask the coordinator",
+        BadEvent {
+            occurs_at: |trace, at| is_first(trace, at, &["asks-for-decision"]),
+            occurred_text: "a node in doubt has to ask the coordinator",
+            absent_text: "no node has to ask the coordinator",
         },
-        Happening {
-            is_at: |trace, at| is_first(trace, at, ABORTS),
-            happens: "a transaction is aborted",
-            absent: "no transaction is aborted",
+        BadEvent {
+            occurs_at: |trace, at| is_first(trace, at, ABORTS),
+            occurred_text: "a transaction is aborted",
+            absent_text: "no transaction is aborted",
         },
     ],
 };
@@ -107,7 +107,7 @@ impl<'v> Transfer<'v> {
         (id, title): (&'static str, &str),
         interventions: &[(u64, &str)],
         figure: Figure,
-        tell: Tell,
+        tell: OutcomeFn,
     ) -> Effect {
         let mut name = "a transfer".to_string();
         if self.amount != self.values.number("amount") {
@@ -150,8 +150,8 @@ fn toward<T: PartialEq>(effect: Effect, (now, best): (T, T), [better, worse]: [&
 }
 
 fn protocol(change: &Change<'_>) -> Effects {
-    let (transfer, now) = (Transfer::payable(change.now), change.words("protocol")[1]);
-    let involves = |word| change.involves("protocol", word);
+    let (transfer, now) = (Transfer::payable(change.now), change.keywords("protocol")[1]);
+    let involves = |word| change.either_side_is("protocol", word);
     let mut all = Vec::new();
     all.extend(involves("none").then(|| lost_money(transfer, now)));
     match [change.before, change.now].map(has_locks) {
@@ -163,7 +163,7 @@ fn protocol(change: &Change<'_>) -> Effects {
     let messages = ("messages", "A customer orders {}, and nothing fails.");
     let messages = transfer.effect(messages, &[], figure, outcomes::messages);
     all.push(messages.either("A transfer takes **{now} messages**, not {before}."));
-    let (effects, words) = (Effects::of(all), change.words("protocol"));
+    let (effects, words) = (Effects::of(all), change.keywords("protocol"));
     match words {
         ["basic", "presumed-abort"] => effects
             .or_price("Only certainty: the coordinator never learns whether its ABORT arrived.")
@@ -188,8 +188,9 @@ fn lost_money(transfer: Transfer<'_>, now: &str) -> Effect {
     let amount = dollars(transfer.amount);
     let better = format!("A crash during a transfer **no longer loses {amount}**.");
     let worse = format!("A crash between the debit and the credit **loses {amount}**.");
-    let effect =
-        transfer.effect(names, &interventions, figure, outcomes::money).answering(&["disappears"]);
+    let effect = transfer
+        .effect(names, &interventions, figure, outcomes::money)
+        .spoiling_parts(&["disappears"]);
     toward(effect, (now == "none", false), [&better, &worse])
 }
 
@@ -221,22 +222,25 @@ fn isolation(transfer: Transfer<'_>) -> Vec<Effect> {
     }
     vec![
         audit.better(format!("An audit that completes finds **all {all}**, not {part}.")),
-        crash(transfer, "blocked", outcomes::locked_at_end).worse(STAY_LOCKED).answering(IN_DOUBT),
+        crash(transfer, "blocked", outcomes::locked_at_end)
+            .worse(STAY_LOCKED)
+            .spoiling_parts(IN_DOUBT),
         locks.worse("A transfer **locks its accounts** until the nodes know the decision."),
     ]
 }
 
 fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
-    let (transfer, now) = (Transfer::payable(change.now), change.words("protocol")[1]);
+    let (transfer, now) = (Transfer::payable(change.now), change.keywords("protocol")[1]);
     let mut all = Vec::new();
-    if change.involves("protocol", "three-phase") {
-        let blocked = crash(transfer, "blocked", outcomes::locked_at_end).answering(IN_DOUBT);
+    if change.either_side_is("protocol", "three-phase") {
+        let blocked = crash(transfer, "blocked", outcomes::locked_at_end).spoiling_parts(IN_DOUBT);
         let unlocks = "If the coordinator crashes, the nodes **unlock the accounts without it**.";
         let names = ("split", "The network cuts off Node\u{a0}2 during {}.");
         let (interventions, figure) =
             ([(transfer.after(5, 2), "split.N2")], Figure::broken("agreement"));
-        let split =
-            transfer.effect(names, &interventions, figure, outcomes::split).answering(IN_DOUBT);
+        let split = transfer
+            .effect(names, &interventions, figure, outcomes::split)
+            .spoiling_parts(IN_DOUBT);
         let texts = [
             "A node that is cut off waits, so a network split **loses no money**.",
             "In a network split, one node can commit while another aborts, and **money is lost**.",
@@ -246,7 +250,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
             toward(split, (now == "three-phase", false), texts),
         ];
     }
-    if change.involves("protocol", "presumed-abort") {
+    if change.either_side_is("protocol", "presumed-abort") {
         let transfer = Transfer::unpayable(transfer.values);
         let figure = Figure::metric("forced_writes", Unit::Number);
         let names = ("aborts", "Account A cannot pay {}.");
@@ -257,12 +261,13 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
         let aborts = transfer.effect(names, &[], figure, outcomes::abort_cost);
         all.push(toward(aborts, (now, "presumed-abort"), texts));
     }
-    if change.involves("protocol", "cooperative") {
+    if change.either_side_is("protocol", "cooperative") {
         let names = ("peer", "The coordinator crashes after its first COMMIT for {}.");
         let interventions = [(transfer.after(3, 1), "crash.C.1")];
         let figure = Figure::of(outcomes::locked_at_end, ACCOUNTS);
-        let peer =
-            transfer.effect(names, &interventions, figure, outcomes::locks).answering(IN_DOUBT);
+        let peer = transfer
+            .effect(names, &interventions, figure, outcomes::locks)
+            .spoiling_parts(IN_DOUBT);
         let texts = [
             "While the coordinator is down, a node can **learn the decision from another node**.",
             "A node that misses the decision **stays locked** until the coordinator is back.",
@@ -270,7 +275,8 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
         all.insert(0, toward(peer, (now, "cooperative"), texts));
         if has_backups(change) {
             // The cooperative protocol does not use them.
-            let blocked = crash(transfer, "blocked", outcomes::locked_at_end).answering(IN_DOUBT);
+            let blocked =
+                crash(transfer, "blocked", outcomes::locked_at_end).spoiling_parts(IN_DOUBT);
             let unlocks = "If the coordinator crashes, **a backup takes over** and ends the wait.";
             all.insert(0, toward(blocked, (now == "cooperative", false), [unlocks, STAY_LOCKED]));
         }
@@ -280,7 +286,7 @@ fn among_voting_protocols(change: &Change<'_>) -> Vec<Effect> {
             "Nodes in doubt send **fewer messages**, because they do not ask each other.",
             "Nodes in doubt send **more messages**, and still wait if none knows the decision.",
         ];
-        all.push(toward(asking.answering(IN_DOUBT), (now == "cooperative", false), texts));
+        all.push(toward(asking.spoiling_parts(IN_DOUBT), (now == "cooperative", false), texts));
     }
     all
 }
@@ -326,7 +332,8 @@ fn amount(change: &Change<'_>) -> Effects {
     let held = dollars(balance);
     let effect = |id, figure: Figure| {
         let title = format!("A customer sends money from account A, which holds {held}.");
-        Effect::new(id, title, "", figure.more_is_better(), outcomes::transfer).per_side(queries)
+        Effect::new(id, title, "", figure.more_is_better(), outcomes::transfer)
+            .queries_per_side(queries)
     };
     if low > balance {
         let text = format!("With {held} in account A, a transfer of **either amount is aborted**.");
@@ -336,7 +343,7 @@ fn amount(change: &Change<'_>) -> Effects {
         effect("rejected", Figure::metric("committed", Unit::Number))
             .better(format!("With {held} in account A, **a transfer goes through**."))
             .worse(format!("With only {held} in account A, **the whole transfer is aborted**."))
-            .answering(&["order", "yes"])
+            .spoiling_parts(&["order", "yes"])
     } else {
         effect("balance", Figure::metric("lowest", Unit::Dollars)).either(format!(
             "A transfer takes account A from {held} down to **{{now}}**, not {{before}}."

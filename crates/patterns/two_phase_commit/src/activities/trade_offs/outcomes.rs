@@ -15,7 +15,12 @@ fn accounts(trace: &Trace, event: u32) -> Vec<(String, bool)> {
         Some(Picture::Money { amount, is_locked, .. }) => Some((amount, is_locked)),
         _ => None,
     };
-    trace.stage().cards(event).into_iter().filter_map(|card| account(card.picture)).collect()
+    trace
+        .state_queries()
+        .cards(event)
+        .into_iter()
+        .filter_map(|card| account(card.picture))
+        .collect()
 }
 
 fn locked(trace: &Trace, event: u32) -> f64 {
@@ -23,7 +28,7 @@ fn locked(trace: &Trace, event: u32) -> f64 {
 }
 
 pub(super) fn locked_at_crash(trace: &Trace) -> Option<f64> {
-    Some(trace.fault_intervals.first().map_or(0.0, |crash| locked(trace, crash.from)))
+    Some(trace.fault_intervals.first().map_or(0.0, |crash| locked(trace, crash.start_event)))
 }
 
 pub(super) fn locked_at_end(trace: &Trace) -> Option<f64> {
@@ -116,19 +121,19 @@ pub(super) fn money(run: &Played<'_>) -> Outcome {
         lost @ 1.. => format!("{} is gone", dollars(lost)),
         extra => format!("{} has appeared", dollars(-extra)),
     };
-    let event = run.broken("money").max(run.last("restarts")).filter(|_| sum != total);
+    let event = run.violation_event("money").max(run.last("restarts")).filter(|_| sum != total);
     let event = event.unwrap_or_else(|| last_of(run, &["aborts", "commits", "credits"]));
     Outcome::new(event, dollars(sum), format!("{text}, so the bank has {}.", dollars(sum)))
 }
 
 pub(super) fn split(run: &Played<'_>) -> Outcome {
-    let Some(event) = run.broken("agreement") else {
+    let Some(event) = run.violation_event("agreement") else {
         let text = "Node\u{a0}2 does not decide on its own, so no money is lost.";
         return Outcome::new(all_have_asked(run), "safe", text);
     };
     let sum = dollars(metric(run, "money"));
     let text = format!("The nodes decide differently, so the bank has {sum}.");
-    Outcome::new(event.max(run.broken("money").unwrap_or(event)), "disagree", text)
+    Outcome::new(event.max(run.violation_event("money").unwrap_or(event)), "disagree", text)
 }
 
 pub(super) fn messages(run: &Played<'_>) -> Outcome {

@@ -26,7 +26,7 @@ pub(super) fn protocol(values: &Values) -> Picture {
          coordinator crashes for {outage}, or Node\u{a0}2 is cut off for {outage}.{remark}"
     );
     Picture::new(protocol_columns, assumes)
-        .base(format!("mistake=none&off=none{retry}"))
+        .base_query(format!("mistake=none&off=none{retry}"))
         .assuming("latency", "Jitter", JITTERS)
         .need(
             "Audits must always add up",
@@ -62,11 +62,11 @@ fn protocol_columns(values: &Values) -> Vec<Column> {
     let writes = Figure::metric("forced_writes", Unit::Number);
     let locked = Figure::metric("longest_doubt_ms", Unit::Millis);
     let found =
-        Figure::metric("audit", Unit::Share).times(1.0 / initial_total(values).max(1) as f64);
+        Figure::metric("audit", Unit::Share).scaled_by(1.0 / initial_total(values).max(1) as f64);
     let is_wrong = |share: f64| share > 0.0 && (share - 1.0).abs() > 1e-9;
     let loses = |id, label, query: &str, title| {
         let column = Column::new(id, label, query, runs, Figure::broken("money"));
-        column.failing(|broken| broken > 0.0, title, outcomes::money)
+        column.with_failure_demo(|broken| broken > 0.0, title, outcomes::money)
     };
     vec![
         Column::new("messages", "Messages", calm, 1, Figure::metric("messages", Unit::Number)),
@@ -75,7 +75,11 @@ fn protocol_columns(values: &Values) -> Vec<Column> {
         Column::new("aborts", "Disk writes per abort", abort, 1, writes),
         Column::new("audits", "Wrong audits", audit, RUNS as u32, found)
             .statistic(Statistic::Share(is_wrong))
-            .failing(is_wrong, "An audit adds up the accounts during a transfer.", outcomes::audit),
+            .with_failure_demo(
+                is_wrong,
+                "An audit adds up the accounts during a transfer.",
+                outcomes::audit,
+            ),
         loses("crash", "Crashes that lose money", &crash, "The coordinator crashes and restarts."),
         loses("split", "Splits that lose money", &split, "The network cuts off Node\u{a0}2."),
     ]
@@ -108,7 +112,7 @@ pub(super) fn amount(values: &Values) -> Picture {
         let title = "A customer orders the same transfer 4 times.";
         vec![
             Column::new("paid", "Paid", &query, 1, count("committed").more_is_better()),
-            Column::new("aborted", "Aborted", query, 1, count("aborted")).failing(
+            Column::new("aborted", "Aborted", query, 1, count("aborted")).with_failure_demo(
                 |aborted| aborted > 0.0,
                 title,
                 outcomes::rejection,
@@ -118,5 +122,5 @@ pub(super) fn amount(values: &Values) -> Picture {
     let balance = values.number("balance");
     let all = [1, 5, 10, 15, 20, 25, 30, 50].map(|part| (balance.max(25) * part / 25).to_string());
     let assumes = format!("4 transfers in a row from A, which starts with {}.", dollars(balance));
-    Picture::new(columns, assumes).values(&all.join(" "))
+    Picture::new(columns, assumes).setting_values(&all.join(" "))
 }

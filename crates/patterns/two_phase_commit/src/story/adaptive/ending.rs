@@ -12,11 +12,11 @@ use crate::engine::message::{Note, Why};
 use crate::engine::participant::Since;
 use crate::engine::record::{Decision, Task, Tx};
 use crate::text::{Names, reason, took_over, tx_name};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::NodeId;
 use sim::sorted::SortedSet;
 
-type Run<'r> = Finished<'r, TwoPhaseCommit>;
+type Run<'r> = FinishedRun<'r, TwoPhaseCommit>;
 
 /// The number of failed requests up to which each gets its own sentence.
 const LISTED_MAX: usize = 2;
@@ -31,16 +31,16 @@ pub(super) fn epilogue(run: &Run) -> Epilogue {
     let total = transit::total(run.protocol, run.world, run.envelopes);
     let money = text::money_left(in_accounts, total, initial);
     if total != initial {
-        epilogue.harm(&[MONEY], &money);
+        epilogue.set_violation_text(&[MONEY], &money);
     }
-    epilogue.state(money);
+    epilogue.add_final_state(money);
     let mut transfers = run.world.history().transactions().filter(|it| it.1.task == Task::Transfer);
     match (transfers.next(), transfers.next()) {
-        (None, _) => epilogue.state(text::NO_TRANSFER.to_string()),
+        (None, _) => epilogue.add_final_state(text::NO_TRANSFER.to_string()),
         (Some((_, only)), None) if only.undecided_voters().next().is_none() && total == initial => {
             let longest = only.doubt.values().map(|doubt| doubt.until(run.time)).max();
             if let Some(longest) = longest.filter(|it| *it > run.protocol.retry) {
-                epilogue.state(text::longest_doubt(longest));
+                epilogue.add_final_state(text::longest_doubt(longest));
             }
         }
         _ => {}
@@ -71,29 +71,29 @@ fn add_requests(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
         }
     }
     if failed.len() > LISTED_MAX {
-        epilogue.failed(text::many_failed(failed.len()));
+        epilogue.add_failed_requests(text::many_failed(failed.len()));
     } else {
         for &(tx, failure) in &failed {
             let name = tx_name(run.protocol, run.world, tx);
             let sentence = text::failed(&name, failure, abort_reason(run, tx));
             if matches!(failure, Failure::Unfinished { .. } | Failure::Pending(_)) {
-                epilogue.harm(&[RESOLVED], &sentence);
+                epilogue.set_violation_text(&[RESOLVED], &sentence);
             }
-            epilogue.failed(sentence);
+            epilogue.add_failed_requests(sentence);
         }
     }
     if pointless > 0 {
-        epilogue.failed(text::pointless(pointless));
+        epilogue.add_failed_requests(text::pointless(pointless));
     }
     match done[..] {
         // The failures and their harm need the room.
         _ if !failed.is_empty() => {}
         [] => {}
-        [tx] => epilogue.state(text::done(&tx_name(run.protocol, run.world, tx))),
-        _ => epilogue.state(text::many_done(done.len())),
+        [tx] => epilogue.add_final_state(text::done(&tx_name(run.protocol, run.world, tx))),
+        _ => epilogue.add_final_state(text::many_done(done.len())),
     }
     if open > 0 {
-        epilogue.state(text::open(open));
+        epilogue.add_final_state(text::open(open));
     }
 }
 
@@ -137,18 +137,18 @@ fn add_harms(epilogue: &mut Epilogue, run: &Run, banks: &Banks) {
     let (history, initial) = (run.world.history(), initial_total(run.protocol));
     if let Some((tx, one, other)) = disagreement(run.world) {
         let name = tx_name(run.protocol, run.world, tx);
-        epilogue.harm(&[AGREEMENT], &text::disagreement(&name, one, other));
+        epilogue.set_violation_text(&[AGREEMENT], &text::disagreement(&name, one, other));
     }
     if let Some(lowest) = history.lowest_balance().filter(|it| *it < 0) {
-        epilogue.harm(&[OVERDRAFT], &text::overdraft(lowest));
+        epilogue.set_violation_text(&[OVERDRAFT], &text::overdraft(lowest));
     }
     if let Some(sum) = history.audits().iter().find(|sum| **sum != initial) {
-        epilogue.harm(&[ISOLATED], &text::wrong_audit(*sum, initial));
+        epilogue.set_violation_text(&[ISOLATED], &text::wrong_audit(*sum, initial));
     }
     let running = banks.iter().filter(|(id, _)| run.world.is_up(*id));
     let waiting = running.filter(|(_, bank)| bank.held.values().any(|it| it.since == Since::Vote));
     let blocked: Vec<NodeId> = waiting.map(|(id, _)| *id).collect();
     if !blocked.is_empty() {
-        epilogue.harm(&[TERMINATION], &text::blocked(&blocked));
+        epilogue.set_violation_text(&[TERMINATION], &text::blocked(&blocked));
     }
 }

@@ -31,7 +31,7 @@ use failures::{
 };
 use lesson::kit::faults::{crashed, restarted};
 use lesson::kit::story::part;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
 use lesson::{AlternateAnswer, Beat, Moment};
 use sim::NodeId;
@@ -99,12 +99,12 @@ pub(crate) fn narration(lesson: &TwoPhaseCommit) -> Narration<TwoPhaseCommit> {
         .question("votes", questions::commit_moment)
         .question("crash", questions::while_in_doubt)
         .question("doubt", questions::responder)
-        .retold("order", transfer::order_outcome)
-        .retold("abort", transfer::abort_outcome)
-        .retold("carried-out", transfer::applied_outcome)
-        .retold("audit", transfer::audit_outcome)
-        .retold("crash", |now| Some(role(now, crashed(now)?)))
-        .retold("restart", |now| Some(role(now, restarted(now)?)));
+        .once_per_outcome("order", transfer::order_outcome)
+        .once_per_outcome("abort", transfer::abort_outcome)
+        .once_per_outcome("carried-out", transfer::applied_outcome)
+        .once_per_outcome("audit", transfer::audit_outcome)
+        .once_per_outcome("crash", |now| Some(role(now, crashed(now)?)))
+        .once_per_outcome("restart", |now| Some(role(now, restarted(now)?)));
     variants::parts(lesson).fold(narration, Narration::part)
 }
 
@@ -123,17 +123,17 @@ pub(crate) const SENDING_PARTS: &[&str] =
 /// The right answer to a story question depends on the run. Each entry is an example: the part that
 /// asks, the index of the right option, and a link that opens at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("order", 1, "protocol=none&at=1"),
-    when("order", 2, "protocol=none&amount=3000&at=1"),
-    when("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
-    when("yes", 2, "latency=constant&do=0.drop.N2-C.1&at=5"),
-    when("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=14"),
-    when("doubt", 1, "protocol=cooperative&latency=constant&do=20ms.crash.C.1&at=13"),
-    when("doubt", 2, "coordinators=3&latency=constant&do=30ms.crash.C&at=9"),
-    when("doubt", 3, "protocol=cooperative&latency=constant&do=30ms.crash.C&at=9"),
-    when("crash", 0, "latency=constant&do=30ms.crash.C&at=6"),
-    when("crash", 1, "protocol=three-phase&latency=constant&do=30ms.crash.C&at=6"),
-    when("crash", 2, "protocol=three-phase&latency=constant&do=50ms.crash.C&at=9"),
+    alternate_answer("order", 1, "protocol=none&at=1"),
+    alternate_answer("order", 2, "protocol=none&amount=3000&at=1"),
+    alternate_answer("yes", 1, "latency=constant&amount=3000&do=0.delay.C-N1.1.30ms&at=4"),
+    alternate_answer("yes", 2, "latency=constant&do=0.drop.N2-C.1&at=5"),
+    alternate_answer("doubt", 0, "latency=constant&do=0.drop.C-N2.2&at=14"),
+    alternate_answer("doubt", 1, "protocol=cooperative&latency=constant&do=20ms.crash.C.1&at=13"),
+    alternate_answer("doubt", 2, "coordinators=3&latency=constant&do=30ms.crash.C&at=9"),
+    alternate_answer("doubt", 3, "protocol=cooperative&latency=constant&do=30ms.crash.C&at=9"),
+    alternate_answer("crash", 0, "latency=constant&do=30ms.crash.C&at=6"),
+    alternate_answer("crash", 1, "protocol=three-phase&latency=constant&do=30ms.crash.C&at=6"),
+    alternate_answer("crash", 2, "protocol=three-phase&latency=constant&do=50ms.crash.C&at=9"),
 ];
 
 /// The rules without which a node could end up contradicting the coordinator's decision.

@@ -27,7 +27,7 @@ pub(crate) fn reason(now: &Now, who: NodeId, tx: Tx) -> Option<Refusal> {
     let asked_at = |at: &dyn Fn(u32) -> bool| {
         now.envelopes.iter().any(|envelope| {
             (envelope.name.to, &envelope.message) == (who, &Message::Ask { tx })
-                && matches!(envelope.journey, DeliveryStatus::Arrived(step) if at(step))
+                && matches!(envelope.status, DeliveryStatus::Arrived(step) if at(step))
         })
     };
     match now.step.event {

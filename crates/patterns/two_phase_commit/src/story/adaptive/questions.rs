@@ -38,7 +38,7 @@ pub(super) fn first_record(now: &Now) -> Asked {
                 .then(|| text::refuses(who, no_vote::reason(now, who, tx)))
         })
         .until(move |now| record_of(now, who, tx).is_some());
-    (now.world.is_up(who) && !now.is_interrupted()).then_some(question)
+    (now.world.is_up(who) && !now.crashed_mid_step()).then_some(question)
 }
 
 /// Returns the first record of `tx` in the log of the participant `who`.
@@ -144,7 +144,7 @@ pub(super) fn while_in_doubt(now: &Now) -> Asked {
         })
         .answer(abort, decides(Decision::Abort))
         .answer(commit, decides(Decision::Commit))
-        .about_order()
+        .asks_what_is_first()
         .until(move |now| restarted(now) == Some(COORDINATOR) || crashed(now) == Some(who));
     (!is_decision_in_flight(now, tx)).then_some(question)
 }
@@ -180,7 +180,7 @@ pub(super) fn responder(now: &Now) -> Asked {
             let is_blocked = now.notes().any(|it| it == (who, &Note::Blocked { tx }));
             is_blocked.then(|| peers_in_doubt(who))
         })
-        .about_order()
+        .asks_what_is_first()
         .until(move |now| crashed(now) == Some(who));
     let asks_others = now.protocol.is_replicated()
         || matches!(now.protocol.variant, Variant::Cooperative | Variant::ThreePhase);
@@ -196,5 +196,5 @@ fn decision_in(message: &Message, tx: Tx) -> Option<Decision> {
 fn is_decision_in_flight(now: &Now, tx: Tx) -> bool {
     now.envelopes
         .iter()
-        .any(|it| it.journey.is_in_flight() && decision_in(&it.message, tx).is_some())
+        .any(|it| it.status.is_in_flight() && decision_in(&it.message, tx).is_some())
 }

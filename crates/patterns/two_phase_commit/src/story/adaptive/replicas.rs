@@ -17,7 +17,7 @@ use sim::Event;
 /// Narrates the coordinator's proposal.
 pub(crate) fn proposal(now: &Now) -> Option<String> {
     let coordinator = now.world.node(COORDINATOR).coordinator()?;
-    let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+    let sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
     let mut proposed = sent.filter_map(|envelope| match envelope.message {
         Message::Accept { tx, .. } if envelope.name.from == COORDINATOR => Some(tx),
         _ => None,

@@ -40,8 +40,9 @@ fn credits_in_flight(now: &Now, tx: Tx) -> i64 {
 
 /// Narrates the coordinator closing `tx`.
 pub(crate) fn end(now: &Now, tx: Tx) -> String {
-    let is_off =
-        |line: Line| !now.protocol.is_enabled(line) && now.step.applied.lines.meets(line.into());
+    let is_off = |line: Line| {
+        !now.protocol.is_enabled(line) && now.step.applied.lines.intersects(line.into())
+    };
     let outcome = if is_off(Line::TurnBack) {
         SagaEnding::GivingUp
     } else if is_off(Line::RepeatUndo) {

@@ -37,7 +37,7 @@ pub(super) fn order(now: &Now) -> Option<String> {
         _ => None,
     })?;
     let first_action = match now.protocol.variant {
-        _ if now.is_interrupted() && now.sent().count() < participants => FirstAction::Crashes,
+        _ if now.crashed_mid_step() && now.sent().count() < participants => FirstAction::Crashes,
         Variant::None => FirstAction::Debits,
         Variant::Saga if now.protocol.is_enabled(Line::LogThenStep) => FirstAction::Plans,
         Variant::Saga => FirstAction::SkipsFsync,
@@ -125,7 +125,7 @@ pub(super) fn commit_point(now: &Now) -> Option<String> {
         Note::Verdict { tx, decision: Decision::Commit, .. } => {
             let coordinator = now.world.node(COORDINATOR).coordinator()?;
             let point = match now.protocol.variant {
-                _ if coordinator.decision(*tx).is_none() && now.is_interrupted() => {
+                _ if coordinator.decision(*tx).is_none() && now.crashed_mid_step() => {
                     Finality::Interrupted
                 }
                 _ if coordinator.decision(*tx).is_none() => Finality::TooEarly,

@@ -11,7 +11,7 @@ use crate::story::facts::{PAYEE, PAYER, Transfer};
 use crate::story::phrases::{all, by_count, focus_on, nodes, payees};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Question, Telling, ToldPart, label, labels};
+use lesson::telling::{Question, Telling, ToldPart, intern_all, intern_label};
 use sim::Span;
 
 const ON_DISK: &str = "When COMMIT is on the coordinator’s disk";
@@ -76,7 +76,7 @@ fn commit_point(story: &mut Telling, lesson: &TwoPhaseCommit, at: u32) {
     let is_final = DURABILITY_RULES.iter().all(|rule| lesson.is_enabled(*rule))
         && (!lesson.is_replicated() || lesson.is_enabled(Line::AskMajority));
     let effect = if is_final {
-        part.cues(&[COMMIT_POINT]).lasting();
+        part.cues(&[COMMIT_POINT]).keep_cues();
         "so no crash can undo the transfer"
     } else {
         "but with a rule switched off, that alone no longer ensures that every account changes"
@@ -86,7 +86,7 @@ fn commit_point(story: &mut Telling, lesson: &TwoPhaseCommit, at: u32) {
          the [[coordinator]] tell the nodes."
     ));
     if is_final && !lesson.is_replicated() && lesson.is_enabled(Line::PresumeAbort) {
-        part.answers(
+        part.answer_question(
             certain_from(lesson),
             ON_DISK,
             "After a crash before that, the coordinator would find no decision in its log and \
@@ -102,7 +102,10 @@ fn certain_from(lesson: &TwoPhaseCommit) -> Question {
         capitalize(&all)
     );
     let received = format!("When {all} nodes have received COMMIT");
-    Question { text: label(text), options: labels(["It already is", ON_DISK, &received]) }
+    Question {
+        text: intern_label(text),
+        options: intern_all(["It already is", ON_DISK, &received]),
+    }
 }
 
 fn third_round(story: &mut Telling, transfer: &Transfer, decided: u32) -> Option<()> {

@@ -15,7 +15,7 @@ use crate::engine::record::money;
 use crate::scene::GOAL;
 use crate::{TwoPhaseCommit, Variant};
 use lesson::live::duration;
-use lesson::telling::{Plot, Telling, ToldPart, label};
+use lesson::telling::{Plot, Telling, ToldPart, intern_label};
 
 pub(super) const PATTERN: Plot<TwoPhaseCommit> = Plot::new("The pattern", "", pattern);
 
@@ -30,7 +30,7 @@ fn pattern(run: &Run, story: &mut Telling) -> Option<()> {
 }
 
 fn start(story: &mut Telling, lesson: &TwoPhaseCommit) {
-    let title = label(format!("{} accounts, one transfer", size(lesson)));
+    let title = intern_label(format!("{} accounts, one transfer", size(lesson)));
     let part = story.part("start", 0, title).focus(&["coordinator"]).cues(&[GOAL]);
     part.say(format!(
         "A bank's [[customer]] must not lose any money. A transfer must commit (change {} \

@@ -7,7 +7,7 @@ use crate::story::facts::votes::{Count, Tally, Votes};
 use crate::story::facts::{NEVER, PAYEE, PAYER, Transfer};
 use crate::story::phrases::{all, focus_on, nodes, order, shortage};
 use crate::{TwoPhaseCommit, Variant};
-use lesson::kit::words::{capitalize, counted};
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::live::duration;
 use lesson::telling::{Question, Telling};
 use sim::NodeId;
@@ -89,7 +89,7 @@ fn promise(story: &mut Telling, transfer: &Transfer, votes: &Votes) {
         if remembers { ", even after a crash" } else { "" }
     ));
     if remembers && keeps_waiting {
-        part.cues(&[PROMISE]).lasting();
+        part.cues(&[PROMISE]).keep_cues();
     }
 }
 
@@ -105,7 +105,7 @@ fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: Option<&Votes
             let action = match lesson.variant {
                 Variant::ThreePhase => "writes PRECOMMIT (“all voted yes”) to its log",
                 _ if lesson.is_replicated() => {
-                    let backups = counted(usize::from(lesson.coordinators) - 1, "backup");
+                    let backups = count_in_words(usize::from(lesson.coordinators) - 1, "backup");
                     part.say(format!("This run gives the coordinator {backups}."));
                     "proposes [[COMMIT]] to every backup"
                 }
@@ -129,7 +129,7 @@ fn every_vote(story: &mut Telling, lesson: &TwoPhaseCommit, votes: Option<&Votes
                 _ => "It writes [[ABORT]] to its log.",
             });
             if needs_all && votes.is_some_and(|it| it.is_short && it.yes.contains(&PAYEE)) {
-                part.answers(
+                part.answer_question(
                     ACCOUNT_B,
                     "It stays as it is",
                     "A transfer commits only if every node votes yes. A credit without the debit \

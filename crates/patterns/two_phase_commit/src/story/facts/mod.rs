@@ -10,7 +10,7 @@ use crate::checks::balances::{bank_state, initial_total};
 use crate::engine::message::{Message, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Changes, Tx};
-use lesson::run::trace::{self, Ending, FaultIntervalKind};
+use lesson::run::trace::{self, FaultIntervalKind, MessageOutcome};
 use sim::NodeId;
 
 pub(crate) type Run<'r> = lesson::telling::Run<'r, TwoPhaseCommit>;
@@ -136,9 +136,9 @@ impl<'r> Transfer<'r> {
 
 /// Returns the event at which `message` is lost.
 pub(crate) fn loss(message: &trace::Message) -> Option<u32> {
-    match message.ending {
-        Ending::Lost(event, _) => Some(event),
-        Ending::Arrived(_) | Ending::Open(_) => None,
+    match message.outcome {
+        MessageOutcome::Lost(event, _) => Some(event),
+        MessageOutcome::Arrived(_) | MessageOutcome::InFlight(_) => None,
     }
 }
 
@@ -152,9 +152,10 @@ pub(crate) struct Outage {
 impl Outage {
     /// Finds the first crash from event `from` on.
     pub(crate) fn find(run: &Run, from: u32) -> Option<Outage> {
-        let mut fault_intervals = run.trace.fault_intervals.iter().filter(|it| it.from >= from);
+        let mut fault_intervals =
+            run.trace.fault_intervals.iter().filter(|it| it.start_event >= from);
         let down = fault_intervals.find(|it| it.kind == FaultIntervalKind::Down(COORDINATOR))?;
-        Some(Outage { crash: down.from, restart: down.to })
+        Some(Outage { crash: down.start_event, restart: down.end_event })
     }
 
     pub(crate) fn end(self) -> u32 {

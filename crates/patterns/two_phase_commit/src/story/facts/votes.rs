@@ -86,7 +86,8 @@ impl Count {
             Some((.., Why::Refused(PAYER))) => (no_arrivals(transfer).of(PAYER)?, Tally::No),
             _ => (yes_arrivals(transfer).of_all(&transfer.banks)?, Tally::AllYes),
         };
-        let was_open = transfer.run.before(at, |world| phase(world) == Some(Phase::Voting));
+        let was_open =
+            transfer.run.with_world_before(at, |world| phase(world) == Some(Phase::Voting));
         was_open.then_some(Count { at, result })
     }
 }

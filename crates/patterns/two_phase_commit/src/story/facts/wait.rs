@@ -6,7 +6,7 @@ use super::{Outage, PAYER, TX, Transfer, loss};
 use crate::engine::message::{Message, Note, Vote, Why};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::Decision;
-use lesson::run::trace::Ending;
+use lesson::run::trace::MessageOutcome;
 use sim::NodeId;
 
 /// How far the coordinator had got when it crashed.
@@ -36,8 +36,8 @@ impl Progress {
             ([], None) if has_no => Progress::Decided(Decision::Abort),
             ([], None) if yes.first().is_none() => Progress::NoVotes,
             ([], None) => yes.of_all(&transfer.banks).map(|_| Progress::AllYes)?,
-            ([one], Some(Decision::Commit)) if one.name.to == PAYER => match one.ending {
-                Ending::Arrived(at) if at < outage.end() => Progress::ToldPayer(at),
+            ([one], Some(Decision::Commit)) if one.name.to == PAYER => match one.outcome {
+                MessageOutcome::Arrived(at) if at < outage.end() => Progress::ToldPayer(at),
                 _ => return None,
             },
             _ => return None,

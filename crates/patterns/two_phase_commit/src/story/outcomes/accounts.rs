@@ -18,7 +18,7 @@ use sim::NodeId;
 pub(super) fn outcome(run: &Run, banks: &Banks, all: &[&Transaction]) -> Outcome {
     wrong_total(run)
         .or_else(|| overdraft(run, banks))
-        .map(|outcome| outcome.failures(2))
+        .map(|outcome| outcome.failed_results(2))
         .or_else(|| locks(run, banks, all).map(Outcome::failed))
         .or_else(|| in_transit(run, banks).map(Outcome::failed))
         .or_else(|| pending(run, banks).map(Outcome::failed))
@@ -89,7 +89,7 @@ fn pending(run: &Run, banks: &Banks) -> Option<Outcome> {
 /// Tells accounts that have no lock but are not free either: their nodes are stopped or cut off.
 fn unavailable(run: &Run, banks: &Banks, all: &[&Transaction]) -> Option<Outcome> {
     let last = run.trace.last();
-    let is_out = |id: &NodeId| run.stoppage(*id, last).or(cut(run, *id)).is_some();
+    let is_out = |id: &NodeId| run.crash_or_pause(*id, last).or(cut(run, *id)).is_some();
     let ids = banks.iter().map(|(id, _)| *id);
     let stopped: Vec<_> = ids.filter(is_out).collect();
     if stopped.is_empty() || !run.settings.has_voting_phase() {

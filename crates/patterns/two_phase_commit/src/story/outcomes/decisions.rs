@@ -53,7 +53,7 @@ impl Transaction<'_> {
         let has_duplicate = self.run.trace.messages.iter().any(|it| it.copy_of.is_some());
         let cause = if !self.run.settings.has_voting_phase() {
             "The debit and every credit arrive."
-        } else if self.run.stoppage(COORDINATOR, end).is_some() {
+        } else if self.run.crash_or_pause(COORDINATOR, end).is_some() {
             "COMMIT is already on its way when the coordinator stops."
         } else if has_duplicate && self.run.settings.is_enabled(Line::OnlyOnce) {
             "The duplicate does no harm: each vote counts once, and each account changes once."
@@ -108,7 +108,7 @@ impl Transaction<'_> {
         let obstacle = match self.silence(event) {
             Some(silence) => silence,
             None if is_queued => "Another transaction holds a lock that it needs.".to_string(),
-            None => match self.run.stoppage(COORDINATOR, event) {
+            None => match self.run.crash_or_pause(COORDINATOR, event) {
                 Some(stop) => capitalize(&format!("{}.", clause(self.run, stop, event))),
                 None => self.setbacks(event).unwrap_or_default(),
             },

@@ -13,7 +13,7 @@ use crate::checks::history::TxHistory;
 use crate::engine::message::{Command, Note};
 use crate::engine::nodes::COORDINATOR;
 use crate::engine::record::{Tx, money};
-use lesson::run::trace::{PlannedIntervention, Source};
+use lesson::run::trace::{InterventionSource, PlannedIntervention};
 use lesson::telling::{self, Outcome};
 use sim::{NodeId, Span, Time};
 
@@ -41,14 +41,15 @@ struct Order<'r> {
 pub(super) fn outcomes(run: &Run) -> Vec<Outcome> {
     let banks = bank_states(run.settings, run.end.world);
     let mut orders = Vec::new();
-    for order in telling::Order::<TwoPhaseCommit>::listed(run.trace) {
+    for order in telling::PlannedCommand::<TwoPhaseCommit>::all_as_listed(run.trace) {
         if order.node == COORDINATOR {
             let taken = Transaction::find(run, &banks, order.intervention);
             orders.push(Order { intervention: order.intervention, command: order.command, taken });
         }
     }
-    let (scripted, added): (Vec<&Order>, Vec<&Order>) =
-        orders.iter().partition(|order| matches!(order.intervention.source, Source::Script(_)));
+    let (scripted, added): (Vec<&Order>, Vec<&Order>) = orders
+        .iter()
+        .partition(|order| matches!(order.intervention.source, InterventionSource::Script(_)));
     let mut all = Vec::from_iter(transfers::scripted(run, &scripted));
     let mut transfers = scripted.len();
     let mut audits = 0;
@@ -159,7 +160,7 @@ fn audit(run: &Run, order: &Order, number: usize) -> Outcome {
         (finding, "It sees debits and credits that do not match.")
     };
     let outcome = Outcome::new(event, format!("{name} adds up all balances and finds {finding}."));
-    let outcome = outcome.failures(usize::from(sum != initial));
+    let outcome = outcome.failed_results(usize::from(sum != initial));
     let cause = sentences(cause, &audit.holdup(event).unwrap_or_default());
     audit.timed(outcome.because(cause).row(&key, &name, &format!("Finds {}", money(sum))))
 }

@@ -8,11 +8,13 @@ use crate::engine::record::{Decision, Task, node};
 use crate::story::facts::{Outage, Run, loss};
 use crate::text::names::{Names, nodes};
 use crate::text::rules_off::RULES_OFF;
-use lesson::algorithm::Named;
-use lesson::kit::words::{capitalize, listed};
+use lesson::algorithm::LineEnum;
+use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace;
 use lesson::telling::Obstacle;
-use pieces::causes::{self, because, clause, hindrance, holdups, is_one_way, outage};
+use pieces::causes::{
+    self, because_clause, clause, holdups, is_cut_one_way, message_obstacle, outage,
+};
 use sim::{NodeId, Time};
 
 type Sent<'r> = (&'r trace::Message, &'r Message);
@@ -63,12 +65,12 @@ impl<'r> Transaction<'r> {
         self.run.obstacle_of(message, event)?;
         let title = self.title(sent);
         let to = node(message.name.to);
-        Some(match hindrance(self.run, message, event)? {
+        Some(match message_obstacle(self.run, message, event)? {
             Obstacle::Down(_) => format!("{title} is lost, because {to} is down."),
             Obstacle::Paused(_) => format!("{title} goes unread, because {to} is paused."),
             Obstacle::Cut(..) => format!("The cut blocks {title} on its way to {to}."),
             Obstacle::Lost(..) => format!("The network loses {title} on its way to {to}."),
-            _ if message.held.is_some() => format!("{title} is held back on its way to {to}."),
+            _ if message.held_at.is_some() => format!("{title} is held back on its way to {to}."),
             _ => format!("{title} is delayed on its way to {to}."),
         })
     }
@@ -108,7 +110,7 @@ impl<'r> Transaction<'r> {
         if !waits.is_empty() {
             return waits.iter().take(3).rev().map(|it| it.obstacle).collect();
         }
-        let hit = self.messages(event).iter().find_map(|(it, _)| hindrance(run, it, event));
+        let hit = self.messages(event).iter().find_map(|(it, _)| message_obstacle(run, it, event));
         let slow_disk = || self.notes().find_map(|(at, by, _)| run.slow_disk(*by, event.min(*at)));
         Vec::from_iter(hit.or_else(slow_disk))
     }
@@ -117,7 +119,7 @@ impl<'r> Transaction<'r> {
     pub(super) fn setbacks(&self, event: u32) -> Option<String> {
         let all = self.obstacles(event);
         let clauses: Vec<_> = all.iter().map(|it| clause(self.run, *it, event)).collect();
-        (!all.is_empty()).then(|| format!("{}.", capitalize(&listed(&clauses))))
+        (!all.is_empty()).then(|| format!("{}.", capitalize(&english_list(&clauses))))
     }
 
     /// Says how the transaction gets past its faults by `event`, if it has met any.
@@ -125,7 +127,9 @@ impl<'r> Transaction<'r> {
         let setbacks = self.setbacks(event)?;
         let recovery = match *self.obstacles(event).last()? {
             _ if self.silence(event).is_some() => "",
-            Obstacle::Down(id) | Obstacle::Paused(id) if self.run.stoppage(id, event).is_some() => {
+            Obstacle::Down(id) | Obstacle::Paused(id)
+                if self.run.crash_or_pause(id, event).is_some() =>
+            {
                 ""
             }
             Obstacle::Down(_) => "It restarts from its log, and missed messages are sent again.",
@@ -217,7 +221,7 @@ impl<'r> Transaction<'r> {
         let run = self.run;
         let last = run.trace.last();
         let mut needed = self.in_doubt();
-        if run.stoppage(COORDINATOR, last).is_some() {
+        if run.crash_or_pause(COORDINATOR, last).is_some() {
             needed.retain(|id| self.why_silent(*id, last).is_some());
         }
         if self.history.decisions.is_empty() {
@@ -256,12 +260,12 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     let mut all = Vec::new();
     let mut cut_off = Vec::new();
     for id in [COORDINATOR].iter().chain(others).copied() {
-        match run.stoppage(id, last).or(cut(run, id)) {
+        match run.crash_or_pause(id, last).or(cut(run, id)) {
             Some(Obstacle::Down(COORDINATOR)) if missed_restart(run, last).is_some() => {
                 all.push("the coordinator stays down (its restart came too early)".to_string());
             }
             Some(Obstacle::Down(_)) => all.push(format!("{} stays down", node(id))),
-            Some(Obstacle::Cut(from, to)) if !is_one_way(run.trace, from, to, last) => {
+            Some(Obstacle::Cut(from, to)) if !is_cut_one_way(run.trace, from, to, last) => {
                 cut_off.push(id)
             }
             obstacle => all.extend(obstacle.map(|it| clause(run, it, last))),
@@ -270,7 +274,7 @@ pub(super) fn standstill(run: &Run, others: &[NodeId]) -> Option<String> {
     if !cut_off.is_empty() {
         all.push(format!("the cut separates the coordinator from {}", nodes(&cut_off)));
     }
-    (!all.is_empty()).then(|| capitalize(&format!("{}.", listed(&all))))
+    (!all.is_empty()).then(|| capitalize(&format!("{}.", english_list(&all))))
 }
 
 /// Returns a cut between the coordinator and the node `id` that lasts to the end of the run.
@@ -290,7 +294,7 @@ pub(super) fn missed_restart(run: &Run, event: u32) -> Option<String> {
         .filter_map(|intervention| intervention.no_effect.and(intervention.event));
     no_effect.find(|at| *at < crash && run.trace.record(*at).node == Some(COORDINATOR))?;
     let obstacle = holdups(run, Time(0), crash - 1).first().map(|it| it.obstacle);
-    let why = because(run, obstacle, event);
+    let why = because_clause(run, obstacle, event);
     Some(format!("Its planned restart came too early: the crash was postponed{why}."))
 }
 

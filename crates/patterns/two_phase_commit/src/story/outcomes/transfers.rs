@@ -5,7 +5,7 @@ use crate::Variant;
 use crate::engine::record::Decision;
 use crate::story::facts::Run;
 use crate::story::phrases::accounts;
-use lesson::kit::words::{capitalize, counted};
+use lesson::kit::words::{capitalize, count_in_words};
 use lesson::telling::Outcome;
 
 /// The worst come first.
@@ -55,7 +55,7 @@ pub(super) fn single(run: &Run, order: &Order, number: usize) -> Outcome {
     match (order.fate(), &order.taken) {
         (Fate::Done, Some(transfer)) => transfer.timed(outcome),
         (Fate::Canceled, _) => outcome.costing(2),
-        (Fate::HalfDone, _) => outcome.failures(2),
+        (Fate::HalfDone, _) => outcome.failed_results(2),
         _ => outcome.failed(),
     }
 }
@@ -71,13 +71,13 @@ pub(super) fn scripted(run: &Run, orders: &[&Order]) -> Option<Outcome> {
     let done = fates.iter().filter(|fate| **fate == Fate::Done).count();
     let [_, singular, plural] = worst.words();
     let predicate = if count == 1 { singular } else { plural };
-    let subject = capitalize(&counted(count, "transfer"));
+    let subject = capitalize(&count_in_words(count, "transfer"));
     let result = format!("{subject} out of {} {predicate}.", orders.len());
     let (event, cause) = example.explain(run);
     let ends = orders.iter().filter_map(|order| Some(order.taken.as_ref()?.last_change()));
     let outcome = Outcome::new(ends.fold(event, u32::max), result).because(cause);
     let failed = fates.iter().filter(|fate| **fate < Fate::Canceled).count();
-    let outcome = outcome.failures(failed).costing((orders.len() - done) as u64);
+    let outcome = outcome.failed_results(failed).costing((orders.len() - done) as u64);
     Some(outcome.row("transfers", "The transfers", &format!("{done} of {} done", orders.len())))
 }
 

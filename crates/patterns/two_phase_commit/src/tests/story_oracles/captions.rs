@@ -4,7 +4,7 @@
 use super::{C, has_one_ballot, log, majority_has_commit, transaction, transaction_named_in};
 use lesson::link::Link;
 use lesson::run::Trace;
-use lesson::run::trace::{Ending, Message, VerdictStatus};
+use lesson::run::trace::{Message, MessageOutcome, VerdictStatus};
 use sim::{NodeId, Status};
 use std::collections::BTreeMap;
 use testing::story_oracles::phrases::UnseenPhrases;
@@ -145,21 +145,23 @@ fn dollars(text: &str) -> Option<i64> {
 }
 
 fn balance(trace: &Trace, at: u32, node: NodeId) -> i64 {
-    dollars(&trace.stage().card(at, node).badge).expect("a balance")
+    dollars(&trace.state_queries().card(at, node).badge).expect("a balance")
 }
 
 /// Returns the messages in flight after event `at`.
 fn in_flight(trace: &Trace, at: u32) -> impl Iterator<Item = &Message> {
-    trace.messages.iter().filter(move |message| match message.ending {
-        Ending::Arrived(event) | Ending::Lost(event, _) => message.sent_by <= at && at < event,
-        Ending::Open(_) => message.sent_by <= at,
+    trace.messages.iter().filter(move |message| match message.outcome {
+        MessageOutcome::Arrived(event) | MessageOutcome::Lost(event, _) => {
+            message.sent_by <= at && at < event
+        }
+        MessageOutcome::InFlight(_) => message.sent_by <= at,
     })
 }
 
 /// Returns the amount that the message adds to a balance when it arrives later in this run.
 fn effect(trace: &Trace, message: &Message) -> i64 {
-    let Ending::Arrived(event) = message.ending else { return 0 };
-    let facts = || trace.record(event).notes.iter().map(|note| note.fact);
+    let MessageOutcome::Arrived(event) = message.outcome else { return 0 };
+    let facts = || trace.record(event).notes.iter().map(|note| note.fact_id);
     if facts().any(|fact| ["credits", "compensates"].contains(&fact)) {
         dollars(&message.label).expect("an amount")
     } else {
@@ -228,7 +230,7 @@ fn refusal(trace: &Trace) -> Option<bool> {
     });
     let needs = request.and_then(|message| dollars(&message.label)).unwrap_or(0).abs();
     let lacks_funds = balance(trace, written, node) < needs;
-    let rows = trace.stage().card(written, node).rows;
+    let rows = trace.state_queries().card(written, node).rows;
     let reasons = [
         (LACKS_FUNDS, lacks_funds && !is_asked),
         (WAS_PENDING, !lacks_funds && rows.iter().any(|row| row.name == "pending")),
@@ -239,12 +241,12 @@ fn refusal(trace: &Trace) -> Option<bool> {
 
 fn coordinator_is_down(trace: &Trace) -> Option<bool> {
     let (at, text) = part(trace, "step")?;
-    let is_down = trace.stage().statuses(at)[C.index()] == Status::Down;
+    let is_down = trace.state_queries().statuses(at)[C.index()] == Status::Down;
     Some(text.contains(IS_DOWN) == is_down)
 }
 
 fn is_off(trace: &Trace, rule: &str) -> bool {
-    trace.algorithm.line(rule).is_some_and(|line| trace.algorithm.off.meets(line.line))
+    trace.algorithm.line(rule).is_some_and(|line| trace.algorithm.off.intersects(line.bit))
 }
 
 fn rules_are_on(trace: &Trace) -> Option<bool> {

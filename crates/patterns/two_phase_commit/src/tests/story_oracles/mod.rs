@@ -41,7 +41,7 @@ const ORACLES: &[Oracle] = &[
     ("restart", |trace| {
         let mut all = trace.fault_intervals.iter();
         let back = |kind: &FaultIntervalKind| matches!(kind, FaultIntervalKind::Down(_));
-        all.find_map(|interval| interval.to.filter(|_| back(&interval.kind)))
+        all.find_map(|interval| interval.end_event.filter(|_| back(&interval.kind)))
     }),
     ("carried-out", |trace| {
         let all = ["commits", "aborts"].map(|fact| announced(trace, fact).next());
@@ -96,11 +96,11 @@ fn every_note_that_the_oracles_read_names_its_transaction() {
     for link in stories(lesson) {
         let trace = lesson.run_within(&link, 300);
         let notes = trace.records.iter().flat_map(|record| &record.notes);
-        for note in notes.filter(|note| facts.contains(note.fact)) {
+        for note in notes.filter(|note| facts.contains(note.fact_id)) {
             let tx = transaction_named_in(&trace, &note.text);
             let is_known = trace.messages.iter().any(|message| transaction(&message.label) == tx);
             assert!(is_known, "{link}: {}", note.text);
-            seen.insert(note.fact);
+            seen.insert(note.fact_id);
         }
     }
     assert_eq!(seen, facts);
@@ -135,7 +135,7 @@ fn transaction(text: &str) -> &str {
 /// Panics if the text names no transaction, so that a rewording cannot disable an oracle.
 fn transaction_named_in(trace: &Trace, text: &str) -> String {
     let first = |fact: &str| {
-        let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact);
+        let facts = trace.records.iter().flat_map(|record| &record.notes).map(|note| note.fact_id);
         Some(facts.filter(|it| it.starts_with("begins")).position(|it| it == fact)? + 1)
     };
     let words: Vec<&str> = text.split(' ').map(|it| it.trim_end_matches([':', '.', ','])).collect();
@@ -153,7 +153,7 @@ fn transaction_named_in(trace: &Trace, text: &str) -> String {
 
 /// Returns the records in the log of `node` after event `at`, each with its durability.
 fn log(trace: &Trace, at: u32, node: NodeId) -> impl Iterator<Item = (String, Durability)> {
-    let card = trace.stage().card(at, node);
+    let card = trace.state_queries().card(at, node);
     let row = card.rows.into_iter().find(|row| row.name == "log").expect("every node has a log");
     row.cells.into_iter().map(|cell| (cell.value, cell.keep))
 }
@@ -176,7 +176,7 @@ fn last_yes_vote(trace: &Trace) -> Option<u32> {
     let arrived: BTreeMap<u32, &Message> = arrivals(trace).collect();
     for at in 0..=trace.last() {
         let crashes = |interval: &lesson::run::trace::FaultInterval| {
-            interval.from == at && interval.kind == FaultIntervalKind::Down(C)
+            interval.start_event == at && interval.kind == FaultIntervalKind::Down(C)
         };
         let received = arrived.get(&at).filter(|message| message.name.to == C);
         if let Some(message) = received {
@@ -218,7 +218,7 @@ fn vote_timeout(trace: &Trace, at: u32) -> Option<&str> {
 fn transfer_ended(trace: &Trace) -> Option<u32> {
     let notes =
         || (0..).zip(&trace.records).flat_map(|(at, it)| it.notes.iter().map(move |n| (at, n)));
-    let reads = notes().filter(|(_, note)| note.fact == "begins-audit");
+    let reads = notes().filter(|(_, note)| note.fact_id == "begins-audit");
     let audits: BTreeSet<String> =
         reads.map(|(_, note)| transaction_named_in(trace, &note.text)).collect();
     let last = (0..=trace.last()).rev().find(|at| trace.record(*at).node == Some(C));
@@ -226,7 +226,7 @@ fn transfer_ended(trace: &Trace) -> Option<u32> {
         entry.starts_with("END") && !audits.contains(transaction(&entry))
     };
     let ends = |(_, note): &(u32, &EventNote)| {
-        note.fact == "ends" && !audits.contains(&transaction_named_in(trace, &note.text))
+        note.fact_id == "ends" && !audits.contains(&transaction_named_in(trace, &note.text))
     };
     let announcement = || notes().find(ends).map(|(at, _)| at);
     last.filter(|at| log(trace, *at, C).any(is_end)).or_else(announcement)
@@ -284,7 +284,7 @@ fn skipped_rule(trace: &Trace) -> Option<u32> {
     let vote = first_sent(trace, |it| name_of(it) == "YES" && early(it, "PREPARED"));
     let decision =
         first_sent(trace, |it| name_of(it) == "COMMIT" && it.name.from == C && early(it, "COMMIT"));
-    let off = trace.records.iter().position(|record| record.lines.meets(trace.algorithm.off));
+    let off = trace.records.iter().position(|record| record.lines.intersects(trace.algorithm.off));
     vote.or(decision).or(off.map(|at| at as u32))
 }
 
@@ -324,7 +324,7 @@ fn all_uncertain(trace: &Trace) -> Option<u32> {
                 return Some(at);
             }
         }
-        for note in record.notes.iter().filter(|note| OWN_ACTIONS.contains(&note.fact)) {
+        for note in record.notes.iter().filter(|note| OWN_ACTIONS.contains(&note.fact_id)) {
             let tx = transaction_named_in(trace, &note.text);
             open.retain(|key, _| *key != (node, tx.as_str()));
         }
@@ -346,13 +346,13 @@ fn lock_after_waiting(trace: &Trace) -> Option<u32> {
     for at in 0..=trace.last() {
         let record = trace.record(at);
         for note in
-            record.notes.iter().filter(|it| matches!(it.fact, "prepares" | "waits-for-lock"))
+            record.notes.iter().filter(|it| matches!(it.fact_id, "prepares" | "waits-for-lock"))
         {
             let entry = (note.node, transaction_named_in(trace, &note.text));
-            if note.fact == "prepares" && waited.contains(&entry) {
+            if note.fact_id == "prepares" && waited.contains(&entry) {
                 return Some(at);
             }
-            if note.fact == "waits-for-lock" {
+            if note.fact_id == "waits-for-lock" {
                 waited.insert(entry);
             }
         }

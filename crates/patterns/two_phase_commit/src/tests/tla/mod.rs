@@ -32,7 +32,7 @@ use crate::engine::nodes::{COORDINATOR, Node};
 use crate::engine::record::{Decision, Tx};
 use crate::{TwoPhaseCommit, Variant};
 use lesson::Lesson;
-use sim::random::Tag;
+use sim::random::StreamPurpose;
 use sim::time::LocalTime;
 use sim::{Context, Effect, Input, NodeId, Protocol, Random};
 use spec::{Msg, Rm, State, Tm, depth, reachable};
@@ -70,15 +70,15 @@ impl Model {
         id: NodeId,
         input: Input<TwoPhaseCommit>,
     ) -> (Vec<(NodeId, Message)>, Vec<u64>) {
-        let mut random = Random::Seeded(Random::stream(0, Tag::Test, [0; 3]));
+        let mut random = Random::Seeded(Random::stream(0, StreamPurpose::Test, [0; 3]));
         let mut io = Context::new(id, LocalTime(0), &mut random);
         self.protocol.step(node, input, &mut io);
         let (mut sent, mut forced) = (Vec::new(), Vec::new());
-        for effect in io.finish().0 {
+        for effect in io.into_effects_and_rolls().0 {
             match effect {
                 Effect::Send { to, message } => sent.push((to, message)),
-                Effect::Force(token) => forced.push(token),
-                Effect::Arm { .. } | Effect::Disarm(_) | Effect::Note(_) => {}
+                Effect::Fsync(token) => forced.push(token),
+                Effect::SetTimer { .. } | Effect::CancelTimer(_) | Effect::Note(_) => {}
             }
         }
         (sent, forced)

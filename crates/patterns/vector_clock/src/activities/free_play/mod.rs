@@ -12,7 +12,8 @@ use crate::settings::USERS;
 use crate::text::COMMENTS;
 use crate::{Merge, VectorClocks};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Style, Target, split_off,
+    ActionStyle, AnyIntervention, Button, ClickEffect, Dice, Journal, Play, Setup, Target,
+    with_partition,
 };
 use lesson::{Arg, Moment, Shot, Tone, Values};
 use observer::Observer;
@@ -118,14 +119,14 @@ fn by_user(id: NodeId, verb: &'static str, user: &str) -> AnyIntervention {
 impl Play<VectorClocks> for FreePlay {
     const SETUP: Setup = Setup {
         // With this seed, the first round of either server comes early in its range.
-        query: "skip=all&delay=150ms&gossip=600ms&seed=18",
+        opening_query: "skip=all&delay=150ms&gossip=600ms&seed=18",
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "User A's post is online.",
         traffic: Some((3, "About every {}, a user likes the post or takes the like back.")),
         tasks: &[say::MAKE_CONCURRENT, say::AGREE_AFTER_SPLIT, say::LOSE_LIKE],
         scores: &[say::GIVEN, say::LIKERS, say::SHOWN, say::ERROR, say::TIME_TO_AGREE],
-        requests: "Time to reach every server",
+        request_bars_label: "Time to reach every server",
     };
 
     const FIRST_TRAFFIC: Option<&'static str> =
@@ -134,23 +135,27 @@ impl Play<VectorClocks> for FreePlay {
     fn buttons(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>) -> Vec<Button> {
         let likers = Likers::at(lesson, shot);
         let like = |name, id: NodeId| {
-            let button = Button::new(name, format!("Like on {}", server(id)), Style::Request);
+            let button = Button::new(name, format!("Like on {}", server(id)), ActionStyle::Request);
             let user = likers.next(lesson, id);
             let again = if likers.contains(user) { " again" } else { "" };
             match shot.status(id) {
                 Status::Down => button.unavailable("the server is down"),
                 Status::Paused => button.unavailable("server is paused"),
-                Status::Up => button.does(by_user(id, "like", user), format!("User {user}{again}")),
+                Status::Up => {
+                    button.with_action(by_user(id, "like", user), format!("User {user}{again}"))
+                }
             }
         };
-        let comment = Button::new("comment", "Post a comment", Style::Request);
+        let comment = Button::new("comment", "Post a comment", ActionStyle::Request);
         let comment = match next_to_comment(lesson, shot) {
-            Some(id) => comment.does(comment_on(lesson, shot, id), format!("on {}", server(id))),
+            Some(id) => {
+                comment.with_action(comment_on(lesson, shot, id), format!("on {}", server(id)))
+            }
             None => comment.unavailable("no server is up"),
         };
-        let split = Button::new("split", "Split the network", Style::Split);
-        let split = if shot.world.cuts().is_empty() {
-            split_off(split, shot.trace, &far_side(lesson.servers))
+        let split = Button::new("split", "Split the network", ActionStyle::Split);
+        let split = if shot.world.cut_links().is_empty() {
+            with_partition(split, shot.trace, &far_side(lesson.servers))
         } else {
             split.unavailable("already split")
         };
@@ -158,23 +163,28 @@ impl Play<VectorClocks> for FreePlay {
         vec![like("like-1", NodeId(0)), like("like-2", NodeId(lesson.servers - 1)), comment, split]
     }
 
-    fn click(lesson: &VectorClocks, shot: &Shot<'_, VectorClocks>, key: &str) -> Option<Click> {
+    fn click_effect(
+        lesson: &VectorClocks,
+        shot: &Shot<'_, VectorClocks>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         let (kind, rest) = key.split_once('-')?;
         let mut numbers = rest.split('-').filter_map(|number| number.parse::<u16>().ok());
         // The keys of a server's phone, hearts and comments count the servers from 1.
         let owner = numbers.clone().next().map(|number| NodeId(number.saturating_sub(1)));
         let toggle = |user: &str, (id, verb): (NodeId, &'static str)| {
             let tooltip = format!("Let User {user} {verb} the post on {}", server(id));
-            Click::Intervention(tooltip, by_user(id, verb, user))
+            ClickEffect::Intervention(tooltip, by_user(id, verb, user))
         };
         Some(match kind {
             "user" => toggle(rest, Likers::at(lesson, shot).toggle(lesson, rest)),
             "phone" | "tap" => {
                 toggle(Likers::at(lesson, shot).next(lesson, owner?), (owner?, "like"))
             }
-            "comments" => {
-                Click::Intervention("Post a reply".to_string(), comment_on(lesson, shot, owner?))
-            }
+            "comments" => ClickEffect::Intervention(
+                "Post a reply".to_string(),
+                comment_on(lesson, shot, owner?),
+            ),
             "track" => {
                 let (a, b) = (NodeId(numbers.next()?), NodeId(numbers.next()?));
                 let feed = |id| &shot.world.node(id).feed;
@@ -182,13 +192,13 @@ impl Play<VectorClocks> for FreePlay {
                 let from =
                     if shot.world.is_up(b) && has_news || !shot.world.is_up(a) { b } else { a };
                 let tooltip = format!("Let {} send its copy now", server(from));
-                Click::Intervention(tooltip, AnyIntervention::command(from, "sync", []))
+                ClickEffect::Intervention(tooltip, AnyIntervention::command(from, "sync", []))
             }
             _ => return None,
         })
     }
 
-    fn title(
+    fn feed_title(
         _: &VectorClocks,
         _: &World<VectorClocks>,
         intervention: &Intervention<VectorClocks>,
@@ -235,12 +245,18 @@ impl Play<VectorClocks> for FreePlay {
         for (id, note) in moment.notes() {
             match note {
                 Note::Liked(click) if self.likers.contains(&click.user) => {
-                    journal.tell(journal.action(), &say::liked_again(lesson, &click.user));
+                    journal.add_sentence(
+                        journal.current_action_entry(),
+                        &say::liked_again(lesson, &click.user),
+                    );
                 }
                 Note::Unliked(click)
                     if lesson.merge != Merge::SetOfUsers && !self.likers.contains(&click.user) =>
                 {
-                    journal.tell(journal.action(), &say::unliked_without_like(&click.user));
+                    journal.add_sentence(
+                        journal.current_action_entry(),
+                        &say::unliked_without_like(&click.user),
+                    );
                 }
                 _ => {}
             }
@@ -252,7 +268,7 @@ impl Play<VectorClocks> for FreePlay {
             Merge::SetOfUsers => moment.world.history().users() as u64,
             _ => self.likers.0.len() as u64,
         };
-        journal.count(say::LIKERS, likers, Tone::Plain);
+        journal.set_count(say::LIKERS, likers, Tone::Plain);
         self.observer.observe(moment, journal);
     }
 }

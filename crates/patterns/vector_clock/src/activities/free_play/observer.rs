@@ -9,7 +9,7 @@ use crate::engine::feed::{Feed, VersionOrder};
 use crate::engine::message::{Comparison, Note};
 use crate::engine::slot::Slot;
 use lesson::Tone;
-use lesson::live::{EntryId, Figure, Journal, Request};
+use lesson::live::{EntryId, Figure, Journal, ScoredRequest};
 use sim::fault::{Fault, MessageFault};
 use sim::world::{Event, Outcome};
 use sim::{Dot, NodeId, Status, Time, VectorClock};
@@ -65,12 +65,12 @@ impl Observer {
             }
             Some(Event::Command { node, .. }) => self.follow_command(now, *node, journal),
             Some(Event::Start) => {
-                journal.tell(Journal::GREETING, &say::greeting(now.protocol));
+                journal.add_sentence(Journal::GREETING, &say::greeting(now.protocol));
             }
             _ => {}
         }
         let is_fault = matches!(now.step.event, Some(Event::Start | Event::Fault(_)));
-        if is_fault || now.notes().next().is_some() || now.is_interrupted() {
+        if is_fault || now.notes().next().is_some() || now.crashed_mid_step() {
             self.follow_copies(now, journal);
         }
         self.open.iter_mut().for_each(|open| open.follow(now, journal));
@@ -85,7 +85,7 @@ impl Observer {
                 self.report_concurrent(id, found, journal);
             }
         }
-        journal.task(say::MAKE_CONCURRENT, self.has_made_concurrent(now));
+        journal.complete_task_if(say::MAKE_CONCURRENT, self.has_made_concurrent(now));
         self.score_error(now, journal);
         self.close_finished(now, journal);
         self.score_counts(now, journal);
@@ -93,9 +93,9 @@ impl Observer {
     }
 
     fn begin(&mut self, now: &Now<'_>, change: Change, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         if now.protocol.gossip_period().is_none() && !matches!(change, Change::Comment(_)) {
-            journal.tell(entry, say::NO_GOSSIP);
+            journal.add_sentence(entry, say::NO_GOSSIP);
         }
         if entry.is_some() || self.open.len() < OPEN_MAX {
             self.open.push(Open::new(entry, now.step.time, change));
@@ -103,7 +103,7 @@ impl Observer {
     }
 
     fn follow_command(&mut self, now: &Now<'_>, id: NodeId, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         // A double click has two notes, and the second includes the first.
         match now.notes().last().map(|(_, note)| note) {
             Some(Note::Liked(click) | Note::Unliked(click)) => {
@@ -114,40 +114,44 @@ impl Observer {
             Some(Note::Commented { comment, .. }) => {
                 self.begin(now, Change::Comment(comment.dot), journal);
             }
-            Some(Note::Pushed { .. }) if !now.step.sent.is_empty() => {
-                journal.pend(entry, say::IN_FLIGHT);
-                self.syncs.extend(now.step.sent.iter().filter_map(|it| Some((*it, entry?))));
+            Some(Note::Pushed { .. }) if !now.step.sent_envelopes.is_empty() => {
+                journal.set_pending(entry, say::IN_FLIGHT);
+                self.syncs
+                    .extend(now.step.sent_envelopes.iter().filter_map(|it| Some((*it, entry?))));
             }
-            Some(Note::NotLiked { user }) => journal.tell(entry, &say::not_liked(id, user)),
+            Some(Note::NotLiked { user }) => journal.add_sentence(entry, &say::not_liked(id, user)),
             Some(_) => {}
-            None => journal.tell(entry, &say::unreachable(id)),
+            None => journal.add_sentence(entry, &say::unreachable(id)),
         }
     }
 
     /// Reports a fault of a message, and the arrival or loss of a copy that the learner sent.
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) {
-        let Some(flight) = now.step.envelope else { return };
+        let Some(flight) = now.step.envelope_index else { return };
         let has_no_effect = matches!(now.step.applied.outcome, Outcome::NoEffect(_));
         let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.envelopes[flight as usize].name.to;
         if let Some(fate) = fate {
-            journal.tell(journal.action(), &say::message_fault(now.protocol, to, fate));
+            journal.add_sentence(
+                journal.current_action_entry(),
+                &say::message_fault(now.protocol, to, fate),
+            );
         }
         let has_ended = now.step.event.is_some() || fate == Some(MessageFault::Drop);
         if let Some(index) = self.syncs.iter().position(|(id, _)| has_ended && *id == flight) {
             let note = now.notes().next().map(|(_, note)| note);
-            journal.tell(self.syncs.remove(index).1, &say::synced(to, note));
+            journal.add_sentence(self.syncs.remove(index).1, &say::synced(to, note));
         }
     }
 
     fn explain_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         if let Some(text) = say::fault(now.protocol, fault) {
-            journal.tell(entry, &text);
+            journal.add_sentence(entry, &text);
         } else if std::mem::replace(&mut self.repair, entry) != entry {
             let backlog = Change::Backlog(known_clicks(now));
             if now.world.nodes().all(|(_, server)| backlog.is_in(&server.feed)) {
-                journal.tell(entry, say::NOTHING_MISSED);
+                journal.add_sentence(entry, say::NOTHING_MISSED);
             } else {
                 self.begin(now, backlog, journal);
             }
@@ -201,10 +205,10 @@ impl Observer {
                 Change::Click(_) => spread(say::THIS_CLICK),
                 Change::Backlog(_) => spread(say::BACKLOG),
             };
-            journal.tell(open.entry, &text);
+            journal.add_sentence(open.entry, &text);
             if let Change::Click(_) = open.change {
                 let is_wrong = counts.zip(due).is_some_and(|(counts, due)| counts != (due, due));
-                journal.request(Request { wait, is_bad: is_gone || is_wrong });
+                journal.record_request(ScoredRequest { wait, is_bad: is_gone || is_wrong });
             }
             false
         });
@@ -220,46 +224,54 @@ impl Observer {
         let Some((id, count)) = counts.max_by_key(|(_, count)| count.abs_diff(expected)) else {
             // The error depends on a merge that is still to come.
             if is_unsafe || self.error != 0 {
-                journal.score(say::ERROR, Figure::None, Tone::Plain);
+                journal.set_score(say::ERROR, Figure::None, Tone::Plain);
             }
             return;
         };
         let error = count - expected;
         let before = std::mem::replace(&mut self.error, error);
         if error < before.min(0) {
-            journal.incident(say::LIKE_LOST, &say::miscounted(now.protocol, id, count, expected));
-            journal.task(say::LOSE_LIKE, is_unsafe && self.open.iter().any(Open::is_own_click));
+            journal
+                .add_incident(say::LIKE_LOST, &say::miscounted(now.protocol, id, count, expected));
+            journal.complete_task_if(
+                say::LOSE_LIKE,
+                is_unsafe && self.open.iter().any(Open::is_own_click),
+            );
         } else if error > before.max(0) {
-            journal.incident(say::TOO_MANY, &say::miscounted(now.protocol, id, count, expected));
+            journal
+                .add_incident(say::TOO_MANY, &say::miscounted(now.protocol, id, count, expected));
         }
         let tone = if error == 0 { Tone::Plain } else { Tone::Bad };
-        journal.score(say::ERROR, Figure::Text(say::error(error)), tone);
+        journal.set_score(say::ERROR, Figure::Text(say::error(error)), tone);
     }
 
     fn score_counts(&self, now: &Now<'_>, journal: &mut Journal) {
         let history = now.world.history();
         let given = format!("{} − {}", history.likes(), history.unlikes());
-        journal.score(say::GIVEN, Figure::Text(given), Tone::Plain);
+        journal.set_score(say::GIVEN, Figure::Text(given), Tone::Plain);
         let (figure, tone) = shown(now).map_or((Figure::None, Tone::Plain), |(least, most)| {
             let tone = if least < most { Tone::Warn } else { Tone::Plain };
             (Figure::Text(say::range(least, most)), tone)
         });
-        journal.score(say::SHOWN, figure, tone);
+        journal.set_score(say::SHOWN, figure, tone);
     }
 
     fn score_agreement(&mut self, now: &Now<'_>, journal: &mut Journal) {
         if !is_agreed(now) {
             self.disagrees_since.get_or_insert(now.step.time);
-            journal.score(say::TIME_TO_AGREE, Figure::None, Tone::Plain);
+            journal.set_score(say::TIME_TO_AGREE, Figure::None, Tone::Plain);
         } else if let Some(since) = self.disagrees_since.take() {
             let wait = Figure::Span(now.step.time.since(since));
-            journal.score(say::TIME_TO_AGREE, wait, Tone::Plain);
+            journal.set_score(say::TIME_TO_AGREE, wait, Tone::Plain);
         }
         let is_spreading = self.open.iter().any(Open::is_own_click);
-        if !now.world.cuts().is_empty() {
+        if !now.world.cut_links().is_empty() {
             self.has_differed_in_split |= is_spreading;
         } else if !is_spreading && shown(now).is_some_and(|(least, most)| least == most) {
-            journal.task(say::AGREE_AFTER_SPLIT, std::mem::take(&mut self.has_differed_in_split));
+            journal.complete_task_if(
+                say::AGREE_AFTER_SPLIT,
+                std::mem::take(&mut self.has_differed_in_split),
+            );
         }
     }
 }

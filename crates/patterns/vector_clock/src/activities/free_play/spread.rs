@@ -83,7 +83,7 @@ impl Open {
 
     /// Adds a sentence above the pending state.
     pub(super) fn tell(&mut self, text: &str, journal: &mut Journal) {
-        journal.tell(self.entry, text);
+        journal.add_sentence(self.entry, text);
         self.state.clear();
     }
 
@@ -95,15 +95,15 @@ impl Open {
         let is_stopped =
             matches!(now.step.message_fault, Some((_, MessageFault::Drop | MessageFault::Hold)));
         if is_stopped || now.step.event.is_some() {
-            self.carriers.retain(|id| Some(*id) != now.step.envelope);
+            self.carriers.retain(|id| Some(*id) != now.step.envelope_index);
         }
-        self.carriers.extend(now.step.sent.iter().filter(|id| {
+        self.carriers.extend(now.step.sent_envelopes.iter().filter(|id| {
             let sent = &now.envelopes[**id as usize];
             self.change.travels_in(&sent.message.body, &now.world.node(sent.name.to).feed)
         }));
         let state = self.current_state(now);
         if state != self.state {
-            journal.pend(self.entry, &state);
+            journal.set_pending(self.entry, &state);
             self.state = state;
         }
     }
@@ -113,7 +113,9 @@ impl Open {
         let feed = |id: NodeId| &world.node(id).feed;
         let lacks = |id: NodeId| has_lost_disk(lesson, world, id) || !self.change.is_in(feed(id));
         let mut names = self.carriers.iter().map(|id| now.envelopes[*id as usize].name);
-        if names.any(|it| lacks(it.to) && world.is_up(it.to) && world.reaches(it.from, it.to)) {
+        if names
+            .any(|it| lacks(it.to) && world.is_up(it.to) && world.is_link_intact(it.from, it.to))
+        {
             return say::IN_FLIGHT.to_string();
         }
         let can_help = |from: NodeId, to: NodeId| match self.change {
@@ -124,14 +126,16 @@ impl Open {
         for to in lesson.ids().filter(|id| lacks(*id)) {
             for from in lesson.neighbours(to).into_iter().filter(|from| can_help(*from, to)) {
                 match [to, from].into_iter().find(|id| !world.is_up(*id)) {
-                    None if world.reaches(from, to) => return say::awaits_gossip(lesson).into(),
+                    None if world.is_link_intact(from, to) => {
+                        return say::awaits_gossip(lesson).into();
+                    }
                     other => stopped = stopped.or(other),
                 }
             }
         }
         match stopped.or_else(|| lesson.ids().find(|id| lacks(*id) && !world.is_up(*id))) {
             Some(id) => say::held_up_by(id, world.slot(id).status),
-            None if world.cuts().is_empty() => say::awaits_gossip(lesson).into(),
+            None if world.cut_links().is_empty() => say::awaits_gossip(lesson).into(),
             None => say::HELD_UP_BY_SPLIT.to_string(),
         }
     }

@@ -6,15 +6,15 @@ use crate::scene::fit_number;
 use crate::settings::USERS;
 use crate::{Disk, Merge, VectorClocks};
 use lesson::kit::words::capitalize;
-use lesson::live::{ScoreName, Task, duration};
+use lesson::live::{ScoreSpec, Task, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{NodeId, Protocol, Span, Status};
 
-pub(crate) const GIVEN: ScoreName = ScoreName { id: "given", label: "Likes − unlikes" };
-pub(crate) const LIKERS: ScoreName = ScoreName { id: "likers", label: "Users who like it" };
-pub(crate) const SHOWN: ScoreName = ScoreName { id: "shown", label: "Likes shown" };
-pub(crate) const ERROR: ScoreName = ScoreName { id: "error", label: "Lost or extra" };
-pub(crate) const TIME_TO_AGREE: ScoreName = ScoreName { id: "agree", label: "Time to agree" };
+pub(crate) const GIVEN: ScoreSpec = ScoreSpec { id: "given", label: "Likes − unlikes" };
+pub(crate) const LIKERS: ScoreSpec = ScoreSpec { id: "likers", label: "Users who like it" };
+pub(crate) const SHOWN: ScoreSpec = ScoreSpec { id: "shown", label: "Likes shown" };
+pub(crate) const ERROR: ScoreSpec = ScoreSpec { id: "error", label: "Lost or extra" };
+pub(crate) const TIME_TO_AGREE: ScoreSpec = ScoreSpec { id: "agree", label: "Time to agree" };
 
 pub(crate) const MAKE_CONCURRENT: Task = Task {
     id: "concurrent",

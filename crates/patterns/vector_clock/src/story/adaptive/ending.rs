@@ -6,9 +6,9 @@ use crate::checks::guarantees::{COMPLETE, EXACT, NO_MORE};
 use crate::checks::history::expected_likes;
 use crate::engine::message::Note;
 use crate::{Merge, VectorClocks};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 
-pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, VectorClocks>) -> Epilogue {
     let (lesson, history) = (run.protocol, run.world.history());
     let mut ending = Epilogue::default();
     let ignored = run.notes.iter().filter_map(|(_, node, note)| match note {
@@ -16,7 +16,7 @@ pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
         _ => None,
     });
     if let Some(sentence) = text::ignored_unlikes(&ignored.collect::<Vec<_>>()) {
-        ending.failed(sentence);
+        ending.add_failed_requests(sentence);
     }
     let running = lesson.ids().filter(|id| run.world.is_up(*id));
     let posts: Vec<_> = running.map(|id| &run.world.node(id).feed.post).collect();
@@ -27,18 +27,18 @@ pub(crate) fn ending(run: &Finished<'_, VectorClocks>) -> Epilogue {
     // The final counts stand for a broken guarantee only if they still show its harm.
     let mut informed = lesson.ids().filter(|id| run.world.is_up(*id) && history.has_heard_all(*id));
     if informed.any(|id| run.world.node(id).feed.post.likes.count() != expected) {
-        ending.harm(&[COMPLETE], &state);
+        ending.set_violation_text(&[COMPLETE], &state);
     }
     if shown.iter().any(|count| *count > i128::from(history.likes())) {
-        ending.harm(&[NO_MORE], &state);
+        ending.set_violation_text(&[NO_MORE], &state);
     }
-    ending.harm(&[EXACT], &state);
-    ending.state(state);
+    ending.set_violation_text(&[EXACT], &state);
+    ending.add_final_state(state);
     ending
 }
 
 /// Returns the number of users whose last counted click was a like.
-fn users_who_like(run: &Finished<'_, VectorClocks>) -> i128 {
+fn users_who_like(run: &FinishedRun<'_, VectorClocks>) -> i128 {
     let mut users = Vec::new();
     for (_, _, note) in run.notes.iter() {
         match note {

@@ -19,7 +19,7 @@ use crate::text::cards::has_lost_disk;
 use crate::{Disk, VectorClocks};
 use lesson::kit::faults::fault;
 use lesson::kit::story::part;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
 use lesson::{AlternateAnswer, Beat, Moment};
 use sim::simulation::DeliveryStatus;
@@ -68,9 +68,9 @@ pub(crate) fn narration() -> Narration<VectorClocks> {
         .question("merge", questions::how_many_likes)
         .question("again", questions::what_changes)
         .question("overtakes", questions::early_reply)
-        .retold("merge", merge_outcome)
-        .retold("newer", merge_outcome)
-        .retold("everywhere", |now| {
+        .once_per_outcome("merge", merge_outcome)
+        .once_per_outcome("newer", merge_outcome)
+        .once_per_outcome("everywhere", |now| {
             let expected = expected_likes(now.protocol, now.world);
             let is_right = now.protocol.ids().all(|id| count(now, id) == expected);
             Some(if is_right { "right" } else { "wrong" })
@@ -91,11 +91,11 @@ pub(crate) const SENDING_PARTS: &[&str] = &["sends", "again", "comment", "overta
 /// The runs that are offered after a wrong prediction. Each row has the story part that asks, the
 /// answer that is right in that run, and a link that opens at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
-    when("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
-    when("sends", 3, "mistake=compare-by-sum&at=3"),
-    when("merge", 0, "merge=last-writer-wins&at=4"),
-    when("merge", 2, "merge=add&at=4"),
+    alternate_answer("sends", 0, "mistake=compare-by-sum&do=20ms.like.S2.B&at=4"),
+    alternate_answer("sends", 1, "mistake=compare-by-sum&users=4&at=4"),
+    alternate_answer("sends", 3, "mistake=compare-by-sum&at=3"),
+    alternate_answer("merge", 0, "merge=last-writer-wins&at=4"),
+    alternate_answer("merge", 2, "merge=add&at=4"),
 ];
 
 // Accessors for the current step.
@@ -287,7 +287,7 @@ fn restart(now: &Now) -> Option<String> {
 
 /// Returns the versions of the copies that are in flight.
 fn in_flight<'m>(now: &Now<'m>) -> impl Iterator<Item = &'m PostClock> {
-    now.envelopes.iter().filter_map(|envelope| match (&envelope.journey, &envelope.message.body) {
+    now.envelopes.iter().filter_map(|envelope| match (&envelope.status, &envelope.message.body) {
         (DeliveryStatus::Arrived(_) | DeliveryStatus::Lost(..), _) => None,
         (_, Body::State { feed, .. }) => Some(&feed.post.clock),
         _ => None,

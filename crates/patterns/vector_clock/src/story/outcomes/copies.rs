@@ -6,10 +6,10 @@ use crate::checks::guarantees::is_same_post;
 use crate::engine::message::{Body, Command, Comparison, CountedClick, Note};
 use crate::engine::slot::{PostClock, server};
 use crate::story::facts::Run;
-use lesson::kit::words::{capitalize, listed};
-use lesson::run::trace::{Ending, Message};
+use lesson::kit::words::{capitalize, english_list};
+use lesson::run::trace::{Message, MessageOutcome};
 use lesson::telling::Obstacle;
-use pieces::causes::{clause, hindrance, messages, outage};
+use pieces::causes::{clause, message_obstacle, messages, outage};
 use sim::NodeId;
 
 /// A like or an unlike that the server `origin` has counted at `event`.
@@ -77,10 +77,10 @@ pub(super) fn why_behind(run: &Run, id: NodeId) -> Option<String> {
     if reasons.is_empty() {
         return Some(format!("{} never sends its latest copy to {name}.", server(first.origin)));
     }
-    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.to.is_some());
+    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.end_event.is_some());
     let lacks_retry = is_repaired && run.settings.gossip_period().is_none();
     let retry = if lacks_retry { " Servers do not retry here." } else { "" };
-    Some(format!("{name} misses {}, because {}.{retry}", likes_of(&users), listed(&reasons)))
+    Some(format!("{name} misses {}, because {}.{retry}", likes_of(&users), english_list(&reasons)))
 }
 
 /// Whether a fault keeps some like from server `id` until the end.
@@ -95,8 +95,8 @@ pub(super) fn harmless_loss(run: &Run, id: NodeId) -> Option<u32> {
     if !run.settings.ids().all(|other| is_same_post(post(id), post(other))) {
         return None;
     }
-    let losses = run.trace.messages.iter().filter_map(|message| match message.ending {
-        Ending::Lost(event, _) if message.name.to == id => Some(event),
+    let losses = run.trace.messages.iter().filter_map(|message| match message.outcome {
+        MessageOutcome::Lost(event, _) if message.name.to == id => Some(event),
         _ => None,
     });
     losses.max()
@@ -124,7 +124,7 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
     let mut copies =
         [id].into_iter().chain(relays).flat_map(|to| carriers(run, change, to).into_iter().rev());
     let failure = copies.find_map(|copy| {
-        Some((copy, run.obstacle_of(copy, last).and(hindrance(run, copy, last))?))
+        Some((copy, run.obstacle_of(copy, last).and(message_obstacle(run, copy, last))?))
     });
     let Some((copy, obstacle)) = failure else {
         let mut holders = run.settings.ids().filter(|other| ends_with(run, *other, change.click));
@@ -134,26 +134,30 @@ fn fault_behind(run: &Run, change: &Change, id: NodeId) -> Option<String> {
     if !run.is_cut_off(copy.name.from, copy.name.to, last) {
         clauses.extend(silence(run, copy.name.from, copy.sent_by).map(|it| clause(run, it, last)));
     }
-    Some(listed(&clauses))
+    Some(english_list(&clauses))
 }
 
 /// Returns the crash or pause that keeps `holder` from sending its copy after the event `since`.
 fn silence(run: &Run, holder: NodeId, since: u32) -> Option<Obstacle> {
     if run.settings.gossip_period().is_some() {
-        return run.stoppage(holder, run.trace.last());
+        return run.crash_or_pause(holder, run.trace.last());
     }
     let sync = run.orders().into_iter().find(|order| {
         let is_missed = order.intervention.no_effect.is_some() || order.event.is_none();
-        is_missed && order.node == holder && order.due >= since && *order.command == Command::Sync
+        is_missed
+            && order.node == holder
+            && order.due_event >= since
+            && *order.command == Command::Sync
     })?;
-    outage(run.trace, holder, sync.due, sync.due)
+    outage(run.trace, holder, sync.due_event, sync.due_event)
 }
 
 /// Names the fault that has hit a copy with the news that server `id` gets at `event`.
 pub(super) fn detour(run: &Run, id: NodeId, event: u32, news: &Comparison) -> Option<String> {
     let new = changes(run, &|it| includes(&news.theirs, it) && !includes(&news.mine, it));
     let mut copies = carriers(run, new.first()?, id).into_iter().filter(|it| it.sent_by < event);
-    let (copy, obstacle) = copies.find_map(|copy| Some((copy, hindrance(run, copy, event)?)))?;
+    let (copy, obstacle) =
+        copies.find_map(|copy| Some((copy, message_obstacle(run, copy, event)?)))?;
     let fault = capitalize(&clause(run, obstacle, event));
     Some(match run.obstacle_of(copy, event) {
         Some(_) => format!("{fault}, but another copy from {} gets through.", server(news.from)),

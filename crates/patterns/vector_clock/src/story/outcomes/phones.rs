@@ -84,10 +84,10 @@ fn connected(run: &Run, taps: &[Tap], id: NodeId) -> Outcome {
     };
     let is_wrong = count != right || why_uncounted(taps).is_some();
     let outcome = Outcome::new(event, result + ".").because(cause);
-    let mut outcome = row(outcome.failures(usize::from(is_wrong)), id, &cell);
+    let mut outcome = row(outcome.failed_results(usize::from(is_wrong)), id, &cell);
     let Some((arrival, _)) = news.filter(|_| !is_open) else { return outcome };
     let tapped = taps.iter().map(|tap| tap.time).max().unwrap_or_default();
-    outcome.holdups = holdups(run, tapped, arrival);
+    outcome.fault_delays = holdups(run, tapped, arrival);
     outcome.waited(run.trace.record(arrival).time.since(tapped), NOTICED)
 }
 
@@ -175,8 +175,11 @@ fn unsafe_merge(run: &Run, id: NodeId) -> Option<&'static str> {
     });
     let is_exact = count(run, id) == steps.sum::<i128>();
     let is_spared = is_exact && (news.had == 0 || copies::why_behind(run, id).is_some());
-    let is_skewed =
-        run.trace.fault_intervals.iter().any(|it| matches!(it.kind, FaultIntervalKind::Skewed(_)));
+    let is_skewed = run
+        .trace
+        .fault_intervals
+        .iter()
+        .any(|it| matches!(it.kind, FaultIntervalKind::ClockSkewed(_)));
     let has_fault = !run.trace.fault_intervals.is_empty() || copies::is_kept_behind(run, id);
     Some(match run.settings.merge {
         Merge::PerSlotMax | Merge::SetOfUsers => return None,

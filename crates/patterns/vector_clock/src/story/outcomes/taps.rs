@@ -7,7 +7,7 @@ use crate::engine::slot::server;
 use crate::settings::USERS;
 use crate::story::facts::Run;
 use lesson::kit::words::capitalize;
-use lesson::telling::{Obstacle, Order, Outcome};
+use lesson::telling::{Obstacle, Outcome, PlannedCommand};
 use pieces::causes::{holdups, outage};
 use sim::{NodeId, Time};
 
@@ -36,7 +36,7 @@ pub(super) fn find(run: &Run) -> Vec<Tap> {
 
 fn read(
     run: &Run,
-    &Order { intervention, node: id, command, .. }: &Order<VectorClocks>,
+    &PlannedCommand { intervention, node: id, command, .. }: &PlannedCommand<VectorClocks>,
 ) -> Option<Tap> {
     let time = intervention.time?;
     let is_liker = |user: &&str| matches!(command, Command::Like(liker) if liker == user);
@@ -50,7 +50,7 @@ fn read(
         match (counted.filter(|_| intervention.no_effect.is_none()), intervention.event) {
             (Some((event, ..)), _) => (*event, Fate::Counted),
             (None, Some(event)) => (event, Fate::Lost),
-            _ if run.stoppage(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
+            _ if run.crash_or_pause(id, last) == Some(Obstacle::Paused(id)) => (last, Fate::Stuck),
             _ => {
                 outage(run.trace, id, run.trace.event_at(time), last).map(|_| (last, Fate::Lost))?
             }
@@ -130,6 +130,6 @@ pub(super) fn outcome(run: &Run, taps: &[Tap]) -> Option<Outcome> {
     let wait = |tap: &&Tap| run.trace.record(tap.event).time.since(tap.time);
     let slowest = taps.iter().max_by_key(wait)?;
     let mut outcome = row(latest, "Every like is accepted.").because(cause);
-    outcome.holdups = holdups(run, slowest.time, slowest.event);
+    outcome.fault_delays = holdups(run, slowest.time, slowest.event);
     Some(outcome.waited(wait(&slowest), NOTICED))
 }

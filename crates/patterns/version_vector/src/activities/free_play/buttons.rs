@@ -7,7 +7,7 @@ use crate::engine::message::Note;
 use crate::engine::version::warehouse;
 use crate::{Resolve, Scheme, VersionVectors};
 use lesson::Shot;
-use lesson::live::{AnyIntervention, Button, Style};
+use lesson::live::{ActionStyle, AnyIntervention, Button};
 use sim::{NodeId, World};
 
 pub(super) fn all(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Vec<Button> {
@@ -17,9 +17,9 @@ pub(super) fn all(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> V
     let first = asked.filter(|_| lesson.clerks == 0).map_or(0, |id| id.0 + 1);
     let next = in_turn(lesson, first).find(|id| can_write(lesson, world, *id));
     let request = |verb, label, items| {
-        let button = Button::new(verb, label, Style::Request);
+        let button = Button::new(verb, label, ActionStyle::Request);
         match next {
-            Some(id) => button.does(movement(id, verb, items), warehouse(id)),
+            Some(id) => button.with_action(movement(id, verb, items), warehouse(id)),
             None if lesson.ids().any(|id| world.is_up(id)) => {
                 button.unavailable("a conflict waits")
             }
@@ -41,19 +41,21 @@ pub(super) fn all(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> V
 }
 
 fn merge(lesson: &VersionVectors, world: &World<VersionVectors>) -> Button {
-    let button = Button::new("merge", "Merge the siblings", Style::Request);
+    let button = Button::new("merge", "Merge the siblings", ActionStyle::Request);
     let running = || all_warehouses(lesson, world).filter(|(id, _)| world.is_up(*id));
     let mut waiting = running().filter(|(id, _)| awaits_person(lesson, world, *id)).peekable();
     let why = if waiting.peek().is_some() { "merged, and spreading" } else { "no conflict waits" };
     // A second decision about the same siblings would conflict with the first.
     let undecided = waiting.find(|(id, one)| {
-        !running().filter(|(from, _)| world.reaches(*from, *id)).any(|(_, other)| {
+        !running().filter(|(from, _)| world.is_link_intact(*from, *id)).any(|(_, other)| {
             let (siblings, newer) = (one.record.dots(), other.record.dots());
             newer.len() == 1 && siblings.iter().all(|dot| world.history().includes(&newer, *dot))
         })
     });
     match undecided {
-        Some((id, _)) => button.does(AnyIntervention::command(id, "merge", []), warehouse(id)),
+        Some((id, _)) => {
+            button.with_action(AnyIntervention::command(id, "merge", []), warehouse(id))
+        }
         None => button.unavailable(why),
     }
 }
@@ -61,9 +63,9 @@ fn merge(lesson: &VersionVectors, world: &World<VersionVectors>) -> Button {
 fn split(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>) -> Button {
     let writer = latest_at(lesson, shot, |note| matches!(note, Note::Booked(_)));
     let is_connected = |id: &NodeId| lesson.others(*id).any(|other| !shot.is_cut(*id, other));
-    let button = Button::new("split", "Cut off a warehouse", Style::Split);
+    let button = Button::new("split", "Cut off a warehouse", ActionStyle::Split);
     match in_turn(lesson, writer.map_or(0, |id| id.0)).find(is_connected) {
-        Some(id) => button.does(AnyIntervention::split([id]), warehouse(id)),
+        Some(id) => button.with_action(AnyIntervention::split([id]), warehouse(id)),
         None => button.unavailable("all are cut off"),
     }
 }

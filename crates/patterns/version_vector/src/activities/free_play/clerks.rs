@@ -7,7 +7,7 @@ use crate::engine::clerk::{Clerk, Reading};
 use crate::engine::version::{letter, number};
 use crate::engine::warehouse::Node;
 use lesson::Arg;
-use lesson::live::{AnyIntervention, Button, Style};
+use lesson::live::{ActionStyle, AnyIntervention, Button};
 use sim::{NodeId, World};
 
 type Cluster = World<VersionVectors>;
@@ -32,7 +32,9 @@ fn unused_read(world: &Cluster, id: NodeId) -> Option<&Reading> {
 /// Returns the first warehouse that the clerk can use, so that all clerks share one if they can.
 fn desk(lesson: &VersionVectors, world: &Cluster, id: NodeId) -> Option<NodeId> {
     running(world, id)?;
-    lesson.ids().find(|at| world.is_up(*at) && world.reaches(id, *at) && world.reaches(*at, id))
+    lesson.ids().find(|at| {
+        world.is_up(*at) && world.is_link_intact(id, *at) && world.is_link_intact(*at, id)
+    })
 }
 
 fn look(id: NodeId, at: NodeId) -> AnyIntervention {
@@ -75,12 +77,12 @@ pub(super) fn button(
     let detail = match stock {
         Some(Some(stock)) if delta > 0 || stock + delta >= 0 => {
             let detail = format!("{who}, who read {}", number(stock));
-            return Some(write.clone().does(book(id, at, delta), detail));
+            return Some(write.clone().with_action(book(id, at, delta), detail));
         }
         Some(Some(_)) => format!("{who} saw too few"),
         Some(None) => format!("{who} saw a conflict"),
         None => format!("{who} at {}", letter(at)),
     };
     let label = if delta > 0 { "Read, to receive" } else { "Read, to ship" };
-    Some(Button::new(write.id, label, Style::Read).does(look(id, at), detail))
+    Some(Button::new(write.id, label, ActionStyle::Read).with_action(look(id, at), detail))
 }

@@ -12,7 +12,7 @@ use crate::engine::message::{Note, ShownStock};
 use crate::engine::version::{dotted, letter, warehouse};
 use crate::{Scheme, VersionVectors};
 use lesson::live::{
-    AnyIntervention, Button, Click, Dice, Journal, Play, Setup, Target, fault_and_repair,
+    AnyIntervention, Button, ClickEffect, Dice, Journal, Play, Setup, Target, fault_and_repair,
 };
 use lesson::{Arg, Moment, Shot, Values};
 use observer::Observer;
@@ -30,14 +30,14 @@ pub(crate) struct FreePlay {
 
 impl Play<VersionVectors> for FreePlay {
     const SETUP: Setup = Setup {
-        query: "workload=empty&delay=250ms",
+        opening_query: "workload=empty&delay=250ms",
         opens_at: Time(0),
         slowdown_tenths: 40,
         greeting: "The warehouses are open.",
         traffic: Some((5, say::TRAFFIC)),
         tasks: &[say::CAUSE_CONFLICT, say::OVERSELL, say::LOSE_WRITE],
         scores: &[say::TRUE_STOCK, say::SHOWN, say::LOST, say::METADATA, say::CONFLICTS],
-        requests: "Time to reach every warehouse",
+        request_bars_label: "Time to reach every warehouse",
     };
 
     const FIRST_TRAFFIC: Option<&'static str> = Some(say::TRAFFIC);
@@ -56,15 +56,21 @@ impl Play<VersionVectors> for FreePlay {
         buttons::all(lesson, shot)
     }
 
-    fn click(lesson: &VersionVectors, shot: &Shot<'_, VersionVectors>, key: &str) -> Option<Click> {
+    fn click_effect(
+        lesson: &VersionVectors,
+        shot: &Shot<'_, VersionVectors>,
+        key: &str,
+    ) -> Option<ClickEffect> {
         let parts: Vec<&str> = key.split('-').collect();
         let (tooltip, action) = match parts[..] {
-            ["truck", at, _] => {
-                (format!("Ship 40 items from {at}"), movement(shot.trace.node(at)?, "ship", 40))
-            }
-            ["person" | "says", at] => {
-                (format!("Receive 10 items at {at}"), movement(shot.trace.node(at)?, "receive", 10))
-            }
+            ["truck", at, _] => (
+                format!("Ship 40 items from {at}"),
+                movement(shot.trace.node_by_code(at)?, "ship", 40),
+            ),
+            ["person" | "says", at] => (
+                format!("Receive 10 items at {at}"),
+                movement(shot.trace.node_by_code(at)?, "receive", 10),
+            ),
             ["partition"] => ("Heal the network".to_string(), AnyIntervention::Heal),
             ["track", a, b] => {
                 use_wire(lesson, shot, NodeId(a.parse().ok()?), NodeId(b.parse().ok()?))
@@ -81,10 +87,10 @@ impl Play<VersionVectors> for FreePlay {
             }
             _ => return None,
         };
-        Some(Click::Intervention(tooltip, action))
+        Some(ClickEffect::Intervention(tooltip, action))
     }
 
-    fn title(
+    fn feed_title(
         lesson: &VersionVectors,
         _: &World<VersionVectors>,
         intervention: &Intervention<VersionVectors>,
@@ -115,7 +121,7 @@ impl Play<VersionVectors> for FreePlay {
         dice.pick(&up).map(|id| routine_movement(lesson, world, *id)).into_iter().collect()
     }
 
-    fn chaos(
+    fn chaos_episode(
         lesson: &VersionVectors,
         _: &World<VersionVectors>,
         dice: &mut Dice,

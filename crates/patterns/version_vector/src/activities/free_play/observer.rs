@@ -7,7 +7,7 @@ use crate::checks::history::History;
 use crate::engine::message::{Comparison, Message, Note, Read, ShownStock, StoredWrite, WriteKind};
 use crate::engine::version::number;
 use crate::{Scheme, VersionVectors};
-use lesson::live::{EntryId, Figure, Journal, Request, Style};
+use lesson::live::{ActionStyle, EntryId, Figure, Journal, ScoredRequest};
 use lesson::{Moment, Tone};
 use sim::fault::{Fault, MessageFault};
 use sim::world::{Event, Outcome};
@@ -93,21 +93,23 @@ fn concurrent_pairs(history: &History, found: &Comparison) -> Vec<(Dot, Dot)> {
 
 impl Observer {
     pub(super) fn observe(&mut self, now: &Now<'_>, journal: &mut Journal) {
-        let entry = self.follow_message(now, journal).or(journal.action());
+        let entry = self.follow_message(now, journal).or(journal.current_action_entry());
         match &now.step.event {
-            Some(Event::Start) => journal.tell(Journal::GREETING, &say::greeting(now.protocol)),
+            Some(Event::Start) => {
+                journal.add_sentence(Journal::GREETING, &say::greeting(now.protocol))
+            }
             Some(Event::Fault(fault)) if now.step.applied.outcome == Outcome::Done => {
                 self.explain_fault(now, fault, journal);
             }
             Some(Event::Command { node, .. }) if now.step.applied.outcome != Outcome::Done => {
-                journal.tell(entry, &say::unreachable(now.protocol.writer(*node)));
+                journal.add_sentence(entry, &say::unreachable(now.protocol.writer(*node)));
             }
-            Some(Event::Command { .. }) if !now.step.sent.is_empty() => {
+            Some(Event::Command { .. }) if !now.step.sent_envelopes.is_empty() => {
                 self.await_messages(now, entry, journal);
             }
             _ => match now.notes().next() {
                 Some((id, note)) => self.follow_note(now, (id, note), entry, journal),
-                None if now.is_interrupted() => {}
+                None if now.crashed_mid_step() => {}
                 None => return,
             },
         }
@@ -118,30 +120,30 @@ impl Observer {
     }
 
     fn await_messages(&mut self, now: &Now<'_>, entry: Option<EntryId>, journal: &mut Journal) {
-        journal.pend(entry, say::IN_FLIGHT);
-        self.messages.extend(now.step.sent.iter().filter_map(|id| Some((*id, entry?))));
+        journal.set_pending(entry, say::IN_FLIGHT);
+        self.messages.extend(now.step.sent_envelopes.iter().filter_map(|id| Some((*id, entry?))));
     }
 
     /// Reports faults of messages and the loss of an awaited one. If an awaited message has arrived
     /// and caused a note, returns its entry.
     fn follow_message(&mut self, now: &Now<'_>, journal: &mut Journal) -> Option<EntryId> {
-        let flight = now.step.envelope?;
+        let flight = now.step.envelope_index?;
         let has_no_effect = matches!(now.step.applied.outcome, Outcome::NoEffect(_));
         let fate = now.step.message_fault.map(|(_, fate)| fate).filter(|_| !has_no_effect);
         let to = now.protocol.writer(now.envelopes[flight as usize].name.to);
         if let Some(fate) = fate {
-            journal.tell(journal.action(), &say::message_fault(to, fate));
+            journal.add_sentence(journal.current_action_entry(), &say::message_fault(to, fate));
         }
         let has_ended = now.step.event.is_some() || fate == Some(MessageFault::Drop);
         let index = self.messages.iter().position(|(id, _)| has_ended && *id == flight)?;
         let (_, entry) = self.messages.remove(index);
         match now.arrived() {
-            None => journal.tell(entry, &say::message_lost(to)),
+            None => journal.add_sentence(entry, &say::message_lost(to)),
             Some(_) if now.notes().next().is_some() => return Some(entry),
-            Some((.., Message::Look { .. })) if !now.step.sent.is_empty() => {
+            Some((.., Message::Look { .. })) if !now.step.sent_envelopes.is_empty() => {
                 self.await_messages(now, Some(entry), journal);
             }
-            Some(_) => journal.tell(entry, &say::no_effect(to)),
+            Some(_) => journal.add_sentence(entry, &say::no_effect(to)),
         }
         None
     }
@@ -154,9 +156,9 @@ impl Observer {
         journal: &mut Journal,
     ) {
         if now.protocol.sync_period().is_none() {
-            journal.tell(entry, say::NO_SYNC);
+            journal.add_sentence(entry, say::NO_SYNC);
         }
-        journal.pend(entry, say::SPREADING);
+        journal.set_pending(entry, say::SPREADING);
         if entry.is_some() || self.open.len() < OPEN_MAX {
             // A write that begins as a sibling has already been told so.
             let has_met_conflict = now
@@ -177,14 +179,14 @@ impl Observer {
         match note {
             Note::Booked(write) => self.follow_write(now, write, entry, journal),
             Note::TooFew { asked, known } if entry.is_none() => {
-                journal.incident(say::REJECTED, &say::too_few(who, *asked, *known));
+                journal.add_incident(say::REJECTED, &say::too_few(who, *asked, *known));
             }
             Note::TooFew { asked, known } => {
-                journal.tell(entry, &say::too_few(who, *asked, *known))
+                journal.add_sentence(entry, &say::too_few(who, *asked, *known))
             }
             _ if entry.is_none() => {}
-            _ if now.arrived().is_some() => journal.tell(entry, &say::arrived(who, note)),
-            _ => journal.tell(entry, &note.to_string()),
+            _ if now.arrived().is_some() => journal.add_sentence(entry, &say::arrived(who, note)),
+            _ => journal.add_sentence(entry, &note.to_string()),
         }
         if let Note::Compared(found) = note {
             self.report_conflict(now, id, found, journal);
@@ -199,15 +201,15 @@ impl Observer {
         journal: &mut Journal,
     ) {
         if write.read == Read::Nothing {
-            journal.tell(entry, &say::blind(now.protocol, write.by));
+            journal.add_sentence(entry, &say::blind(now.protocol, write.by));
         }
         if write.held.dots.len() > 1 {
-            journal.tell(entry, &say::beside_sibling(write));
-            journal.task(say::CAUSE_CONFLICT, entry.is_some());
+            journal.add_sentence(entry, &say::beside_sibling(write));
+            journal.complete_task_if(say::CAUSE_CONFLICT, entry.is_some());
         }
         let is_shipment = entry.is_some() && matches!(write.what, WriteKind::Movement(..0));
         let truth = now.world.history().true_stock(now.protocol.opening);
-        journal.task(say::OVERSELL, is_shipment && truth < 0);
+        journal.complete_task_if(say::OVERSELL, is_shipment && truth < 0);
         self.begin(now, entry, Change::Write(write.dot), journal);
     }
 
@@ -225,25 +227,26 @@ impl Observer {
                 self.conflicts += u64::from(self.siblings.len() > known);
             }
         }
-        journal.count(say::CONFLICTS, self.conflicts, Tone::Warn);
+        journal.set_count(say::CONFLICTS, self.conflicts, Tone::Warn);
         if !now.protocol.ids().any(|id| awaits_person(now.protocol, now.world, id)) {
-            journal.tell(self.undecided.take(), say::DECIDED);
+            journal.add_sentence(self.undecided.take(), say::DECIDED);
         } else if self.undecided.is_none() {
-            self.undecided = Some(journal.step(Style::Notice, say::NEEDS_PERSON));
-            journal.tell(self.undecided, say::HOW_TO_DECIDE);
-            journal.pend(self.undecided, say::UNDECIDED);
+            self.undecided =
+                Some(journal.add_protocol_step(ActionStyle::Notice, say::NEEDS_PERSON));
+            journal.add_sentence(self.undecided, say::HOW_TO_DECIDE);
+            journal.set_pending(self.undecided, say::UNDECIDED);
         }
     }
 
     fn explain_fault(&mut self, now: &Now<'_>, fault: &Fault, journal: &mut Journal) {
-        let entry = journal.action();
+        let entry = journal.current_action_entry();
         if let Some(text) = say::fault(now.protocol, fault) {
-            journal.tell(entry, text);
+            journal.add_sentence(entry, text);
         } else if std::mem::replace(&mut self.repair, entry) != entry {
             let held = all_warehouses(now.protocol, now.world).flat_map(|(_, it)| it.record.dots());
             let backlog = Change::Backlog(held.collect());
             if backlog.is_decided(now) {
-                journal.tell(entry, say::NOTHING_MISSED);
+                journal.add_sentence(entry, say::NOTHING_MISSED);
             } else {
                 self.begin(now, entry, backlog, journal);
             }
@@ -266,9 +269,10 @@ impl Observer {
             let side = sides.find(|(a, b)| history.is_past(dot, *a) && !history.is_past(dot, *b));
             if let Some((_, other)) = side {
                 open.has_met_conflict = true;
-                journal.task(say::CAUSE_CONFLICT, true);
-                journal.tell(open.entry, &say::conflict(now.protocol, id, other, &found.held));
-                journal.pend(open.entry, say::SPREADING);
+                journal.complete_task_if(say::CAUSE_CONFLICT, true);
+                journal
+                    .add_sentence(open.entry, &say::conflict(now.protocol, id, other, &found.held));
+                journal.set_pending(open.entry, say::SPREADING);
             }
         }
     }
@@ -288,11 +292,14 @@ impl Observer {
                 Change::Write(_) => spread(say::THIS_WRITE),
                 Change::Backlog(_) => spread(say::BACKLOG),
             };
-            journal.tell(open.entry, &text);
+            journal.add_sentence(open.entry, &text);
             let uses_timestamps = lesson.scheme == Scheme::LastWriterWins;
-            journal.task(say::LOSE_WRITE, is_lost && uses_timestamps && open.entry.is_some());
+            journal.complete_task_if(
+                say::LOSE_WRITE,
+                is_lost && uses_timestamps && open.entry.is_some(),
+            );
             if is_write {
-                journal.request(Request { wait, is_bad: is_lost });
+                journal.record_request(ScoredRequest { wait, is_bad: is_lost });
             }
         }
     }
@@ -302,13 +309,13 @@ impl Observer {
         let truth = history.true_stock(lesson.opening);
         if history.losses() > std::mem::replace(&mut self.losses, history.losses()) {
             let cause = now.notes().next().map(|(_, note)| note);
-            journal.incident(say::WRITE_LOST, say::why_lost(lesson, cause));
+            journal.add_incident(say::WRITE_LOST, say::why_lost(lesson, cause));
         }
         let mut stocks = shown(now).into_iter().filter_map(|(id, it)| Some((id, it.agreed()?)));
         if let Some((id, stock)) = stocks.find(|(_, stock)| *stock < 0 && truth < 0)
             && !std::mem::replace(&mut self.is_oversold, true)
         {
-            journal.incident(say::OVERSOLD, &say::why_oversold(lesson, id, stock));
+            journal.add_incident(say::OVERSOLD, &say::why_oversold(lesson, id, stock));
         }
         self.is_oversold &= truth < 0;
         if let Some(ShownStock::One(stock)) = agreed(now)
@@ -316,7 +323,7 @@ impl Observer {
         {
             let error = stock.saturating_sub(truth);
             if error != std::mem::replace(&mut self.error, error) && error != 0 {
-                journal.incident(say::WRONG_STOCK, &say::why_wrong(lesson, stock, truth));
+                journal.add_incident(say::WRONG_STOCK, &say::why_wrong(lesson, stock, truth));
             }
         }
     }
@@ -325,7 +332,7 @@ impl Observer {
 fn score(now: &Now<'_>, journal: &mut Journal) {
     let history = now.world.history();
     let truth = history.true_stock(now.protocol.opening);
-    journal.score(
+    journal.set_score(
         say::TRUE_STOCK,
         Figure::Text(number(truth)),
         if truth < 0 { Tone::Bad } else { Tone::Plain },
@@ -341,8 +348,8 @@ fn score(now: &Now<'_>, journal: &mut Journal) {
             )
         }
     };
-    journal.score(say::SHOWN, figure, tone);
-    journal.count(say::LOST, history.losses().into(), Tone::Bad);
+    journal.set_score(say::SHOWN, figure, tone);
+    journal.set_count(say::LOST, history.losses().into(), Tone::Bad);
     let sizes = all_warehouses(now.protocol, now.world).map(|(_, it)| it.record.vector_bytes());
-    journal.count(say::METADATA, sizes.max().unwrap_or(0), Tone::Plain);
+    journal.set_count(say::METADATA, sizes.max().unwrap_or(0), Tone::Plain);
 }

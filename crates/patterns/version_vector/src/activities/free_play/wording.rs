@@ -6,16 +6,16 @@ use crate::engine::message::{Command, Note, Read, RecordSummary, ShownStock, Sto
 use crate::engine::version::{Writer, dotted, letter, number, warehouse};
 use crate::text::names::items;
 use crate::{Resolve, Scheme, VersionVectors};
-use lesson::live::{ScoreName, Task, duration};
+use lesson::live::{ScoreSpec, Task, duration};
 use sim::fault::{Fault, MessageFault};
 use sim::{Dot, NodeId, Span};
 
-pub(crate) const TRUE_STOCK: ScoreName = ScoreName { id: "stock", label: "True stock" };
-pub(crate) const SHOWN: ScoreName = ScoreName { id: "shown", label: "Stock shown" };
-pub(crate) const CONFLICTS: ScoreName = ScoreName { id: "conflicts", label: "Conflicts" };
-pub(crate) const LOST: ScoreName = ScoreName { id: "lost", label: "Writes lost" };
+pub(crate) const TRUE_STOCK: ScoreSpec = ScoreSpec { id: "stock", label: "True stock" };
+pub(crate) const SHOWN: ScoreSpec = ScoreSpec { id: "shown", label: "Stock shown" };
+pub(crate) const CONFLICTS: ScoreSpec = ScoreSpec { id: "conflicts", label: "Conflicts" };
+pub(crate) const LOST: ScoreSpec = ScoreSpec { id: "lost", label: "Writes lost" };
 /// The size of the vectors or the timestamp in the largest record.
-pub(crate) const METADATA: ScoreName = ScoreName { id: "metadata", label: "Metadata bytes" };
+pub(crate) const METADATA: ScoreSpec = ScoreSpec { id: "metadata", label: "Metadata bytes" };
 
 pub(crate) const CAUSE_CONFLICT: Task = Task {
     id: "conflict",

@@ -7,22 +7,22 @@ use crate::checks::guarantees::{
 };
 use crate::engine::message::{Comparison, Message, Note, ShownStock, StoredWrite};
 use crate::{Resolve, VersionVectors};
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 use sim::simulation::DeliveryStatus;
 use sim::{NodeId, OpId, SortedSet};
 
-type Run<'r> = Finished<'r, VersionVectors>;
+type Run<'r> = FinishedRun<'r, VersionVectors>;
 
 pub(crate) fn ending(run: &Run) -> Epilogue {
     let (lesson, history) = (run.protocol, run.world.history());
     let mut ending = Epilogue::default();
-    failures(run).into_iter().for_each(|sentence| ending.failed(sentence));
+    failures(run).into_iter().for_each(|sentence| ending.add_failed_requests(sentence));
     if let Some((_, dot)) = history.first_lost_update() {
         let delta = history.movements().get(&dot).copied().filter(|_| !history.is_reused(dot));
-        ending.harm(&[KEEPS], &text::overwritten(dot, delta, history.losses()));
+        ending.set_violation_text(&[KEEPS], &text::overwritten(dot, delta, history.losses()));
     }
     if let Some((node, stock)) = first_deficit(run) {
-        ending.harm(&[NOT_OVERSOLD], &text::deficit(node, stock));
+        ending.set_violation_text(&[NOT_OVERSOLD], &text::deficit(node, stock));
     }
     let shown: Vec<ShownStock> = lesson.ids().map(|id| shown_at(lesson, run.world, id)).collect();
     // A person who picks a sibling discards movements on purpose, so no stock is the right one.
@@ -33,15 +33,15 @@ pub(crate) fn ending(run: &Run) -> Epilogue {
         right.is_some() && has_seen_all(run.world, id) && shown[id.index()].agreed() != right
     };
     if lesson.ids().any(is_wrong) {
-        ending.harm(&[COUNTED], &state);
+        ending.set_violation_text(&[COUNTED], &state);
     } else if lesson.resolve == Resolve::KeepSiblings {
-        ending.harm(&[COUNTED], text::UNSETTLED);
+        ending.set_violation_text(&[COUNTED], text::UNSETTLED);
     }
-    ending.harm(&[STOCK], &state);
+    ending.set_violation_text(&[STOCK], &state);
     if let Some(sentence) = hidden_difference(run, &shown) {
-        ending.harm(&[CONVERGED], &sentence);
+        ending.set_violation_text(&[CONVERGED], &sentence);
     }
-    ending.state(state);
+    ending.add_final_state(state);
     ending
 }
 
@@ -86,7 +86,7 @@ fn failures(run: &Run) -> Vec<String> {
         }
     }
     for envelope in
-        run.envelopes.iter().filter(|it| matches!(it.journey, DeliveryStatus::Arrived(_)))
+        run.envelopes.iter().filter(|it| matches!(it.status, DeliveryStatus::Arrived(_)))
     {
         if let Message::Stock { op, .. } | Message::Booked { op, .. } = envelope.message {
             reads.remove(&op);
@@ -94,7 +94,7 @@ fn failures(run: &Run) -> Vec<String> {
         }
     }
     let clerks = |all: SortedSet<OpId>| -> Vec<_> {
-        all.into_iter().map(|op| run.protocol.writer(op.at)).collect()
+        all.into_iter().map(|op| run.protocol.writer(op.node)).collect()
     };
     let unanswered = [(clerks(reads), "read"), (clerks(writes), "write")];
     let unanswered = unanswered.iter().filter_map(|(all, kind)| text::unanswered(all, kind));

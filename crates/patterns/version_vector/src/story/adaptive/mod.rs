@@ -25,7 +25,7 @@ use crate::engine::warehouse::{Node, Warehouse};
 use crate::{Resolve, Scheme, VersionVectors};
 use lesson::kit::faults::fault;
 use lesson::kit::story::part;
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Narration;
 use lesson::{AlternateAnswer, Beat, Moment};
 use sim::{Dot, Fault, NodeId, Status};
@@ -72,10 +72,10 @@ pub(crate) fn narration() -> Narration<VersionVectors> {
         .question("sends", questions::movements)
         .question("agree", questions::next_write)
         .question("two-clerks", questions::which_write)
-        .retold("write", write_outcome)
-        .retold("blind", blind_outcome)
-        .retold("agree", agreement_outcome)
-        .retold("oversold", deficit_outcome)
+        .once_per_outcome("write", write_outcome)
+        .once_per_outcome("blind", blind_outcome)
+        .once_per_outcome("agree", agreement_outcome)
+        .once_per_outcome("oversold", deficit_outcome)
 }
 
 fn write_outcome(now: &Now) -> Option<&'static str> {
@@ -105,26 +105,26 @@ pub(crate) const SENDING_PARTS: &[&str] = &["sends"];
 /// gives the story part that asks, the index of the answer, and a link that opens at the event
 /// where the question is asked.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when("apart", 0, "mistake=compare-by-sum&at=2"),
-    when("apart", 2, "scheme=last-writer-wins&at=2"),
-    when("apart", 3, "mistake=compare-by-sum&do=20ms.ship.B.5&at=2"),
-    when("sends", 1, "resolve=priority&at=4"),
-    when("sends", 2, "resolve=keep-siblings&at=4"),
-    when("agree", 1, "resolve=keep-siblings&at=12"),
-    when("agree", 2, "resolve=keep-siblings&skip=6~7~8&do=100ms.receive.A.10&at=12"),
-    when(
+    alternate_answer("apart", 0, "mistake=compare-by-sum&at=2"),
+    alternate_answer("apart", 2, "scheme=last-writer-wins&at=2"),
+    alternate_answer("apart", 3, "mistake=compare-by-sum&do=20ms.ship.B.5&at=2"),
+    alternate_answer("sends", 1, "resolve=priority&at=4"),
+    alternate_answer("sends", 2, "resolve=keep-siblings&at=4"),
+    alternate_answer("agree", 1, "resolve=keep-siblings&at=12"),
+    alternate_answer("agree", 2, "resolve=keep-siblings&skip=6~7~8&do=100ms.receive.A.10&at=12"),
+    alternate_answer(
         "two-clerks",
         0,
         "scheme=dotted&warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
          30ms.in.K1.A.20~44ms.out.K2.A.40&at=6",
     ),
-    when(
+    alternate_answer(
         "two-clerks",
         1,
         "warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~12ms.look.K2.A~\
          30ms.in.K1.A.20~44ms.out.K2.A.40&at=6",
     ),
-    when(
+    alternate_answer(
         "two-clerks",
         2,
         "scheme=last-writer-wins&warehouses=2&clerks=2&sync=off&skip=all&do=10ms.look.K1.A~\

@@ -53,7 +53,7 @@ pub(crate) fn movements(now: &Now) -> Asked {
         _ => None,
     })?;
     let mut peers =
-        peers.iter().filter(|id| now.world.is_up(**id) && now.world.reaches(from, **id));
+        peers.iter().filter(|id| now.world.is_up(**id) && now.world.is_link_intact(from, **id));
     let (to, writes) = peers.find_map(|id| Some((*id, divergence(now, from, *id)?)))?;
     let shows = move |is_shown: fn(&ShownStock, i64) -> bool| {
         move |now: &Now| {
@@ -100,7 +100,7 @@ fn second_write<'m>(
     let (node, stored) = stored_write(now)?;
     let next_request = |clerk| {
         now.envelopes[since..].iter().find_map(|it| match it.message {
-            Message::Book { op, .. } if op.at == clerk => Some(op),
+            Message::Book { op, .. } if op.node == clerk => Some(op),
             _ => None,
         })
     };

@@ -7,7 +7,7 @@ use crate::story::Run;
 use crate::story::facts::{A, Arrival, B, Movement, Resolution, agreement, spread, true_stock};
 use crate::story::phrases::{correct, every_warehouse, key, named};
 use crate::text::names::letters;
-use lesson::telling::{Telling, labels};
+use lesson::telling::{Telling, intern_all};
 use sim::NodeId;
 
 /// Tells how the result of `met` reaches every warehouse, and returns the event at which it has.
@@ -66,7 +66,7 @@ pub(super) fn next_write(run: &Run, story: &mut Telling, from: u32, met: Arrival
     let is_blind = order.write?.read == Read::Nothing;
     let text = if is_blind { blind_write(&order)? } else { informed_write(run, &order, met)? };
     let part = story.part("next-write", order.at, "The next write");
-    part.focus(labels([key(last).as_str(), "inset"])).cues(&[HISTORY]).say(text);
+    part.focus(intern_all([key(last).as_str(), "inset"])).cues(&[HISTORY]).say(text);
     // The scene takes the merged stock from another warehouse, which must show the same.
     if met.comparison.is_conflict() && !is_blind && Resolution::of(run) != Resolution::PrefersOwn {
         part.cues(&[HISTORY, MERGED]);

@@ -67,7 +67,7 @@ pub(super) fn compared(
     let has_own_figures =
         is_conflict && run.settings.opening == 100 && run.settings.warehouses == 3;
     if met.node == B {
-        part.answers(if has_own_figures { KEEPS_130_OR_60 } else { KEEPS }, answer, reason);
+        part.answer_question(if has_own_figures { KEEPS_130_OR_60 } else { KEEPS }, answer, reason);
     }
     Some(())
 }

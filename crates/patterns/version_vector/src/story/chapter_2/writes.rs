@@ -7,7 +7,7 @@ use crate::scene::cue::{ENTRIES, HISTORY};
 use crate::story::Run;
 use crate::story::facts::{A, B, Movement, has_vectors};
 use crate::story::phrases::{AT_A, AT_B, every_warehouse, rejection, unbroken, with_timestamps};
-use lesson::kit::words::spelled;
+use lesson::kit::words::number_in_words;
 use lesson::telling::Telling;
 
 /// Returns the timestamp or the vector of the record after `write`.
@@ -22,7 +22,7 @@ pub(super) fn vector(run: &Run, story: &mut Telling) {
     let part = story.part("vector", 0, "A vector for each copy");
     part.say("Warehouses update copies of one stock record, and no change may be lost.");
     part.focus(every_warehouse(run));
-    let count = spelled(usize::from(run.settings.warehouses));
+    let count = number_in_words(usize::from(run.settings.warehouses));
     let kind = match run.settings.scheme {
         Scheme::VersionVector => "version vector",
         Scheme::Dotted => "dotted version vector",
@@ -44,7 +44,7 @@ pub(super) fn vector(run: &Run, story: &mut Telling) {
         Some(most) => format!(
             "A full vector has an entry for each copy (replica) that accepts writes. Here it is \
              pruned to its {} newest entries, so it can forget what a copy has seen.",
-            spelled(usize::from(most))
+            number_in_words(usize::from(most))
         ),
         None => "A vector has an entry for each copy (replica) that accepts writes, here each \
                  warehouse. So it grows with the number of replicas."

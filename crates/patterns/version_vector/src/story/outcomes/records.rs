@@ -9,7 +9,7 @@ use crate::engine::version::number;
 use crate::story::Run;
 use crate::story::facts::{Resolution, has_vectors, true_stock};
 use crate::text::names::letters;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::run::trace::FaultIntervalKind;
 use lesson::telling::Outcome;
 use pieces::causes::clause;
@@ -73,7 +73,7 @@ fn disturbed_requests(run: &Run, requests: &[Request]) -> Option<String> {
     }
     let is_missed = disturbed().any(Request::is_missed);
     let effect = if is_missed { "some items never move" } else { "a write is made later" };
-    (!faults.is_empty()).then(|| format!("{}, so {effect}.", listed(&faults)))
+    (!faults.is_empty()).then(|| format!("{}, so {effect}.", english_list(&faults)))
 }
 
 /// Says what the running warehouses make of conflicting writes.
@@ -121,7 +121,7 @@ fn why_untrue(run: &Run, requests: &[Request]) -> String {
         let requests = disturbed_requests(run, requests).unwrap_or_default();
         return format!("{requests} {}", why_wrong(run)).trim().to_string();
     }
-    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.to.is_some());
+    let is_repaired = run.trace.fault_intervals.iter().all(|fault| fault.end_event.is_some());
     if is_repaired && run.settings.sync_period().is_none() && reasons.len() == 1 {
         reasons[0] += " Syncs are not repeated here.";
     }
@@ -136,8 +136,11 @@ fn why_untrue(run: &Run, requests: &[Request]) -> String {
 /// Explains a wrong stock that no further sync would correct.
 fn why_wrong(run: &Run) -> &'static str {
     let history = run.end.world.history();
-    let is_skewed =
-        run.trace.fault_intervals.iter().any(|it| matches!(it.kind, FaultIntervalKind::Skewed(_)));
+    let is_skewed = run
+        .trace
+        .fault_intervals
+        .iter()
+        .any(|it| matches!(it.kind, FaultIntervalKind::ClockSkewed(_)));
     if history.acknowledged().any(|dot| history.is_reused(dot)) {
         "A restarted warehouse reuses a number, so a new write looks like an old one."
     } else if history.losses() == 0 {

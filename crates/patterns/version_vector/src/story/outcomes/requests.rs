@@ -10,8 +10,8 @@ use crate::story::Run;
 use crate::story::facts::{news, true_stock};
 use crate::text::names::{describe_movement, items};
 use lesson::kit::words::capitalize;
-use lesson::telling::{Harm, Obstacle, Order, Outcome};
-use pieces::causes::{because, clause, hindrance, messages, timed};
+use lesson::telling::{Harm, Obstacle, Outcome, PlannedCommand};
+use pieces::causes::{because_clause, clause, message_obstacle, messages, with_wait_and_holdups};
 use sim::Time;
 
 pub(super) const BLIND_WRITES: &str =
@@ -21,7 +21,7 @@ const UNCHECKED: &str = "A warehouse ships without checking its stock.";
 
 /// A request that becomes due, whether or not its node takes it.
 pub(super) struct Request<'r> {
-    pub(crate) order: Order<'r, VersionVectors>,
+    pub(crate) order: PlannedCommand<'r, VersionVectors>,
     due: Time,
     /// Whether an equal request comes before it.
     is_repeat: bool,
@@ -33,7 +33,7 @@ impl<'r> Request<'r> {
     /// Returns the requests of the script, and then those of the link.
     pub(crate) fn all(run: &Run<'r>) -> Vec<Request<'r>> {
         let mut all: Vec<Request> = Vec::new();
-        for order in Order::<VersionVectors>::listed(run.trace) {
+        for order in PlannedCommand::<VersionVectors>::all_as_listed(run.trace) {
             let (Some(due), Some(delta)) = (order.time, delta_of(order.command)) else {
                 continue;
             };
@@ -49,7 +49,7 @@ impl<'r> Request<'r> {
 
     /// Returns the crash or pause of its node at the time when it is due.
     pub(crate) fn stoppage(&self, run: &Run) -> Option<Obstacle> {
-        run.stoppage(self.order.node, self.order.due)
+        run.crash_or_pause(self.order.node, self.order.due_event)
     }
 
     fn noun(&self) -> String {
@@ -67,7 +67,11 @@ impl<'r> Request<'r> {
         let code = &run.trace.cast[self.order.node.index()].code;
         let subject = capitalize(&format!("{next}{} at {code}", self.noun()));
         let outcome = outcome.row(&self.order.key, &subject, &cell);
-        if self.is_missed() { outcome } else { timed(run, outcome, self.due, NOTICED) }
+        if self.is_missed() {
+            outcome
+        } else {
+            with_wait_and_holdups(run, outcome, self.due, NOTICED)
+        }
     }
 
     /// Returns its outcome without a row, and its cell.
@@ -79,14 +83,14 @@ impl<'r> Request<'r> {
             (Outcome::new(event, format!("{who} {predicate}.")).because(cause), cell.to_string())
         };
         let failed = |(outcome, cell): (Outcome, String)| (outcome.failed(), cell);
-        let stoppage = run.stoppage(self.order.node, start);
+        let stoppage = run.crash_or_pause(self.order.node, start);
         if self.is_missed() && matches!(stoppage, Some(Obstacle::Paused(_))) {
             let cause = format!("{who} stays paused, and no other warehouse takes over.");
             let predicate = format!("has still not handled the {}", self.noun());
             return failed(told(start, &predicate, &cause, "Still waiting"));
         }
         if self.is_missed() {
-            let why = because(run, stoppage.or(self.stoppage(run)), start);
+            let why = because_clause(run, stoppage.or(self.stoppage(run)), start);
             let cause = format!("The request is not handled{why}. No other warehouse takes over.");
             return failed(told(start, &format!("misses the {}", self.noun()), &cause, "Missed"));
         }
@@ -95,7 +99,11 @@ impl<'r> Request<'r> {
             let own = messages(run, last, &|it, _| {
                 it.sent_by >= start && [it.name.from, it.name.to].contains(&self.order.node)
             });
-            let why = because(run, own.iter().find_map(|it| hindrance(run, it.0, last)), last);
+            let why = because_clause(
+                run,
+                own.iter().find_map(|it| message_obstacle(run, it.0, last)),
+                last,
+            );
             let cause = format!("No reply arrives{why}. A clerk never retries.");
             return failed(told(last, "gets no reply", &cause, "No reply"));
         };
@@ -146,7 +154,8 @@ impl<'r> Request<'r> {
     /// Returns a further sentence with the stock before and after the write of `note`.
     fn booking(&self, run: &Run, event: u32, note: &Note) -> Option<String> {
         let Note::Booked(write) = note else { return None };
-        let old = run.before(event, |world| shown_at(run.settings, world, self.order.node));
+        let old =
+            run.with_world_before(event, |world| shown_at(run.settings, world, self.order.node));
         let [old, new] = [old.agreed()?, write.held.shows.agreed()?].map(number);
         let since = self.latest_sync(run, event).unwrap_or_default();
         let who = letter(self.order.node);
@@ -200,7 +209,7 @@ fn why_oversold(run: &Run, event: u32) -> String {
     });
     let Some((at, StoredWrite { held, dot, read, .. })) = latest else { return String::new() };
     let is_known = held.shows.agreed().is_some_and(|stock| stock < 0);
-    let is_behind = !run.before(at, |world| world.history().has_seen_all(dot.who));
+    let is_behind = !run.with_world_before(at, |world| world.history().has_seen_all(dot.who));
     if is_known && !run.settings.is_enabled(Line::CheckStock) {
         UNCHECKED.to_string()
     } else if !run.settings.is_enabled(Line::CheckStock) {
@@ -233,5 +242,5 @@ pub(super) fn summary(run: &Run, all: &[Request]) -> Outcome {
         _ => format!("In all, {failed} requests fail."),
     };
     let outcome = Outcome::new(run.trace.last(), result).because(cause);
-    outcome.row("failed", "Failed requests", &failed.to_string()).failures(failed)
+    outcome.row("failed", "Failed requests", &failed.to_string()).failed_results(failed)
 }

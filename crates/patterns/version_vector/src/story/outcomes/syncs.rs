@@ -9,10 +9,10 @@ use crate::engine::version::letter;
 use crate::story::Run;
 use crate::story::facts::news;
 use crate::text::names::letters;
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::run::trace;
 use lesson::telling::{Obstacle, Outcome};
-use pieces::causes::{clause, hindrance, holdups, is_one_way, messages};
+use pieces::causes::{clause, holdups, is_cut_one_way, message_obstacle, messages};
 use sim::sorted::sort_by_key;
 use sim::{Dot, NodeId, Status};
 
@@ -49,8 +49,10 @@ pub(super) fn connections(run: &Run) -> Outcome {
     let pairs = run.settings.ids().flat_map(|id| run.settings.others(id).map(move |to| (id, to)));
     let cuts = pairs.filter(|(from, to)| run.is_cut_off(*from, *to, last));
     let cut = cuts.min_by_key(|(from, to)| !run.is_cut_off(*to, *from, last));
-    let mut faults: Vec<String> =
-        stopped.iter().filter_map(|id| Some(clause(run, run.stoppage(*id, last)?, last))).collect();
+    let mut faults: Vec<String> = stopped
+        .iter()
+        .filter_map(|id| Some(clause(run, run.crash_or_pause(*id, last)?, last)))
+        .collect();
     let mut cell = format!("{} running", usize::from(run.settings.warehouses) - stopped.len());
     if let Some((from, to)) = cut.filter(|(from, to)| !run.is_cut_off(*to, *from, last)) {
         cell += ", 1-way cut";
@@ -66,7 +68,7 @@ pub(super) fn connections(run: &Run) -> Outcome {
         Outcome::new(last, "Every warehouse is running and connected.")
             .because("No fault stands between them at the end.")
     } else {
-        let faults = capitalize(&listed(&faults));
+        let faults = capitalize(&english_list(&faults));
         Outcome::new(last, "A fault remains at the end.")
             .because(format!("{faults}. A running warehouse needs no other to take an order."))
     };
@@ -81,7 +83,9 @@ fn hindered<'r>(run: &Run<'r>, write: Dot, event: u32) -> Vec<(&'r trace::Messag
         };
         message.sent_by < event && run.end.world.history().includes(&record.dots(), write)
     });
-    all.into_iter().filter_map(|(sync, _)| Some((sync, hindrance(run, sync, event)?))).collect()
+    all.into_iter()
+        .filter_map(|(sync, _)| Some((sync, message_obstacle(run, sync, event)?)))
+        .collect()
 }
 
 /// Returns the fault that has spoiled the last chance for `write` to reach warehouse `id`.
@@ -92,10 +96,13 @@ fn last_obstacle(run: &Run, write: Dot, id: NodeId) -> Option<Obstacle> {
     let since = failure.map_or(0, |(sync, _)| sync.sent_by);
     let missed = run.orders().into_iter().rfind(|order| {
         let is_missed = order.intervention.no_effect.is_some() || order.event.is_none();
-        is_missed && order.node == sender && order.due >= since && *order.command == Command::Sync
+        is_missed
+            && order.node == sender
+            && order.due_event >= since
+            && *order.command == Command::Sync
     });
-    let due = run.settings.sync_period().map(|_| last).or(missed.map(|order| order.due));
-    let silence = due.and_then(|event| run.stoppage(sender, event));
+    let due = run.settings.sync_period().map(|_| last).or(missed.map(|order| order.due_event));
+    let silence = due.and_then(|event| run.crash_or_pause(sender, event));
     let obstacle = failure.map(|(_, obstacle)| obstacle);
     obstacle.filter(|_| run.is_cut_off(sender, id, last)).or(silence).or(obstacle)
 }
@@ -105,7 +112,7 @@ fn gaps(run: &Run) -> Vec<Gap> {
     let history = run.end.world.history();
     let last = run.trace.last();
     let describe = |obstacle| match obstacle {
-        Obstacle::Cut(from, to) if !is_one_way(run.trace, from, to, last) => {
+        Obstacle::Cut(from, to) if !is_cut_one_way(run.trace, from, to, last) => {
             "syncs across the cut are lost".to_string()
         }
         _ => clause(run, obstacle, last),
@@ -172,8 +179,10 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
     let calls = messages(run, arrival.at, &|it, content| {
         it.sent_by > written && it.name.to == write.who && matches!(content, Message::Sync { .. })
     });
-    let call =
-        calls.iter().find_map(|it| hindrance(run, it.0, arrival.at)).filter(|_| own.is_none());
+    let call = calls
+        .iter()
+        .find_map(|it| message_obstacle(run, it.0, arrival.at))
+        .filter(|_| own.is_none());
     let describe = |obstacle| {
         let fault = capitalize(&clause(run, obstacle, run.trace.last()));
         if call == Some(obstacle) {
@@ -187,8 +196,8 @@ pub(super) fn with_slowest_write(run: &Run, mut outcome: Outcome) -> Outcome {
     if let Some(obstacle) = own.or(call) {
         outcome.cause = format!("{} {}", describe(obstacle), outcome.cause);
     }
-    outcome.holdups = holdups(run, run.trace.record(written).time, arrival.at);
-    for holdup in &mut outcome.holdups {
+    outcome.fault_delays = holdups(run, run.trace.record(written).time, arrival.at);
+    for holdup in &mut outcome.fault_delays {
         holdup.sentence = describe(holdup.obstacle);
     }
     outcome.waited(run.span(written, arrival.at), NOTICED)

@@ -10,7 +10,9 @@ use crate::engine::clerk::{Clerk, Reading};
 use crate::engine::message::ShownStock;
 use crate::engine::record::{Kind, Record, Tag};
 use crate::engine::resolve::merge_movements;
-use crate::engine::version::{Vector, Version, dots, dotted, letter, listed, number, versions};
+use crate::engine::version::{
+    Vector, Version, dots, dotted, english_list, letter, number, versions,
+};
 use crate::engine::warehouse::{Node, Warehouse};
 use crate::{Scheme, VersionVectors};
 use lesson::{Card, Cell, Durability, NodeState, Picture, Row, Tone, clock_cells};
@@ -118,7 +120,7 @@ fn warehouse_card(
         let up_to_date = lesson.others(me).filter(|id| warehouse.known.get(id) == Some(&revision));
         let up_to_date: Vec<String> = up_to_date.map(|id| letter(id).to_string()).collect();
         let up_to_date =
-            if up_to_date.is_empty() { words::NONE.to_string() } else { listed(&up_to_date) };
+            if up_to_date.is_empty() { words::NONE.to_string() } else { english_list(&up_to_date) };
         rows.push(Row::volatile(words::KNOWN, up_to_date));
     }
     let missing: Vec<Dot> = lost.keys().copied().collect();

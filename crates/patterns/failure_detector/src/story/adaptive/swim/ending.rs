@@ -7,25 +7,29 @@ use crate::FailureDetector;
 use crate::checks::swim::guarantees::LIVE;
 use crate::checks::swim::history::History;
 use crate::engine::swim::member_status::State;
-use lesson::narration::{Epilogue, Finished};
+use lesson::narration::{Epilogue, FinishedRun};
 
-pub(crate) fn ending(run: &Finished<'_, FailureDetector>) -> Epilogue {
+pub(crate) fn ending(run: &FinishedRun<'_, FailureDetector>) -> Epilogue {
     let (history, mut epilogue) = (&run.world.history().swim, Epilogue::default());
     if let Some((_, about)) = history.offences.false_death {
-        epilogue.harm(&[LIVE], &text::false_deaths(about, history.false_deaths));
+        epilogue.set_violation_text(&[LIVE], &text::false_deaths(about, history.false_deaths));
     } else if history.refutations > 0 && history.crash.is_none() {
         // After a crash, a member may have been declared dead, or have refuted its real crash.
-        epilogue.state(text::NO_FALSE_DEATH.to_string());
+        epilogue.add_final_state(text::NO_FALSE_DEATH.to_string());
     }
     if let Some(sentence) = first_crash(history) {
-        epilogue.state(sentence);
+        epilogue.add_final_state(sentence);
     }
     let running: Vec<_> = members(run.world).collect();
     let agree = running.iter().all(|(id, member)| {
         let is_alive = |other| member.roster.get(other).is_some_and(|it| it.state == State::Alive);
         running.iter().all(|(other, _)| other == id || is_alive(other))
     });
-    epilogue.state(if agree { text::agreement(running.len()) } else { text::DISCORD.to_string() });
+    epilogue.add_final_state(if agree {
+        text::agreement(running.len())
+    } else {
+        text::DISCORD.to_string()
+    });
     epilogue
 }
 

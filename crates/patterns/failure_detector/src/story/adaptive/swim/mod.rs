@@ -53,13 +53,13 @@ pub(crate) fn narration() -> Narration<FailureDetector> {
         .question("ask-others", questions::indirect_ack)
         .question("suspect", questions::suspicion_outcome)
         .question("pause", questions::reaction_to_pause)
-        .retold("suspect", |now| Some(truth(now, suspicion(now)?.1)))
-        .retold("dead", |now| {
+        .once_per_outcome("suspect", |now| Some(truth(now, suspicion(now)?.1)))
+        .once_per_outcome("dead", |now| {
             let about = find(now, |_, note| marked_dead(note).filter(|_| is_own_verdict(note)))?;
             Some(truth(now, about)).filter(|it| *it == CRASHED)
         })
-        .retold("all-know", |now| Some(truth(now, newly_dead_to_all(now)?)))
-        .retold("refutes", |now| {
+        .once_per_outcome("all-know", |now| Some(truth(now, newly_dead_to_all(now)?)))
+        .once_per_outcome("refutes", |now| {
             let (who, of) = refutation(now)?;
             Some(if is_declared_dead(now, who, of) { "too late" } else { "in time" })
         })
@@ -267,7 +267,7 @@ fn new_instance(now: &Now) -> Option<String> {
 }
 
 fn joins(now: &Now) -> Option<String> {
-    let sent = now.step.sent.iter().map(|id| &now.envelopes[*id as usize]);
+    let sent = now.step.sent_envelopes.iter().map(|id| &now.envelopes[*id as usize]);
     let mut welcomes = sent.filter(|envelope| {
         matches!(envelope.message, message::Message::Swim(Message::Welcome { .. }))
     });

@@ -13,7 +13,7 @@ use crate::story::adaptive::swim;
 use crate::story::swim_script::was_marked_not_alive;
 use lesson::AlternateAnswer;
 use lesson::kit::faults::{crashed, fault, restarted};
-use lesson::kit::tables::when;
+use lesson::kit::tables::alternate_answer;
 use lesson::narration::Question;
 use sim::{Event, Fault, NodeId, Status};
 
@@ -21,14 +21,18 @@ use sim::{Event, Fault, NodeId, Status};
 /// entry gives the story part that asks the question, the index of the correct answer, and a link
 /// that opens the run at the question.
 pub(crate) const ALTERNATE_ANSWERS: &[AlternateAnswer] = &[
-    when(
+    alternate_answer(
         "ask-others",
         0,
         "detector=swim&suspicion=0&skip=all&do=0.cut.M1-M2~0.cut.M2-M1~20s.heal&at=76",
     ),
-    when("suspect", 1, "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3&at=103"),
-    when("pause", 1, "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3&at=49"),
-    when("pause", 2, "detector=swim&skip=all&do=2s.pause.M3~2100ms.resume.M3&at=49"),
+    alternate_answer("suspect", 1, "detector=swim&skip=all&do=2s.pause.M3~5s.resume.M3&at=103"),
+    alternate_answer(
+        "pause",
+        1,
+        "detector=swim&suspicion=0&skip=all&do=2s.pause.M3~5s.resume.M3&at=49",
+    ),
+    alternate_answer("pause", 2, "detector=swim&skip=all&do=2s.pause.M3~2100ms.resume.M3&at=49"),
 ];
 
 /// Returns the state of `who` if it is up and in the group.

@@ -1,13 +1,13 @@
 //! The sentences that end the monitor's story.
 
 use crate::engine::message::name;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::{NodeId, Span};
 
 /// Names up to two services, and counts more.
 pub(crate) fn services(all: &[NodeId]) -> String {
     match all.len() {
-        0..=2 => listed(&all.iter().map(|id| name(*id)).collect::<Vec<String>>()),
+        0..=2 => english_list(&all.iter().map(|id| name(*id)).collect::<Vec<String>>()),
         count => format!("{count} services"),
     }
 }

@@ -1,7 +1,7 @@
 //! The sentences of the story's last part. `adaptive/ending.rs` decides which ones are shown.
 
 use crate::text::{money, short_duration};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::Span;
 
 /// Returns the subject of a sentence about the queries with these numbers.
@@ -20,7 +20,11 @@ pub(crate) fn unanswered(numbers: &[u32]) -> Option<String> {
 
 /// `sources` are those that any of these results lacks.
 pub(crate) fn partial(numbers: &[u32], sources: &[String]) -> Option<String> {
-    Some(format!("{} got a partial result, with {} missing.", queries(numbers)?, listed(sources)))
+    Some(format!(
+        "{} got a partial result, with {} missing.",
+        queries(numbers)?,
+        english_list(sources)
+    ))
 }
 
 pub(crate) fn stale(numbers: &[u32]) -> Option<String> {

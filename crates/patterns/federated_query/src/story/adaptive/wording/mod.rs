@@ -5,7 +5,7 @@ pub(crate) mod questions;
 
 use crate::Execution;
 use crate::text::{are, bytes, money, short_duration};
-use lesson::kit::words::{capitalize, listed, pluralize};
+use lesson::kit::words::{capitalize, english_list, pluralize};
 use lesson::{Phrase, phrase};
 use sim::Span;
 
@@ -89,12 +89,13 @@ pub(crate) enum CopyCoverage {
 pub(crate) type TableLocation = (Vec<&'static str>, Vec<String>);
 
 pub(crate) fn query(question: &str, locations: &[TableLocation], coverage: CopyCoverage) -> String {
-    let describe =
-        |(tables, sources): &TableLocation| format!("{} from {}", listed(tables), listed(sources));
+    let describe = |(tables, sources): &TableLocation| {
+        format!("{} from {}", english_list(tables), english_list(sources))
+    };
     let locations: Vec<String> = locations.iter().map(describe).collect();
     let needs = match &locations[..] {
         [all @ .., last] if !all.is_empty() => format!("{}, and {last}", all.join(", ")),
-        _ => listed(&locations),
+        _ => english_list(&locations),
     };
     let then = match coverage {
         CopyCoverage::NoCopy => "It must fetch all this now",
@@ -140,7 +141,7 @@ pub(crate) fn split(
     };
     let mut text = match queried {
         [] => "The query needs no sub-query.".to_string(),
-        _ => format!("The query becomes {count}, for {}.", listed(queried)),
+        _ => format!("The query becomes {count}, for {}.", english_list(queried)),
     };
     if !has_pushdown {
         text += " Without pushdown, sources send whole tables unless asked for certain keys.";
@@ -156,7 +157,7 @@ pub(crate) fn split(
     };
     if !pruned.is_empty() {
         let is = if pruned.len() == 1 { "it is" } else { "they are" };
-        let pruned = listed(pruned);
+        let pruned = english_list(pruned);
         text += &format!(" The catalog lists none of the rows at {pruned}, so {is} skipped.");
     }
     text + " Plan, under Algorithm, shows the SQL of each."
@@ -170,7 +171,7 @@ No source is queried. All rows are in the engine's copy, so the result is ready 
 pub(crate) fn copied(count: u64, missing: &[String], execution: Execution) -> String {
     let what = match missing {
         [] => format!("every table of every source, {}", bytes(count)),
-        _ => format!("{}, but not every table of {}", bytes(count), listed(missing)),
+        _ => format!("{}, but not every table of {}", bytes(count), english_list(missing)),
     };
     let order = match execution {
         Execution::Parallel => "",
@@ -194,7 +195,7 @@ pub(crate) fn queue(workers: u32, waiting: usize) -> String {
 /// timestamp. Otherwise it counts from when the rows were read or arrived at the engine.
 pub(crate) fn cache(sources: &[String], age: Span, is_data_age: bool) -> String {
     let is = if sources.len() == 1 { "this source is" } else { "these sources are" };
-    let (sources, age) = (listed(sources), short_duration(age));
+    let (sources, age) = (english_list(sources), short_duration(age));
     let old = if is_data_age {
         format!("These rows are up to {age} old.")
     } else {
@@ -358,7 +359,7 @@ pub(crate) fn result(it: &ResultFacts) -> String {
         };
     }
     if !it.missing.is_empty() {
-        let missing = listed(&it.missing);
+        let missing = english_list(&it.missing);
         let are = are(&it.missing);
         text += &format!(" The result is partial and says so: {missing} {are} missing.");
     }

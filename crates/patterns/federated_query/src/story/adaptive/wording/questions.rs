@@ -3,7 +3,7 @@
 
 use crate::Execution;
 use crate::text::short_duration;
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use sim::Span;
 
 pub(crate) fn is_faster(query: u32) -> String {
@@ -59,7 +59,7 @@ pub(crate) fn later(node: &str) -> String {
 }
 
 pub(crate) fn no_rows(sources: &[String]) -> String {
-    format!("No rows from {} have reached the engine in time.", listed(sources))
+    format!("No rows from {} have reached the engine in time.", english_list(sources))
 }
 
 pub(crate) const PROCEEDS: &str = "What will the manager be paid for each share?";

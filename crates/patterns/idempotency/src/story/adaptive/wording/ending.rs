@@ -7,7 +7,7 @@ use lesson::kit::words::{dollars, pluralize};
 use sim::OpId;
 
 fn customer(purchase: OpId) -> String {
-    match purchase.at {
+    match purchase.node {
         ANA => "Ana".to_string(),
         _ => format!("Customer {}", purchase.number + 1),
     }
@@ -23,7 +23,7 @@ pub(crate) fn unanswered(purchase: OpId, name: Option<String>, charges: usize) -
         0 => "and that purchase was never charged",
         _ => "although the card was charged",
     };
-    let name = for_purchase(name.filter(|_| purchase.at == ANA));
+    let name = for_purchase(name.filter(|_| purchase.node == ANA));
     format!("{} never saw “Paid”{name}, {outcome}.", customer(purchase))
 }
 

@@ -2,7 +2,7 @@
 
 use crate::checks::history::{StaleTrade, StaleWrite};
 use crate::text::{node, price};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
 
 /// A request that had no effect. An update has its node and its price.
@@ -41,7 +41,7 @@ pub(crate) fn failures(all: &[Failure]) -> String {
     let kinds = kinds.into_iter().filter(|(count, _)| *count > 0);
     format!(
         "{} failed.",
-        listed(&kinds.map(|(n, noun)| pluralize(n as u64, noun)).collect::<Vec<_>>())
+        english_list(&kinds.map(|(n, noun)| pluralize(n as u64, noun)).collect::<Vec<_>>())
     )
 }
 
@@ -97,8 +97,8 @@ pub(crate) fn final_state(stored: i64, holders: &[NodeId]) -> String {
     let names: Vec<String> = holders.iter().copied().map(node).collect();
     let holds = match holders {
         [] => "no node holds".to_string(),
-        [_] => format!("{} holds", listed(&names)),
-        _ => format!("{} hold", listed(&names)),
+        [_] => format!("{} holds", english_list(&names)),
+        _ => format!("{} hold", english_list(&names)),
     };
     format!("The price is now {}, and {holds} the lease.", price(stored))
 }
@@ -108,6 +108,6 @@ pub(crate) fn final_copies(prices: &[i64]) -> String {
     let all: Vec<String> = prices.iter().copied().map(price).collect();
     match &all[..] {
         [one] => format!("Every node's copy says {one}."),
-        _ => format!("The nodes' copies still differ: {}.", listed(&all)),
+        _ => format!("The nodes' copies still differ: {}.", english_list(&all)),
     }
 }

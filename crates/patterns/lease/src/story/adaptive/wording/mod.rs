@@ -12,7 +12,7 @@ use crate::engine::safety_margin::{drift_safe, true_span};
 use crate::engine::store::TokenPolicy;
 use crate::text::{Holder, grantor, node, price};
 use crate::{Coordination, Keeping, Lease, Line};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::{Phrase, phrase};
 use sim::time::{Percent, TRUE_RATE_PPM};
 use sim::{NodeId, Span};
@@ -349,7 +349,7 @@ pub(crate) fn step_down(who: NodeId, token: u32, why: Loss, dropped: &[i64]) -> 
     } else {
         format!(
             " It was about to set the price to {}, and it does not send that any more.",
-            listed(&dropped)
+            english_list(&dropped)
         )
     };
     format!("{who} stops using token {token}, because {why}.{prepared}")
@@ -373,7 +373,7 @@ pub(crate) fn expiry(of: NodeId, keeping: Keeping, notified: &[NodeId]) -> Strin
     let names: Vec<String> = notified.iter().copied().map(node).collect();
     let notifies = match notified {
         [] => String::new(),
-        _ => format!(", and it notifies {}, which had asked for it", listed(&names)),
+        _ => format!(", and it notifies {}, which had asked for it", english_list(&names)),
     };
     match keeping {
         Keeping::Single | Keeping::Durable => format!(

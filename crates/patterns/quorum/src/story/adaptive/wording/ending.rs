@@ -5,7 +5,7 @@ use crate::engine::chart::is_chart;
 use crate::engine::message::OpKind;
 use crate::engine::record::{Copy, clinic};
 use crate::text::names::{change_text, read_result};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::NodeId;
 
 /// Describes a request that timed out, or that never ended.
@@ -29,12 +29,19 @@ pub(crate) fn failures(requests: &[(NodeId, &Entry)]) -> String {
     let kinds = [(OpKind::Write, "write"), (OpKind::Read, "read")];
     let counts: Vec<String> = kinds.into_iter().filter_map(count).collect();
     let have_ended = requests.iter().all(|(_, it)| it.ended.is_some());
-    format!("{} failed{}.", listed(&counts), if have_ended { "" } else { " or got no answer" })
+    format!(
+        "{} failed{}.",
+        english_list(&counts),
+        if have_ended { "" } else { " or got no answer" }
+    )
 }
 
 pub(crate) fn stale_read(read: &Read<'_>, missed: &str) -> String {
     let reader = if read.is_in_add() { "An add" } else { "Doctor 2" };
-    format!("{reader} at {} did not see “{missed}”, although it was confirmed.", clinic(read.op.at))
+    format!(
+        "{reader} at {} did not see “{missed}”, although it was confirmed.",
+        clinic(read.op.node)
+    )
 }
 
 pub(crate) const NOT_ONE_CHART: &str = "A single chart could not have given these results.";
@@ -58,5 +65,5 @@ pub(crate) fn different_copies(holders: usize, n: u16, newest: &Copy) -> String 
 
 /// `kinds` has "reads", "writes", both or neither.
 pub(crate) fn unavailable(kinds: &[&str]) -> Option<String> {
-    (!kinds.is_empty()).then(|| format!("Too few clinics are running for {}.", listed(kinds)))
+    (!kinds.is_empty()).then(|| format!("Too few clinics are running for {}.", english_list(kinds)))
 }

@@ -3,7 +3,7 @@
 use super::cart_range;
 use crate::engine::message::Request;
 use crate::engine::placement::{Key, NodeSet, letter, name};
-use lesson::kit::words::{listed, pluralize};
+use lesson::kit::words::{english_list, pluralize};
 use sim::{NodeId, Span};
 
 /// Names up to two requests, and counts more. Returns `None` if there are none.
@@ -51,7 +51,7 @@ pub(crate) fn unfinished(pending: NodeSet) -> String {
     let nodes = if letters.len() == 1 { "Node" } else { "Nodes" };
     format!(
         "The move is unfinished, because the coordinator lacks Done from {nodes} {}.",
-        listed(&letters)
+        english_list(&letters)
     )
 }
 

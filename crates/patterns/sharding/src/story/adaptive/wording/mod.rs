@@ -7,7 +7,7 @@ use crate::engine::message::{Items, Origin, Request, describe_carts};
 use crate::engine::placement::{Key, Map, name};
 use crate::engine::shard::CAPACITY;
 use crate::settings::Placement;
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::{Phrase, phrase, pluralize};
 use sim::{NodeId, Span};
 use std::fmt::Display;
@@ -69,7 +69,7 @@ pub(crate) fn complete_view(node: NodeId, key: Key, items: &Items) -> String {
     format!(
         "{} has returned cart {key}, and the shopper sees {} in it. No confirmed item is missing.",
         name(node),
-        listed(&quoted)
+        english_list(&quoted)
     )
 }
 

@@ -8,7 +8,7 @@ use crate::Replication;
 use crate::engine::machine::{Action, Status};
 use crate::engine::rules::majority;
 use crate::text::{Cluster, entries, node};
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use sim::NodeId;
 
 /// The part of a log that is on disk.
@@ -266,5 +266,5 @@ pub(crate) fn log_restored(who: NodeId) -> String {
 /// rule.
 pub(crate) fn broken_rule(guarantee: &str, why: &str, effects: &[&str]) -> String {
     let off = if effects.len() > 1 { RULES_ARE_OFF } else { RULE_IS_OFF };
-    format!("“{guarantee}” breaks: {why}. {off}: {}.", listed(effects))
+    format!("“{guarantee}” breaks: {why}. {off}: {}.", english_list(effects))
 }

@@ -1,7 +1,7 @@
 //! The story's wording for the panels of Figures 7 and 8 of the Raft paper.
 
 use crate::text::{entries, node};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use sim::NodeId;
 
 pub(crate) const FIGURE_8_A: &str = "\
@@ -104,7 +104,7 @@ pub(crate) fn figure_7_repair(
     let term = if terms.len() == 1 { "term" } else { "terms" };
     let cut = match count {
         0 => String::new(),
-        _ => format!("cuts off {}, of {term} {}, and ", entries(count), listed(&terms)),
+        _ => format!("cuts off {}, of {term} {}, and ", entries(count), english_list(&terms)),
     };
     let appended =
         if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") };

@@ -11,7 +11,7 @@ use crate::engine::machine::{Action, Status};
 use crate::engine::message::Item;
 use crate::text::{Cluster, node};
 use crate::{Raft, Replication};
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use sim::time::Percent;
 use sim::{LocalTime, NodeId};
 
@@ -212,7 +212,7 @@ pub(crate) fn alert(sensor: &str, recipients: &Recipients, up: usize, cluster: C
             [one] => format!("an alert. Only {} listens to this sensor.", node(*one)),
             many => {
                 let names: Vec<String> = many.iter().map(|id| node(*id)).collect();
-                format!("an alert. {} listen to this sensor.", listed(&names))
+                format!("an alert. {} listen to this sensor.", english_list(&names))
             }
         },
     };

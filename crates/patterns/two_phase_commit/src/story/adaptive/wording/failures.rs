@@ -3,7 +3,7 @@
 
 use crate::engine::record::Decision;
 use crate::text::names::{account, node, nodes};
-use lesson::kit::words::{capitalize, listed};
+use lesson::kit::words::{capitalize, english_list};
 use lesson::live::duration;
 use sim::{NodeId, Span, Status};
 
@@ -116,9 +116,12 @@ pub(crate) fn restart(who: NodeId, records: &[String]) -> String {
             "{who} restarts and reads its log, which is empty. A crash loses every record that is \
              not on disk yet."
         ),
-        ([], all) => format!("{who} restarts and reads its log: {}.", listed(all)),
+        ([], all) => format!("{who} restarts and reads its log: {}.", english_list(all)),
         (_, last) => {
-            format!("{who} restarts and reads its log. Its last records are {}.", listed(last))
+            format!(
+                "{who} restarts and reads its log. Its last records are {}.",
+                english_list(last)
+            )
         }
     }
 }

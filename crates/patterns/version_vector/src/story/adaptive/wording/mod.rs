@@ -21,7 +21,7 @@ use crate::text::names::{
     tag_label, vector_suffix, warehouses,
 };
 use crate::{Scheme, VersionVectors};
-use lesson::kit::words::listed;
+use lesson::kit::words::english_list;
 use lesson::{Phrase, phrase};
 use sim::{Dot, NodeId, Span};
 
@@ -94,7 +94,7 @@ pub(crate) const PARTS: &[Phrase] = &[
 /// Lists up to six movements, such as "+20, +10 and −40". For more, returns only their number.
 fn list_movements(movements: &[i64]) -> String {
     match movements.len() {
-        0..=6 => listed(&movements.iter().copied().map(signed).collect::<Vec<String>>()),
+        0..=6 => english_list(&movements.iter().copied().map(signed).collect::<Vec<String>>()),
         more => format!("{more} in all"),
     }
 }
@@ -109,7 +109,7 @@ fn list_versions(record: &Record) -> String {
     };
     match all.len() {
         0 => "the opening stock".to_string(),
-        1..=3 => listed(&all.iter().map(one).collect::<Vec<String>>()),
+        1..=3 => english_list(&all.iter().map(one).collect::<Vec<String>>()),
         many => format!("{}{}", versions(many), vector_suffix(&record.context())),
     }
 }
@@ -264,7 +264,7 @@ pub(crate) fn stock(
         2.. if stocks.iter().all(|stock| *stock == stocks[0]) => {
             format!("{} that each show {}", versions(stocks.len()), number(stocks[0]))
         }
-        0..=4 => listed(&stocks.iter().copied().map(number).collect::<Vec<String>>()),
+        0..=4 => english_list(&stocks.iter().copied().map(number).collect::<Vec<String>>()),
         many => format!("the stocks of {}", versions(many)),
     };
     match how {
